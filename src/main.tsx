@@ -36,11 +36,13 @@ import './app/shell/index.css';
 // In a browser that is too old, `index.html` has replaced the root with a notice.
 if (document.getElementById('root') !== null) void startApp();
 
-/** A function, because a top-level `await` would block all modules that import from this one. */
+/**
+ * Starts the page. This is a function because a top-level `await` would block all modules that import from this one.
+ */
 async function startApp(): Promise<void> {
   const firstHash = window.location.hash;
   const urlOptions = parseUrlOptions(window.location.search);
-  // Warns the URL's author; visitors cannot fix it.
+  // Report invalid options in the console only. They concern the URL's author, and visitors cannot fix them.
   for (const [option, validValues] of findInvalidUrlOptions(window.location.search))
     console.warn(`Unknown in this address: ${option}. Known: ${validValues.join(', ')}`);
   const preferences = { ...readPreferences(), ...urlOptions.preferences };
@@ -95,7 +97,7 @@ async function startApp(): Promise<void> {
   runWhenIdle(() => void finishSetupWhenIdle(raftarium, announcer, firstHash));
 }
 
-/** Opens the run in the address or in the tab; false if there is none. */
+/** Opens the run that is encoded in the URL or saved for this browser tab. Returns false if there is none. */
 async function openSavedRun(raftarium: Raftarium): Promise<boolean> {
   return hasRunToOpen() && (await loadNavigation()).openInitialRun(raftarium);
 }
@@ -146,7 +148,9 @@ function renderPage(
   flushSync(() => createRoot(root).render(page));
 }
 
-/** Repeats a click on a button that did not work yet (`index.html`), if the button still has the same name. */
+/**
+ * Replays a click that `index.html` recorded before the app had loaded, if a button with the same label still exists.
+ */
 function replayEarlyClick(): void {
   const { pressed } = document.getElementById('root')?.dataset ?? {};
   if (pressed === undefined) return;

@@ -97,13 +97,13 @@ export type HeadlinePhrase =
   | OutcomePhrase
   | ViolationPhrase;
 
-/** The title, then its reasons. */
+/** Returns the headline phrases for a fact: the title, then its reasons. */
 export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
   const choose = byFactKind[fact.kind] as (fact: Fact) => readonly Phrase[];
   return choose(fact);
 }
 
-/** The same for the main fact of an event, with what the event's other facts add to it. */
+/** Returns the headline phrases for an event's main fact, extended or replaced according to the rest of the event. */
 export function eventHeadlinePhrases(event: EventSummary): readonly Phrase[] {
   const own = factHeadlinePhrases(event.mainFact);
   return (
@@ -116,7 +116,7 @@ export function eventHeadlinePhrases(event: EventSummary): readonly Phrase[] {
   );
 }
 
-/** The title, then its reasons. */
+/** Returns the headline phrases for the cluster's situation: the title, then its reasons. */
 export function situationHeadlinePhrases(situation: ClusterSituation): readonly Phrase[] {
   const choose = bySituationKind[situation.kind] as (
     situation: ClusterSituation,
@@ -124,7 +124,7 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
   return choose(situation);
 }
 
-/** The title, then its reasons. */
+/** Returns the headline phrases for an outcome: the title, then its reasons. */
 export function outcomeHeadlinePhrases(
   outcome: Outcome | RequestOutcome | LostElection,
 ): readonly Phrase[] {

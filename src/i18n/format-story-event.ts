@@ -39,7 +39,10 @@ export function formatStoryEvent(
 
 export const withoutFullStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
 
-/** Both the indexes and the requests are named, because “x = 9” is seldom entry 9. */
+/**
+ * Formats a Story row about log entries, or returns null for other rows. It names both the indexes and the commands,
+ * because “x = 9” is seldom entry 9.
+ */
 function entriesLine(
   item: StoryEvent,
   { lines }: StoryWords,
@@ -56,7 +59,7 @@ function entriesLine(
   const isBelief = isCountDoubtful || fact.despite !== undefined;
   const text = isBelief ? lines.markedCommitted(nodes, named) : lines.committed(named, entryCount);
   if (count > 1) return isBelief ? { text } : { text, detail: lines.by(nodes) };
-  // In a joint change, one count would leave out the other set.
+  // Omit the count during joint consensus, because it would cover only one of the two voter sets.
   return fact.old === undefined && fact.copies > 0
     ? {
         text,

@@ -38,7 +38,7 @@ export const GLOSSARY_PAPER_REFERENCES = {
   error: '§8',
   leader: '§8',
 
-  // The log's key
+  // The legend of the logs
   committed: '§5.3',
   stored: '§5.3',
 

@@ -1,6 +1,6 @@
 import type { Words } from './en/words.js';
 
-/** Each in its own language. */
+/** The name of each language, written in that language. */
 export const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
 
 export type Language = keyof typeof LANGUAGE_NAMES;
@@ -24,7 +24,7 @@ export async function loadAllLanguages(): Promise<void> {
   await Promise.all(LANGUAGES.map(loadLanguage));
 }
 
-/** Throws unless `loadLanguage` has finished. */
+/** Returns a language's texts. Throws unless `loadLanguage` has finished for that language. */
 export function loadedWords(language: Language): Words {
   const words = loaded.get(language);
   if (words === undefined) throw new Error(`${LANGUAGE_NAMES[language]} has not been loaded`);

@@ -1,7 +1,7 @@
 import type { LocalizedText } from '../teaching/scenarios/lesson-steps.js';
 import type { Language } from './languages.js';
 
-/** A file's text in this language, or else in the first language that it has. */
+/** Returns the text in the given language, or else in the first language that it has. */
 export function localizeText(wording: LocalizedText, language: Language): string {
   if (typeof wording === 'string') return wording;
   return wording[language] ?? Object.values(wording)[0] ?? '';

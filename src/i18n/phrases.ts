@@ -1,3 +1,9 @@
+/*
+ * Text is produced in two steps. The functions in `describe` choose phrases, each a template key with values, without
+ * knowing the language. `formatPhrase` then looks up the key in one language's templates and fills in the placeholders.
+ * The keys and values are inferred from those functions' return types, so the type check finds missing templates and
+ * unknown placeholders.
+ */
 import { formatMs } from './format-ms.js';
 
 /** A sentence without a language: the key of a template, and values for its placeholders. */
@@ -8,7 +14,7 @@ export interface Phrase<Key extends string = string, Values = unknown> {
 
 type PhraseForEachKey<Key, Values> = Key extends string ? Phrase<Key, Values> : never;
 
-/** A value can itself be a phrase, which becomes part of the sentence. */
+/** Creates a phrase. A value can itself be a phrase, which becomes part of the sentence. */
 export function phrase<const Key extends string, Values = object>(
   text: Key,
   values?: Values,
@@ -16,7 +22,7 @@ export function phrase<const Key extends string, Values = object>(
   return { text, values: values ?? {} } as PhraseForEachKey<Key, Values>;
 }
 
-/** Lists become `S1, S2 and S3`. */
+/** A value for a placeholder. A list is formatted as `S1, S2 and S3`. */
 type PlaceholderValue = string | number | Phrase | readonly PlaceholderValue[];
 
 /** A language's rules for combining texts. */
@@ -24,7 +30,7 @@ export interface Grammar {
   /** Separates two sentences. */
   readonly gap: string;
   readonly list: (items: readonly string[]) => string;
-  /** Corrects the surroundings of inserted values, such as spaces. */
+  /** Post-processes a formatted text, for example to fix the spaces around inserted values. */
   readonly tidy?: (text: string) => string;
 }
 
@@ -35,8 +41,8 @@ export interface PhraseTemplates<Key extends string = string> {
 }
 
 /**
- * A placeholder: `{term}`, `{Message}` with a capital letter, or `{copies|copy|copies}` with the words for one and for
- * any other number. The last group looks ahead for the unit of a time.
+ * Matches a placeholder: `{term}` inserts a value, `{Message}` capitalizes it, and `{copies|copy|copies}` chooses the
+ * singular or plural. The last group looks ahead for a time unit.
  */
 const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}(?=( ms\b| 毫秒)|)/g;
 
@@ -88,7 +94,7 @@ export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly stri
     .map((text) => (/\p{sc=Han}[^。？]*$/u.test(text) ? `${text}。` : text))
     .join(grammar.gap);
 
-/** The first phrase is the title; the others are its reasons. */
+/** Formats the first phrase as the headline's title, and the others as its reasons. */
 export function formatHeadline(
   table: PhraseTemplates,
   [title, ...reasons]: readonly Phrase[],

@@ -1,6 +1,6 @@
 import type { RpcPath } from '../core/raft/messages.js';
 
-/** The names of the RPCs in the papers, in every language. */
+/** The names of the RPCs in the papers. They are not translated. */
 export const RPC_NAMES: Readonly<Record<RpcPath, string>> = {
   '/request_vote': 'RequestVote',
   '/append_entries': 'AppendEntries',

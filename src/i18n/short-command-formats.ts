@@ -11,7 +11,10 @@ export function shortCommand(command: string): string {
     .replace(/^DEL (\S+)$/, 'del $1');
 }
 
-/** Among words, `=` has spaces: `x = 5`. A command in plain words, such as etcd's “S2 leaves”, needs quotation marks. */
+/**
+ * Formats a command for use in a sentence, with spaces around `=`: `x = 5`. A command in plain words, such as etcd's
+ * “S2 leaves”, gets quotation marks.
+ */
 export function commandInSentence(command: string): string {
   if (isInPlainWords(command)) return `“${command}”`;
   const spaced = command

@@ -11,7 +11,7 @@ const REPLIES: Lines = ['success', 'match-index', 'append-reply', 'first-match']
 const LOG_CHECK: Lines = ['checked', 'log-matches'];
 const READS: Lines = ['confirms-read', 'leader-contact'];
 
-/** The lines on which it depends whether the copies that a leader counts justify a commit. */
+/** The editable lines that determine whether a leader has counted enough real copies to commit. */
 const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'append', 'commit'];
 
 /** Returns true if editing these lines can make a leader commit without the copies that Raft requires. */
@@ -22,7 +22,10 @@ export const mayMiscountCopies = (lines: Lines): boolean =>
 export const mayMiscountVotes = (lines: Lines): boolean =>
   lines.some((line) => VOTE_COUNT.includes(line));
 
-/** The reasons that state a rule, with the lines that can break it. A guarantee depends on `all` of them. */
+/**
+ * Maps each text that states a Raft rule to the editable lines that can make it false. `all` means that an edit to any
+ * line can, as with a safety guarantee.
+ */
 const LINES_BY_RULE = {
   'vote-rule': [...ONE_VOTE, 'up-to-date', 'lease-after-restart'],
   'one-vote': ONE_VOTE,
@@ -77,7 +80,7 @@ const LINES_BY_RULE = {
   'write-is-safe': 'all',
 } as const satisfies Partial<Record<HeadlinePhrase['text'], Lines | 'all'>>;
 
-/** The page's words with an empty text for each rule that depends on one of these lines. */
+/** Returns the page's texts, blanking each statement of a rule that edits to these lines could make false. */
 export function withoutBrokenRules<Words extends { readonly facts: PhraseTemplates }>(
   words: Words,
   lines: Lines,

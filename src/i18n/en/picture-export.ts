@@ -3,7 +3,7 @@ export const enPictureExport = {
   title: 'A picture for a slide',
   subject: 'Shows',
   subjects: { all: 'As on the screen', stage: 'Cluster', log: 'Logs', 'space-time': 'Space-time' },
-  /** By file type. */
+  /** The labels of the save buttons, keyed by file type. */
   svg: 'Save as SVG',
   png: 'Save as PNG',
   copy: 'Copy picture',

@@ -87,7 +87,7 @@ export const enPredict = {
       : `In correct Raft, the answer is “${outcome}” But this code has a bug: ${bug}.`,
   trueOfCorrectRaft: 'True of correct Raft, but not here.',
 
-  /** The question about a message that is about to arrive. Its content is visible. */
+  /** Formats the prediction question for a message that is about to arrive. The user can see the message's contents. */
   ask: (question: PredictionQuestion): string =>
     formatPhrase(questionTexts, predictionQuestionPhrase(question)),
 

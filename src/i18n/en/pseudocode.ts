@@ -2,19 +2,19 @@ import type { ProcedureId } from '../../teaching/explain/pseudocode/pseudocode-l
 
 interface ProcedureWords {
   readonly name: string;
-  /** The reason for the procedure. */
+  /** Explains the purpose of the procedure. */
   readonly why: string;
 }
 
 /** Text beside the pseudocode. */
 export interface PseudocodeWords {
   readonly ran: string;
-  /** For lines where the node did something else. */
+  /** The label for lines where the node departed from the pseudocode. */
   readonly otherwise: string;
   readonly nothing: string;
-  /** Before the text that replaces a part of a line in this run. */
+  /** The label before the edited text that replaces part of a line in this run. */
   readonly edited: string;
-  /** A shortcut to Break it. */
+  /** The label of a shortcut to "Break it". */
   readonly edit: string;
   readonly at: (node: string, names: readonly string[]) => string;
   readonly procedures: Readonly<Record<ProcedureId, ProcedureWords>>;

@@ -2,7 +2,7 @@ import type { QuestionName } from '../../teaching/scenarios/learner-questions.js
 
 interface QuestionText {
   readonly question: string;
-  /** One or two sentences. */
+  /** The answer, in one or two sentences. */
   readonly answer: string;
   /** Other words with which learners ask this. Only the search reads them. */
   readonly keywords: string;
@@ -322,7 +322,7 @@ export const enQuestions = {
   noAnswer: 'No exact match. These are the nearest topics.',
   /** The title of a definition. */
   stateMachine: 'Applying entries to the state machine',
-  /** The kind of a result. */
+  /** A label for each kind of search result. */
   kinds: {
     question: 'Question',
     scenario: 'Scenario',

@@ -65,7 +65,7 @@ export const enScenarios = {
     },
   },
 
-  /** Beside the headline of a scenario. */
+  /** Labels for the buttons beside a scenario's headline. */
   buttons: {
     stop: (number: number, count: number) => `Stop ${number} of ${count}`,
     nextStop: 'Next stop',
@@ -73,9 +73,9 @@ export const enScenarios = {
     replay: 'Replay',
     next: (title: string) => `Next: ${title}`,
     comparison: 'Compare with and without',
-    /** From (d) of Figure 8 to (e), which is a different continuation. */
+    /** The label of the button that switches from (d) of Figure 8 to the alternative ending (e). */
     'other-ending': 'See the safe ending',
-    /** On a phone. */
+    /** Shorter labels for phones. */
     brief: { back: 'Back', next: 'Next', comparison: 'Compare', 'other-ending': 'Safe ending' },
   },
 

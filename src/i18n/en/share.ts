@@ -17,7 +17,7 @@ export const enShare = {
   copiedFrame: 'Copied. Paste it into the HTML of your page.',
   frameNote:
     'Use this code to embed the run in a course page or in slides. It opens paused at this point.',
-  /** Shown in a frame, which may not be allowed to open a tab. */
+  /** The hint shown inside an iframe, which may not be allowed to open a tab. */
   newTab: 'To open the whole page, copy this link and paste it into a new tab.',
   lesson: {
     note: 'The link opens this lesson at step 1, or wherever the recipient left off in their browser. It does not contain your answers.',
@@ -52,7 +52,7 @@ export const enShare = {
   read: 'Dismiss',
   /** Opens the phone's own share menu. */
   send: 'Send',
-  /** For recorded runs. */
+  /** Notes on sharing a recorded run. */
   ofFile:
     'This run comes from your own file and never leaves this page. To share it, send the file.',
   bundled: 'This recording comes with the page, so there is no file to save. Share its link.',

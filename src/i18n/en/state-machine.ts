@@ -6,7 +6,7 @@ export const enStateMachine = {
   row: (node: string) => `${node}’s values`,
   noValues: 'no values',
   down: 'down: values are only kept in memory',
-  /** A real server, such as etcd, can keep its values on disk. */
+  /** The label for a real server that is down. A real server, such as etcd, can keep its values on disk. */
   realServerDown: 'down',
   unknownValues: 'This run does not say what the values are.',
   unknown: 'This run does not say what the snapshot holds.',

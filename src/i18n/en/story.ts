@@ -11,7 +11,7 @@ export const enStory = {
     countedVotes: (votes: number, size: number) =>
       `by its own count, with ${votes} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
     withoutMajority: 'although it lacks the votes of a majority',
-    /** `requests` are those in the first and the last entry, if they are known. */
+    /** Names a range of entries. `requests` holds the commands of the first and the last entry, if they are known. */
     entries(first: number, last: number, requests: readonly string[]) {
       const range = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
       return requests.length === 0
@@ -25,7 +25,7 @@ export const enStory = {
       `${entries.charAt(0).toUpperCase()}${entries.slice(1)} ${count === 1 ? 'is' : 'are'} committed`,
     markedCommitted: (ids: readonly string[], entries: string) =>
       `${formatList(ids)} ${ids.length === 1 ? 'marks' : 'mark'} ${entries} as committed`,
-    /** The leader's count, which a bug can make wrong. */
+    /** Formats the number of copies that the leader has counted, which a bug can make wrong. */
     copies: (id: string, count: number, size: number, amongVoters: boolean, entries: number) =>
       `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} ${entries === 1 ? 'it' : 'them'}`,
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,

@@ -29,30 +29,33 @@ export type DivergenceWords = {
 export interface TraceFindingWords {
   readonly findings: DivergenceWords;
   readonly unnumberedRules: Readonly<Record<UnnumberedRuleId, string>>;
-  /** A rule with the sections that explain it. */
+  /** Formats a rule's name with the sections of the paper that explain it. */
   readonly rule: (rule: string, sections: string) => string;
-  /** A sentence with its rule. */
+  /** Combines a sentence with the rule that it cites. */
   readonly cited: (sentence: string, rule: string) => string;
   readonly place: (place: Omit<TraceFileLocation, 'file'>, file: string | null) => string;
-  /** The beginning of a sentence about a place. */
+  /** Formats a file location as the prefix of a sentence. */
   readonly at: (place: string) => string;
   readonly heading: Readonly<Record<FindingSeverity, string>>;
-  /** Further places with the same problem, and the number of the rest. */
+  /** Lists further locations with the same problem. `more` is the number of locations that are not listed. */
   readonly again: (places: readonly string[], more: number) => string;
   readonly matchingBugs: (names: readonly string[]) => string;
   readonly consequences: string;
   readonly violation: (harm: TraceViolation, formatPlace: FormatTraceLocation) => string;
   readonly nothing: (steps: number) => string;
-  /** For files with too few details. */
+  /** Reports that a file has too little detail to be checked. */
   readonly tooLittleDetail: (steps: number) => string;
-  /** The logs of other programs cannot be extended, so no advice is given for them. */
+  /**
+   * Describes something that could not be checked, and which fields to record for it. The advice is omitted for the
+   * logs of other programs, which the user cannot extend.
+   */
   readonly gap: (
     of: UncheckedAspect,
     record: readonly TraceFieldName[],
     sources: readonly TraceFormatName[],
   ) => string;
   readonly unread: (lines: number, first: string) => string;
-  /** A likely reason for a recording with unreadable lines in which nothing can be checked. */
+  /** Suggests a likely cause when a recording has unreadable lines and nothing in it can be checked. */
   readonly overwritten: string;
   readonly noDisk: string;
   readonly suggestNoDisk: string;
@@ -253,7 +256,7 @@ export const enTraceFindings: TraceFindingWords = {
     const at = item === undefined ? `line ${line}` : `line ${line}, object ${item}`;
     return file === null ? at : `${file}, ${at}`;
   },
-  // A file's name keeps its spelling.
+  // Capitalize only "line N", so that a file name keeps its spelling.
   at: (place) => `${place.replace(/^line(?= \d+(?:, object \d+)?$)/, 'Line')}: `,
   heading: {
     promise: 'Breaks safety:',

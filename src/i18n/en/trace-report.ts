@@ -19,7 +19,7 @@ export const enTraceReport = {
       time: 'Safe, but slow: the first step that costs time',
       remark: 'Nothing is wrong, but this is the first odd step',
     },
-    /** For servers whose name in the file is too long for the drawings. */
+    /** Explains the short name given to a server whose name in the file is too long for the diagrams. */
     called: (short: string, name: string) => `${short} is ${name}.`,
     countsFromZero:
       'The recording and this report count entries from 0. The rest of the page counts them from 1.',
@@ -27,7 +27,7 @@ export const enTraceReport = {
     cluster: 'Cluster',
     clusterFrom: (number: number, line: number) => `${number}, from line ${line}`,
     right: 'What should have happened',
-    /** Before further places with the same problem. */
+    /** The label before the list of further locations with the same problem. */
     again: 'Same problem at:',
     gaps: 'What this check leaves out',
   },

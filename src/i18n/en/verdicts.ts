@@ -2,8 +2,8 @@ import type { VerdictPhrase } from '../describe/verdicts.js';
 import { defineEnglishTemplates } from './grammar.js';
 
 /**
- * A verdict says what the server did, and then why. Compared values say whose they are. A verdict must be read within
- * its beat, so it has at most about 30 characters.
+ * Texts for verdicts, which say what a server did and then why. Each compared value names the server that it belongs
+ * to. A verdict must be readable during its highlight animation, so it has at most about 30 characters.
  */
 export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   // Elections
@@ -74,7 +74,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   'forbidden-vote': 'bug: must not vote',
   'forbidden-commit': 'bug: must not commit',
 
-  // The halves of a violation
+  // The two conflicting actions of a violation
   'entry-with-term': '{command} (t{term})',
   'won-term': 'elected in term {term}',
   'deleted-entry': 'deleted {name}',

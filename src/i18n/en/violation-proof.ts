@@ -34,7 +34,10 @@ export interface ViolationProofWords {
   readonly edited: string;
   readonly rerunFixed: string;
   readonly goTo: (ms: string) => string;
-  /** The argument why correct Raft keeps the property, and why it failed here; `nodes` is null if the members can change. */
+  /**
+   * Explains why correct Raft keeps the property, and why that argument failed here. `nodes` is null if the members can
+   * change.
+   */
   readonly why: (
     property: SafetyProperty,
     gap: ProofGap,

@@ -1,4 +1,4 @@
-/** Used in headlines, and to explain why an entry is dashed. */
+/** Texts for counts of servers and voters. They are used in headlines, and to explain why an entry is not committed. */
 export const enVoterCounts = {
   'of-nodes': '{count} of {size} {size|server|servers}',
   'of-voters': '{count} of {size} {size|voter|voters}',

@@ -1,4 +1,4 @@
-/** The table of votes, and the marks that capabilities add to the logs. */
+/** Texts for the table of votes, and for what capabilities add to the log diagram. */
 export const enVotesAndLogMarks = {
   snapshot: 'snapshot',
   opens: (node: string, index: number, term: number) =>

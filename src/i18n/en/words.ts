@@ -6,7 +6,7 @@ import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 
-/** In the code, a section with D is in Ongaro's dissertation. */
+/** Expands `D§`, the code's notation for a section of Ongaro's dissertation, for display. */
 const nameSources = (sections: string) => sections.replaceAll('D§', 'thesis §');
 
 /** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
@@ -57,15 +57,15 @@ export const en = {
     themes: { title: 'Colours', light: 'Light', dark: 'Dark' },
     text: { title: 'Text size', smaller: 'Smaller text', larger: 'Larger text' },
     present: 'Presenter mode',
-    /** The short form in the bar. */
+    /** The short label for presenter mode in the top bar. */
     presentWord: 'Present',
     presenterWindow: 'Lecturer’s window',
     menu: 'Menu',
-    /** For the link from a frame to the page itself. */
+    /** The label of the link from an embedded frame to the full page. */
     wholePage: 'Whole page',
   },
 
-  /** The names beside Exit. */
+  /** The name of each mode, displayed beside the Exit button. */
   modes: {
     partition: 'Partition',
     'by-hand': 'By hand',
@@ -116,7 +116,7 @@ export const en = {
     leadsByReport: 'as others report',
     neverSeen: 'never connected',
     nobody: 'none',
-    /** These replace a server's countdown during a beat. */
+    /** Labels that replace a server's countdown during a highlight. */
     events: {
       'heartbeat-sent': 'heartbeat due',
       ring: 'timer ran out',
@@ -192,13 +192,13 @@ export const en = {
     label: 'What is happening',
     at: (ms: string, sentences: readonly string[]) => `${ms} ms: ${sentences.join(' ')}`,
     broken: (what: string, why: string) => `${what}. ${why}`,
-    /** `title` is the sentence for the first of several nodes. */
+    /** Extends `title`, a sentence about one node, to the other nodes that did the same. */
     several: (title: string, others: readonly string[]) =>
       `${title} The same goes for ${[others.slice(0, -1).join(', '), others.at(-1)].filter(Boolean).join(' and ')}.`,
     /** Lists what a server does in one event. */
     changes: (node: string, clauses: readonly string[]) =>
       `${node} ${new Intl.ListFormat('en').format(clauses)}.`,
-    /** A verdict and its compared values, after the headline. */
+    /** Formats a verdict and its compared values, to be appended to the headline. */
     verdict: (parts: readonly string[]) => `(${parts.join('; ')})`,
     ask: 'Why?',
     stillInFlight: (node: string) =>
@@ -246,7 +246,7 @@ export const en = {
     contentsUnknown: 'The file does not say what is in the logs.',
     row: (id: string, role: string, entries: number, commit: number) =>
       `${id}, ${role}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}, knows that they are committed up to ${commit}`,
-    /** An entry for screen readers, which do not see its row. */
+    /** Labels a log entry with its server, for screen reader users, who cannot see its row. */
     cellOf: (node: string, cell: string) => `${node}, ${cell}`,
     cell: (index: number, command: string, term: number, state: string) =>
       `index ${index}: ${command}, term ${term}, ${state}`,
@@ -289,7 +289,7 @@ export const en = {
     step: 'One event forward',
     speed: 'Speed',
     start: 'To the start',
-    /** `speed` is in simulated ms per real ms. */
+    /** Formats a playback speed, given in simulated ms per real ms. */
     speedName(speed: number): string {
       if (speed === 1) return 'real time';
       return speed < 1 ? `${Math.round(1 / speed)}× slower` : `${speed}× faster`;

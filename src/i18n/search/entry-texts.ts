@@ -7,7 +7,7 @@ export interface EntryTexts {
   readonly text: string;
   /** The title of the scenario that a stop belongs to. */
   readonly within?: string;
-  /** These two are searched, but not shown. */
+  /** `keywords` and `details` are searched, but not displayed. */
   readonly keywords?: string;
   readonly details?: string;
 }

@@ -2,7 +2,7 @@ import { stemmer } from 'stemmer';
 import { FILLER_WORDS, SYNONYMS } from './synonyms.js';
 import { toSimplified } from './traditional-characters.js';
 
-/** Latin words and numbers. Chinese has no spaces, so each of its characters counts as a word. */
+/** Splits text into lowercase words and numbers. Chinese has no spaces, so each of its characters counts as a word. */
 export const splitIntoWords = (text: string): readonly string[] =>
   text
     .normalize('NFKC')
@@ -16,10 +16,10 @@ const keyOf = (phrase: string): string => splitIntoWords(phrase).map(stemmer).jo
 
 const FILLERS = FILLER_WORDS.trim().split(/\s+/);
 
-/** These match only as written, since "use" must not hide "user". */
+/** English stop words. They are matched without stemming, so that "use" cannot filter out "user". */
 const ENGLISH_FILLERS: ReadonlySet<string> = new Set(FILLERS.filter((word) => !isChinese(word)));
 
-/** The term for each known phrase, by the stems of its words. Null for a Chinese filler. */
+/** Maps each known phrase, as stemmed words, to its search term. A Chinese stop word maps to null. */
 const TERM_BY_PHRASE: ReadonlyMap<string, string | null> = new Map([
   ...FILLERS.filter(isChinese).map((filler) => [keyOf(filler), null] as const),
   ...Object.entries(SYNONYMS).flatMap(([term, others]) =>
@@ -35,8 +35,9 @@ export const KNOWN_WORDS = splitIntoWords(
 );
 
 /**
- * The terms to index or to look up: stems and synonyms without filler words, and each pair of neighbours, so that
- * "previous term" ranks above a text that has both words somewhere. Other Chinese characters count only in pairs.
+ * Returns the terms to index or to look up: stems and synonyms, without stop words. Each pair of adjacent terms is
+ * included, so that "previous term" ranks above a text that has both words somewhere. Chinese characters outside known
+ * phrases count only in pairs.
  */
 export function searchTermsOf(words: readonly string[]): readonly string[] {
   const terms = singleTermsOf(words);
@@ -49,11 +50,11 @@ export function searchTermsOf(words: readonly string[]): readonly string[] {
 /** A good match has this many of a query's words, and this share of a long query. */
 const GOOD_MATCH = { words: 2, share: 1 / 3 } as const;
 
-/** In words. A Chinese character is half a word. */
+/** Returns the length in words. A Chinese character counts as half a word. */
 const lengthOf = (terms: readonly string[]): number =>
   terms.length - terms.filter(isChinese).length / 2;
 
-/** False if a text has too few of the query's words to be about the same thing. */
+/** Returns true if a text matches enough of the query's words to be about the same thing. */
 export function isGoodMatch(words: readonly string[], matchedTerms: readonly string[]): boolean {
   const matched = new Set(matchedTerms.flatMap((term) => term.split(' ')));
   const all = [...new Set(singleTermsOf(words))];

@@ -88,7 +88,7 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   prevlogterm: 'prev log term',
 };
 
-/** Words that say nothing about the subject of a question. On this page, everything is about Raft. */
+/** Stop words, which the search ignores. They include "raft", because everything on this page is about Raft. */
 export const FILLER_WORDS = `
   a about actually algorithm also am an and any anyone are as at be because been being but by can case cannot could
   did didn do does doesn doing don each ensure exactly explain for from get gets got guarantee had handle handled handles

@@ -1,3 +1,8 @@
+/*
+ * Full-text search in all languages, built on MiniSearch. Items and queries are reduced to the same terms: stems,
+ * synonyms and pairs of adjacent terms (`search-terms.ts`). Mistyped or unfinished query words are first corrected
+ * against the known vocabulary. A match in a title or keyword scores higher than a match in the body.
+ */
 import MiniSearch from 'minisearch';
 import SearchableMap from 'minisearch/SearchableMap';
 import { stemmer } from 'stemmer';
@@ -5,11 +10,11 @@ import { isGoodMatch, KNOWN_WORDS, searchTermsOf, splitIntoWords } from './searc
 
 /** The texts by which something is found, in all languages. */
 export interface SearchableTexts {
-  /** One for each language. */
+  /** The item's title in each language. */
   readonly titles: readonly string[];
   readonly keywords: readonly string[];
   readonly body: string;
-  /** A factor for its score. */
+  /** A multiplier for the item's score. */
   readonly weight: number;
 }
 
@@ -20,7 +25,7 @@ interface Match<Item> {
 
 const BOOST_BY_FIELD = { titles: 2, keywords: 2, body: 1 } as const;
 
-/** A pair of terms also scores through each of them. */
+/** The weight of a matching pair of terms. It is low, because each term also scores separately. */
 const PAIR_BOOST = 0.25;
 
 /** A longer query is cut, so that a pasted page cannot block the search. */
@@ -62,14 +67,17 @@ export function createTextSearch<Item>(
 
 const termsOf = (text: string): readonly string[] => searchTermsOf(splitIntoWords(text));
 
-/** From 1 to 2: a title with nothing but the query's terms comes before one that also speaks of other things. */
+/** Returns a score multiplier from 1 to 2, which grows with the share of a title's terms that are in the query. */
 function titleBoost(titles: readonly (readonly string[])[], query: ReadonlySet<string>): number {
   const shareInQuery = (terms: readonly string[]) =>
     terms.filter((term) => query.has(term)).length / Math.max(1, terms.length);
   return 1 + Math.max(0, ...titles.map(shareInQuery)) ** 2;
 }
 
-/** In letters. Shorter words are too close to each other to guess at. */
+/**
+ * The minimum word length, in letters, for each kind of correction. Shorter words are too similar to correct reliably.
+ * Words of `none` letters or more are never corrected.
+ */
 const MIN_LENGTH = { completion: 3, oneError: 5, twoErrors: 8, none: 30 } as const;
 
 /** Returns a function that replaces a mistyped or unfinished word with the likeliest one of the vocabulary. */

@@ -2,7 +2,7 @@ import type { CapabilityWords } from '../en/capabilities.js';
 import { zhCapabilityNames } from './capability-names.js';
 import { formatMs } from '../format-ms.js';
 
-/** Names are Chinese or Latin, and only Latin ones need spaces. */
+/** Inserts spaces between Chinese and Latin characters, because a capability name can be in either script. */
 const spaced = (text: string) =>
   text.replace(/(?<=\p{Script=Han})(?=\w)|(?<=\w)(?=\p{Script=Han})/gu, ' ');
 

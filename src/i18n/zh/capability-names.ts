@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Written to fit inside a sentence. */
+/** The capability names, written to fit inside a sentence. */
 export const zhCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': '空操作条目（no-op）',
   'fast-backup': '日志快速修复',

@@ -2,7 +2,10 @@ import { createTemplateDefiner, type DefinePhraseTemplates } from '../phrases.js
 
 const CHINESE = '\\u3001-\\u303f\\u4e00-\\u9fff\\uff01-\\uff5e“”';
 
-/** A space beside an inserted value only stays between Chinese characters and Latin letters or digits. */
+/**
+ * Defines Chinese templates. A space beside an inserted value is kept only between a Chinese character and a Latin
+ * letter or digit.
+ */
 export const defineChineseTemplates: DefinePhraseTemplates = createTemplateDefiner({
   gap: '',
   list: (items) =>

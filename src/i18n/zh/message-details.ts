@@ -9,7 +9,7 @@ import { formatPhrase } from '../phrases.js';
 import { defineChineseTemplates } from './grammar.js';
 import { formatMs } from '../format-ms.js';
 
-/** The rules that decide a request. */
+/** Texts for the checks that a receiver applies to a request. */
 const checkTexts = defineChineseTemplates<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm：{term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm：{term} < {currentTerm}',

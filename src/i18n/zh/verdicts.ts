@@ -1,7 +1,10 @@
 import type { VerdictPhrase } from '../describe/verdicts.js';
 import { defineChineseTemplates } from './grammar.js';
 
-/** A verdict must be read within its beat, so it has at most about 10 characters. */
+/**
+ * Texts for the servers' decisions. Each must be readable during its highlight animation, so it has at most about 10
+ * characters.
+ */
 export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'votes-yes': '同意投票',
   'votes-no': '拒绝投票',

@@ -1,4 +1,4 @@
-/** Used in headlines, and to explain why an entry is not committed. */
+/** Texts for counts of servers and voters. They are used in headlines, and to explain why an entry is not committed. */
 export const zhVoterCounts = {
   'of-nodes': '{size} 台服务器中的 {count} 个',
   'of-voters': '{size} 个投票成员中的 {count} 个',

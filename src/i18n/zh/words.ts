@@ -10,7 +10,7 @@ import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 const nameSources = (sections: string) =>
   sections.replaceAll('D§', '博士论文 §').replaceAll(', ', '、');
 
-/** The paper's field names are not translated. */
+/** The Chinese texts of the first screen. The paper's field names are not translated. */
 export const zh: Words = {
   language: 'zh',
   title: 'Raftarium：在浏览器里看 Raft 运行',

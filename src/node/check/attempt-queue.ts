@@ -13,7 +13,7 @@ export class AttemptQueue {
     const places = isAlone ? this.#limit : 1;
     await new Promise<void>((start) => {
       this.#waiting.push({ places, start });
-      // An attempt that runs alone repeats an early case, for which the report is waiting.
+      // Attempts that run alone go first, because they retry an earlier case that the report is waiting for.
       this.#waiting.sort((a, b) => b.places - a.places);
       this.#startWaiting();
     });

@@ -11,20 +11,20 @@ import { checkTexts } from './check-texts.js';
 import { NoReplyError, type NodeUnderTest, type StartNode } from './node-under-test.js';
 
 const MAX_ATTEMPTS = 6;
-/** For a failure that the machine could have caused. */
+/** The number of times that a case must fail if a slow machine could have caused the failure. */
 const FAILURES_FOR_PROOF = 3;
-/** In ms. A busy machine does not explain a longer silence. */
+/** The longest delay, in ms, that a busy machine can explain. */
 const LONGEST_STALL = 10_000;
 
 type Play = Pick<Case, 'servers' | 'dependsOnTiming' | 'play'>;
 
 interface Attempt {
   readonly outcome: CaseOutcome;
-  /** False if another attempt could end differently. */
+  /** True if the outcome is conclusive, and false if a retry could end differently. */
   readonly isFinal: boolean;
-  /** In ms. */
+  /** The duration of the attempt, in ms. */
   readonly duration: number;
-  /** In ms, if the case has measured them. */
+  /** The node's timeouts in ms, if the case measured them. */
   readonly timeouts?: readonly number[] | undefined;
 }
 
@@ -32,9 +32,12 @@ interface Attempt {
 export class CaseDecider {
   readonly #start: StartNode;
   readonly #queue: AttemptQueue;
-  /** As a candidate. The first case measures them. */
+  /** The node's election timeouts as a candidate, which the first case measures. */
   #electionTimeouts: readonly number[];
-  /** Measuring them takes time, so it starts only when a case that depends on timing fails. Empty if it failed. */
+  /**
+   * The node's election timeouts as a follower, or an empty list if measuring failed. Measuring is slow, so it starts
+   * only when a timing-dependent case fails.
+   */
   #followerTimeouts: Promise<readonly number[]> | null = null;
 
   constructor(start: StartNode, concurrency: number, electionTimeouts: readonly number[] = []) {
@@ -44,8 +47,8 @@ export class CaseDecider {
   }
 
   /**
-   * A follower may wait much longer or shorter than a candidate, so a failure that depends on timing counts only once
-   * both are measured.
+   * Runs a case, with retries if needed, and returns its outcome. A follower's timeout may differ greatly from a
+   * candidate's, so a timing-dependent failure counts only after both are measured.
    */
   async decide(testCase: Play): Promise<CaseOutcome> {
     const failureIsInDoubt = testCase.dependsOnTiming && this.#electionTimeouts.length > 0;
@@ -59,7 +62,10 @@ export class CaseDecider {
     return (await this.#repeat(testCase, await this.#followerTimeouts)).outcome;
   }
 
-  /** Returns the attempt that decides the case, or else the last one without a verdict. */
+  /**
+   * Retries a case until an attempt is conclusive, and returns that attempt. If none is, returns the last undecided
+   * attempt.
+   */
   async #repeat(
     testCase: Play,
     followerTimeouts: readonly number[] | null = null,
@@ -101,7 +107,7 @@ export class CaseDecider {
 
 const withoutVerdict = (reason: string): CaseOutcome => ({ verdict: 'undecided', reason });
 
-/** Rethrows an error that ends the whole check. */
+/** Converts the error that ended an attempt into an outcome. Rethrows errors that should end the whole check. */
 function judgeError(
   error: unknown,
   { dependsOnTiming }: Play,
@@ -123,7 +129,7 @@ function judgeError(
     return { outcome: withoutVerdict(message), isFinal: true };
   }
   if (!(error instanceof BrokenRule || error instanceof Undecided)) throw error;
-  // A process can outlive the thread that crashed, so only its output explains a silence.
+  // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
   if (error instanceof BrokenRule)
     return { outcome: broken(sentence, error.correct), isFinal: !dependsOnTiming };

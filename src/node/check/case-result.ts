@@ -2,7 +2,7 @@ import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/ra
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendReply } from '../dialect/dialect.js';
 
-/** In the order in which people write a node. */
+/** The groups of test cases, in the order in which people implement a node. */
 export const STAGES = ['votes', 'log', 'leader', 'disk'] as const;
 
 export type Stage = (typeof STAGES)[number];
@@ -46,13 +46,13 @@ export type CaseOutcome =
     }
   | {
       readonly verdict: 'undecided';
-      /** A sentence, which may name a missing option or a broken case that this one depends on. */
+      /** A sentence that says why the case is undecided, such as a missing option or a failed prerequisite case. */
       readonly reason: string;
-      /** True if the case needs an option that was not given, so that the node had no part in the outcome. */
+      /** True if the case was skipped because it needs a command-line option that was not given. */
       readonly isLeftOut?: true;
     };
 
-/** The sentence of `observed` or `reason`, without the program's output that may follow it. */
+/** Returns the sentence in `observed` or `reason`, without the program output that may follow it. */
 export const firstLineOf = (text: string): string => text.split('\n')[0] ?? '';
 
 export type CaseResult = CaseDescription & CaseOutcome;
@@ -66,7 +66,10 @@ export interface CheckOptions {
   readonly isDurable: boolean;
   /** The number of nodes that may run at once. The first case runs alone, and only listens. */
   readonly concurrency: number;
-  /** Awaited after the first case, before any verdict. It rejects if the node does not understand the checker. */
+  /**
+   * Determines the node's routes and JSON format, and rejects if the node does not understand the checker. It is
+   * awaited after the first case, before any verdict.
+   */
   readonly agreeOnLanguage?: () => Promise<void>;
   /** Called once for each case, in the order of the report. */
   readonly onResult?: (result: CaseResult) => void;

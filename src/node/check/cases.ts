@@ -7,7 +7,7 @@ import { LOG_CASES } from './cases/log-cases.js';
 import { UP_TO_DATE_CASES } from './cases/up-to-date-cases.js';
 import { VOTE_CASES } from './cases/vote-cases.js';
 
-/** In the order of the report. */
+/** All test cases, in the order of the report. */
 export const CASES: readonly Case[] = [
   FIRST_CASE,
   ...VOTE_CASES,

@@ -1,4 +1,4 @@
-/** Texts that name the latest action, and the few words about the state that follow it. */
+/** Texts that describe the latest action, and the short descriptions of the cluster's state that follow it. */
 export const zhActionHeadlines = {
   'user-killed': '你让 {nodes} 宕机。',
   'user-killed-leader': '你让领导者 {nodes} 宕机。',

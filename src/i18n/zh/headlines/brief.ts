@@ -1,4 +1,4 @@
-/** The paused headline's short titles, the reasons for each case, and Raft's rules. */
+/** Brief texts for the headline while playback is paused: titles, the reason in each case, and Raft's rules. */
 export const zhBriefHeadlines = {
   // Elections
   'denies-vote': '{node} 拒绝在任期 {term} 投票给 {candidate}',

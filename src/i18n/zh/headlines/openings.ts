@@ -1,4 +1,4 @@
-/** The questions of open episodes. */
+/** The questions that the headline asks while the outcome of an election, a write or the like is pending. */
 export const zhOpeningHeadlines = {
   'who-is-elected': '谁会当选领导者？',
   'who-takes-over': '谁来接任？',

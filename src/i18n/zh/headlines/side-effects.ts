@@ -1,4 +1,4 @@
-/** Texts about what has followed the latest action. */
+/** Texts about the consequences of the latest action. */
 export const zhSideEffectHeadlines = {
   'has-won': '{node} 赢得了任期 {term} 的选举。',
   'has-won-old-term': '{node} 赢得了任期 {term}，但更高的任期已经开始。',

@@ -8,13 +8,13 @@ export class BrokenRule extends Error {
   }
 }
 
-/** Ends a case that cannot show anything about this node. */
+/** Thrown to end a case without a verdict, because it can prove nothing about this node. */
 export class Undecided extends Error {}
 
-/** Ends a case that may work on another attempt. */
+/** Thrown to end an attempt without a verdict when a retry may succeed. */
 export class Disturbed extends Undecided {}
 
-/** Ends a case that needs a leader, unless stepping down is its aim. */
+/** Thrown when the node steps down unexpectedly during a case that needs it to be leader. */
 export class StoppedLeading extends Disturbed {
   constructor() {
     super('Your node stopped leading in the middle of the case.');

@@ -8,15 +8,24 @@ import type { TestedNode } from './tested-node.js';
  */
 export interface Case extends CaseDescription {
   readonly servers: 3 | 5;
-  /** Earlier cases. If one of them is broken, this one would only show its consequences. */
+  /**
+   * The names of prerequisite cases. If one of them fails, this case is skipped, because it would only show the
+   * consequences.
+   */
   readonly needs?: readonly string[];
-  /** True if the cases that need this one are also left out when it is undecided. */
+  /** True if the cases that depend on this one are skipped even when it is only undecided. */
   readonly mustPass?: true;
   readonly options?: readonly ('--submit' | '--durable')[];
-  /** True if a slow machine could cause a single failure. Such a case must fail several times, and never pass. */
+  /**
+   * True if a slow machine could cause a failure. Such a case counts as broken only if it fails several times without
+   * passing.
+   */
   readonly dependsOnTiming?: true;
   /** True if the case also helps with a node that does not start elections yet. */
   readonly needsOnlyReplies?: true;
-  /** Only the first case resolves with a value: the node's election timeouts in ms. */
+  /**
+   * Runs the case, and throws unless the node passes. The first case resolves with the node's election timeouts in ms,
+   * and the others with nothing.
+   */
   play(node: TestedNode, others: OtherServers): Promise<readonly number[] | void>;
 }

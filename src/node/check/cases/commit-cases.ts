@@ -49,7 +49,9 @@ async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Prom
   return term;
 }
 
-/** A node shows its commitIndex only as a leader, so the follower's rule is checked here too. */
+/**
+ * Test cases for commitment. They include the follower's rule, because a node reveals its commitIndex only as a leader.
+ */
 export const COMMIT_CASES: readonly Case[] = [
   {
     name: 'learns-commit',
@@ -91,13 +93,15 @@ export const COMMIT_CASES: readonly Case[] = [
         'S1 commits nothing',
         'S1 keeps commitIndex 0 despite leaderCommit, because the heartbeat confirmed none of its entries.',
       );
-      // It cannot be elected without the committed entries. This request was sent before they were committed.
+      // The node cannot be elected without the committed entries, so deliver a request that was sent before they were
+      // committed.
       await node.receive(late);
       const term = await node.lead(() => 'drop');
       const [first] = node.sent.appends(term) as [SentAppend];
       node.sent.show(first);
       const { leaderCommit } = first.request;
-      // Only the end of its old log is at index 1. Index 2 can also come from a node that waited until its log matched.
+      // Only index 1, the end of the node's old log, proves the bug. A correct node that waited until its log matched
+      // can report 2.
       node.expect(
         leaderCommit !== 1,
         'Your node committed an entry that differed from the leader’s. The check then elected it, because only a leader’s requests show commitIndex.',

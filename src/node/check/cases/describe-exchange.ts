@@ -1,6 +1,6 @@
 import type { CaseExchange } from '../case-result.js';
 
-/** The name and the headline of a story's stop, for a request that S1 has replied to. */
+/** Returns the name and headline of a scenario stop that describes a request and S1's reply. */
 export function describeExchange(exchange: CaseExchange): [name: string, title: string] {
   const { from } = exchange;
   const { term } = exchange.request;

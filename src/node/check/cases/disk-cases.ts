@@ -75,9 +75,11 @@ export const DISK_CASES: readonly Case[] = [
     needs: ['saves-vote', 'wins-election'],
     options: ['--durable'],
     async play(node, others) {
-      // In an early term, a node that forgot everything would vote for itself again with its first timeout.
+      // Raise the term first. In an early term, a node that lost its state would vote for itself again at its first
+      // timeout.
       for (let i = 0; i < 3; i++) await node.timeOut();
-      // Losing its own vote does no harm until it has counted that vote, so it must win with S2's alone.
+      // Forgetting its own vote is harmful only after the node has counted that vote, so make it win with only S2's
+      // vote and its own.
       const term = await node.lead(() => 'drop', ['S2']);
       node.sent.show(node.sent.appends(term)[0] as SentAppend);
       await node.restart();

@@ -3,10 +3,12 @@ import type { Case } from './case.js';
 import { gapsBetween } from './timing.js';
 import { isAppend, isVoteRequest, type SentRequest } from './node-link.js';
 
-/** In ms. */
+/** How long to wait for the node's first request, in ms. */
 const WAIT_FOR_FIRST_ELECTION = 15_000;
 
-/** Runs first, because it measures the election timeouts for all other cases. */
+/**
+ * Checks that the node starts elections. It runs first, because it measures the election timeouts for all other cases.
+ */
 export const FIRST_CASE: Case = {
   name: 'starts-elections',
   stage: 'votes',

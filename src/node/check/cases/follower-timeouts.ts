@@ -4,10 +4,13 @@ import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 const SAMPLES = 10;
-/** In ms. A candidate's quick retries say nothing about how long a follower may wait. */
+/**
+ * How long to wait, at least, for a follower to time out, in ms. A candidate's timeouts are no guide, because they may
+ * be much shorter.
+ */
 const LONGEST_WAIT = 15_000;
 
-/** The times in ms from a leader's heartbeat to the node's next election. Needs three servers. */
+/** Measures the times in ms from a leader's heartbeat to the node's next election. Needs three servers. */
 export async function measureFollowerTimeouts(
   node: TestedNode,
   others: OtherServers,

@@ -5,10 +5,10 @@ import { startWithEntries } from './log-cases.js';
 import { isAppend, isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
 import type { TestedNode } from './tested-node.js';
 
-/** A node that keeps starting elections must have ignored this many timely votes. */
+/** The number of timely votes that a node must ignore, while it keeps starting elections, before the case fails. */
 const IGNORED_VOTES_FOR_PROOF = 6;
 
-/** Counts its elections after `term` in which it got a vote well before it started the next one. */
+/** Counts the node's elections after `term` in which it got a vote well before it started the next election. */
 function countTimelyVotes(node: TestedNode, term: number): number {
   const timely = node.sent.all.filter(isVoteRequest).filter(({ request, reply, at }) => {
     const next = node.sent.firstAfter(request.term, isVoteRequest)?.at ?? Infinity;
@@ -17,7 +17,7 @@ function countTimelyVotes(node: TestedNode, term: number): number {
   return new Set(timely.map(({ request }) => request.term)).size;
 }
 
-/** Expects AppendEntries from a node whose elections reach all servers. */
+/** Delivers the node's vote requests to all servers, and expects it to become leader and send AppendEntries. */
 async function expectToLead(node: TestedNode, observed: string): Promise<void> {
   const { term } = node;
   const hasLed = () => node.sent.firstAfter(term, isAppend) !== undefined;
@@ -40,7 +40,7 @@ async function expectToLead(node: TestedNode, observed: string): Promise<void> {
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** The chance that a follower with the node's own election timeouts gives up before the next heartbeat. */
+/** Estimates the probability that a follower with these election timeouts times out before the next heartbeat. */
 function chanceOfTimeout(timeouts: readonly number[], heartbeatGaps: readonly number[]): number {
   const races = heartbeatGaps.flatMap((gap) => timeouts.map((timeout) => gap > timeout));
   return races.filter(Boolean).length / races.length;
@@ -101,7 +101,7 @@ export const LEADER_CASES: readonly Case[] = [
         `Your node’s heartbeats are about ${Math.round(quantile(gaps, 0.5))} ms apart, and as a follower it times out after about ${Math.round(usualTimeout)} ms.`,
         'Heartbeats have their own interval, well below the shortest election timeout. Otherwise followers depose a healthy leader.',
       );
-      // Late readings move single gaps, but not their mean.
+      // A late measurement changes individual gaps, but not their mean.
       if (mean(gaps) > 0.75 * mean(timeouts) && chanceOfTimeout(timeouts, gaps) > 0.05)
         throw new Disturbed('Some heartbeats were late, which could be due to this machine.');
     },
@@ -222,7 +222,7 @@ export const LEADER_CASES: readonly Case[] = [
       const term = await node.lead(() => 'deliver');
       const isRepaired = await node.reaches(term, 'S3', () => others.stateOf('S3').log.length >= 3);
 
-      // Entries after the third can only be its own no-ops.
+      // Entries after the third can only be the node's own no-ops.
       const termAt = (index: number) => [0, oldTerm, oldTerm, oldTerm][index] ?? term;
       const wrong = node.sent
         .appends(term)

@@ -4,7 +4,7 @@ import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 import { timesOutDespite } from './vote-cases.js';
 
-/** Elects S2, which gives its first entries to the node alone. Resolves with their term. */
+/** Elects S2, which replicates `count` entries to the tested node only. Resolves with their term. */
 export async function startWithEntries(
   node: TestedNode,
   others: OtherServers,
@@ -17,7 +17,7 @@ export async function startWithEntries(
   return term;
 }
 
-/** Elects S2 and then S3. Only the node and S3 know of the second term, which it resolves with. */
+/** Elects S2 and then S3, and sends S3's heartbeat to the node. Resolves with S3's term, which S2 does not know of. */
 async function replaceLeader(node: TestedNode, others: OtherServers): Promise<number> {
   others.elect('S2', node.freshTerm());
   const term = node.freshTerm();

@@ -14,12 +14,12 @@ export interface NodeLink extends Omit<
   NodeUnderTest,
   'withOutput' | 'requestVote' | 'appendEntries'
 > {
-  /** The distance from the highest term so far to one that the node's own timeouts will not reach first. */
+  /** The amount to add to the highest term so far, to get a term that the node's own elections will not reach first. */
   readonly termGap: number;
   deliver(request: RequestToNode, isReplyLost: boolean): Promise<RequestVoteReply | AppendReply>;
 }
 
-/** A delayed request can be delivered later. */
+/** What the network does with a request. A delayed request can be delivered later. */
 export type NetworkAction = 'deliver' | 'drop' | 'delay';
 
 /** A request from the node. `reply` is set when a reply is on its way back. */
@@ -40,7 +40,7 @@ export const isAppend = (sent: SentRequest): sent is SentAppend => sent.path ===
 export const lastIndexOf = ({ request }: SentAppend): number =>
   request.prevLogIndex + request.entries.length;
 
-/** A reply of our own servers, without the fields that Figure 2 lacks. */
+/** Strips the fields that are not in Figure 2 from a simulated server's reply. */
 export function toFigure2Reply(
   reply: RequestVoteReply | AppendReply,
 ): RequestVoteReply | AppendReply {
