@@ -7,11 +7,14 @@ import type { StartNode } from './node-under-test.js';
 
 interface Decision {
   readonly outcome: CaseOutcome;
-  /** The title of the case that must be fixed before those that need this one can run. */
+  /** The title of the case that blocks this case's dependents until it is fixed, or null if they can run. */
   readonly obstacle: string | null;
 }
 
-/** Decides all cases. If a node cannot be started, it rejects with that error once all other nodes have stopped. */
+/**
+ * Runs all test cases and returns their results. If a node cannot be started, rejects with that error once all other
+ * nodes have stopped.
+ */
 export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
   const decisions = new Map<string, Promise<Decision>>();
   const decider = new CaseDecider(start, options.concurrency);

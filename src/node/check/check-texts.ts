@@ -8,14 +8,14 @@ const ADDRESS_ADVICE =
   'It must take its address from RAFT_LISTEN, or from {listen}, {port} or {all} in the command.';
 const MAX_QUOTED_CHARS = 200;
 
-/** A body on one line. */
+/** Formats an HTTP body as one line, truncated if it is long. */
 function quote(text: string): string {
   const line = text.trim().replaceAll(/\s+/g, ' ');
   if (line === '') return '(empty)';
   return line.length > MAX_QUOTED_CHARS ? `${line.slice(0, MAX_QUOTED_CHARS)}…` : line;
 }
 
-/** A web framework's error page starts with markup, which is not worth quoting. */
+/** Returns true if a body starts with markup, like a web framework's error page, which is not worth quoting. */
 const isHtml = (body: string) => body.trimStart().startsWith('<');
 
 export const checkTexts = {

@@ -25,7 +25,10 @@ export async function simulateCase(testCase: Case) {
   return { origin: others.script.origin, notes: others.notes, checkedAt, endsAt: node.now };
 }
 
-/** The run of a broken case with a correct server in the node's place. It ends where the node did something else. */
+/**
+ * Builds a scenario that replays a failed case with a correct server in the node's place. It ends at the point where
+ * the user's node behaved differently.
+ */
 export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDocument> {
   const testCase = CASES.find(({ name }) => name === failure.name) as Case;
   const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
@@ -52,7 +55,9 @@ export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDo
   };
 }
 
-/** Leaves out repetitions, and notes that the next one replaces at once. */
+/**
+ * Selects the notes that become scenario stops. It skips repetitions, and keeps only the last of simultaneous notes.
+ */
 function selectStops(notes: readonly StoryNote[]): StoryNote[] {
   return notes
     .filter(({ name }, i) => name !== notes[i - 1]?.name || name !== notes[i - 2]?.name)

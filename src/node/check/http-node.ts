@@ -18,7 +18,7 @@ import { ProgramError, type NodeProcess, type PeerRequest } from './node-process
 import { NoReplyError, type NodeCall, type NodeUnderTest } from './node-under-test.js';
 import type { Translator } from './translator.js';
 
-/** Shared by all nodes of one check. */
+/** The state shared by all node processes of one check. */
 export interface HttpNodeContext {
   readonly translator: Translator;
   readonly routes: NamedRoutes;
@@ -30,7 +30,7 @@ export interface HttpNodeContext {
 const WRONG_SUBMIT_STATUSES = new Set([400, 404, 405, 415, 422]);
 const MAX_NOTES = 5;
 
-/** A user's process, as the cases see it. */
+/** Implements `NodeUnderTest` for a process of the user's program, over HTTP. */
 export class HttpNode implements NodeUnderTest {
   readonly #process: NodeProcess;
   readonly #context: HttpNodeContext;
@@ -61,7 +61,10 @@ export class HttpNode implements NodeUnderTest {
     return performance.now();
   }
 
-  /** Rejects if the program has crashed, or has sent something unreadable. */
+  /**
+   * Waits for the node's next request, for at most `ms`. Rejects if the program has crashed or sent something
+   * unreadable.
+   */
   async waitForCall(ms: number): Promise<void> {
     if (this.#failure === null) {
       // After a pause of this process, timers run before the sockets are read. The immediate runs after both.
@@ -113,7 +116,7 @@ export class HttpNode implements NodeUnderTest {
     if (this.#failure !== null) throw this.#failure;
     const { translator } = this.#context;
     const { route, body } = translator.writeRequest(request, this.#process.addresses);
-    // The probes have shown the names of the reply's fields.
+    // A missing field can be read as false, because the probes have confirmed the names of the reply's fields.
     return this.#process.call(route, body, (reply) =>
       translator.remember(read(reply, true), reply),
     );
@@ -164,7 +167,7 @@ export class HttpNode implements NodeUnderTest {
   }
 }
 
-/** Returns false if the caller has hung up, or already has a reply. */
+/** Sends a JSON response. Returns false if the connection is closed or the response was already sent. */
 function sendJson(response: ServerResponse, body: JsonObject): boolean {
   if (response.destroyed || response.writableEnded) return false;
   response.setHeader('Content-Type', 'application/json').end(JSON.stringify(body));

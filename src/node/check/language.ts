@@ -10,20 +10,23 @@ import {
 } from '../dialect/dialect.js';
 import { NO_EXTRAS, type ReplyExtras } from './reply-extras.js';
 
-/** Everything that the checker must know to talk to a program. */
+/** A program's wire protocol: its routes, JSON format and extra fields. */
 export interface Language {
   readonly dialect: Dialect;
   readonly entries: EntryFormat;
   readonly voteRoute: string;
   readonly appendRoute: string;
-  /** Null if heartbeats have no route of their own. */
+  /** The separate route for heartbeats, or null if they use `appendRoute`. */
   readonly heartbeatRoute: string | null;
   /** Constant fields beyond Figure 2, such as `"preVote": false` or `"type": "AppendEntries"`. */
   readonly voteTags: JsonObject;
   readonly appendTags: JsonObject;
   readonly voteExtras: ReplyExtras;
   readonly successExtras: ReplyExtras;
-  /** From a node with an empty log. Such a hint is safe for any follower: the leader starts from the first entry. */
+  /**
+   * The extra fields of a rejection, learned from a node with an empty log. Such a hint is safe for any follower,
+   * because the leader restarts from the first entry.
+   */
   readonly rejectionExtras: ReplyExtras;
 }
 
@@ -40,7 +43,10 @@ export const DEFAULT_LANGUAGE: Language = {
   rejectionExtras: NO_EXTRAS,
 };
 
-/** A route for heartbeats may ignore the log, so it gets only those that say nothing about the log. */
+/**
+ * Returns the route for a request. A heartbeat route may ignore the log, so it is used only for requests with no
+ * entries and a prevLogIndex of 0.
+ */
 export function routeFor(request: RequestVote | AppendEntries, language: Language): string {
   if (!('entries' in request)) return language.voteRoute;
   const concernsLog = request.entries.length > 0 || request.prevLogIndex > 0;

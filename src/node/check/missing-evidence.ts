@@ -2,13 +2,13 @@ import type { CaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
-/** The undecided cases, apart from those that the options leave out. */
+/** Returns the undecided cases, except those skipped because of a missing option. */
 export const openCasesOf = (results: readonly CaseResult[]): readonly CaseResult[] =>
   results.filter((result) => result.verdict === 'undecided' && !result.isLeftOut);
 
 const REPLY_CASES = new Set(CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name));
 
-/** The reason why a node that broke no rule has still not passed, or null. */
+/** Returns the reason why a node that broke no rule still cannot pass, or null if there is none. */
 export function findMissingEvidence(
   results: readonly CaseResult[],
   { isStrict }: { readonly isStrict: boolean },

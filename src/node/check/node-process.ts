@@ -11,7 +11,7 @@ import { checkTexts } from './check-texts.js';
 import { parseBody, UnreadableBodyError, type JsonObject } from '../dialect/dialect.js';
 import { NoReplyError } from './node-under-test.js';
 
-/** Ends the check, because the program does not keep to the contract. The message says how. */
+/** Thrown to end the check when the program does not meet the checker's requirements. The message says which. */
 export class ProgramError extends Error {}
 
 /** A request from the node to the server with the id `peer`. */
@@ -23,9 +23,9 @@ export interface PeerRequest {
   readonly response: ServerResponse;
 }
 
-/** Leaves time to compile, as `go run` does. */
+/** The time limit for starting the program. It allows for compilation, as with `go run`. */
 const START_TIMEOUT_MS = 60_000;
-/** A node that calls its peers has started, so its port must open soon. */
+/** The time limit for a node to open its port after its first request to a peer, which shows that it has started. */
 const LISTEN_AFTER_CALL_MS = 5000;
 const REPLY_TIMEOUT_MS = 5000;
 const NO_ROUTE_STATUSES = new Set([404, 405, 501]);
@@ -34,7 +34,7 @@ const CRASH_OUTPUT_MS = 250;
 
 /** The user's program as the server with id 0, and a listener on loopback for each of the other servers. */
 export class NodeProcess {
-  /** By id. */
+  /** The addresses of all servers, indexed by id. */
   readonly addresses: readonly string[];
   onRequest: (request: PeerRequest) => void = ({ response }) => void response.destroy();
   /** Called when the program ends by itself. */
@@ -44,12 +44,12 @@ export class NodeProcess {
   readonly #own: ReservedAddress;
   readonly #peers: readonly Server[];
   #program: UserProgram | null = null;
-  /** Stays after a kill, for its output. */
+  /** The most recently started program. It is kept after a kill, so that its output stays available. */
   #lastProgram: UserProgram | null = null;
   #listenDeadline = 0;
   #isClosed = false;
 
-  /** Its data folder is a new one inside `folder`. */
+  /** Opens the peers' listeners, reserves the node's address, and creates its data folder inside `folder`. */
   static async create(command: readonly string[], servers: number, folder: string) {
     const peers = Array.from({ length: servers - 1 }, () =>
       createServer({ keepAliveTimeout: 0, noDelay: true }).listen(0, '127.0.0.1'),
@@ -121,13 +121,16 @@ export class NodeProcess {
     this.#own.release();
   }
 
-  /** Each request has its own connection, because a node may close an idle one at any time. */
+  /**
+   * Posts JSON to the node. Each request has its own connection, because a node may close an idle connection at any
+   * time.
+   */
   post(path: string, body: string) {
     const url = new URL(`http://${this.#own.address}${path}`);
     return postJsonWithTimeout(url, body, { Connection: 'close' }, REPLY_TIMEOUT_MS);
   }
 
-  /** Sends an RPC and returns what `read` makes of the reply. Rejects with a `NoReplyError`. */
+  /** Sends an RPC and parses the reply with `read`. Rejects with a `NoReplyError` if there is no usable reply. */
   async call<T>(path: string, body: JsonObject, read: (reply: JsonObject) => T): Promise<T> {
     const result = await this.post(path, JSON.stringify(body));
     if ('failure' in result) {
@@ -139,7 +142,7 @@ export class NodeProcess {
     if (NO_ROUTE_STATUSES.has(status))
       throw new NoReplyError('no-route', checkTexts.noRoute(path, status));
     try {
-      // Some nodes say no with an error status and a whole reply.
+      // Parse the body whatever the status, because some nodes send a valid rejection with an HTTP error status.
       return read(parseBody(text));
     } catch (error) {
       if (!(error instanceof UnreadableBodyError)) throw error;

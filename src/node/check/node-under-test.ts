@@ -11,9 +11,9 @@ export const TESTED_SERVER = 'S1';
  */
 export interface NodeUnderTest {
   now(): number;
-  /** Resolves after the node's next call has been passed on, or after `ms` if there is none. */
+  /** Resolves after the node's next request has been passed to `onCall`, or after `ms` if there is none. */
   waitForCall(ms: number): Promise<void>;
-  /** Both requests reject with a `NoReplyError`. */
+  /** Sends the RPC to the node. Like `appendEntries`, it rejects with a `NoReplyError` if there is no usable reply. */
   requestVote(request: RequestVote): Promise<RequestVoteReply>;
   appendEntries(request: AppendEntries): Promise<AppendReply>;
   /** Sends a client's command, and does not wait for the result. */
@@ -40,7 +40,7 @@ interface Call<Path, Request, Reply> {
   readonly request: Request;
   /** The time of arrival, by the clock of `NodeUnderTest.now`. */
   readonly at: number;
-  /** Can be called at any later time. Returns false if the node has hung up. */
+  /** Sends the reply, which can be done at any later time. Returns false if the node has closed the connection. */
   reply(body: Reply): boolean;
   /** Closes the connection without a reply. */
   drop(): void;

@@ -12,7 +12,7 @@ import { agreeOnLanguage } from './probes/agree-on-language.js';
 import type { WithFreshNode } from './probes/probe.js';
 import { Translator } from './translator.js';
 
-/** The user's options about the program's language. */
+/** The routes and the sample entry that the user gave on the command line. */
 export interface LanguageHints {
   readonly routes?: NamedRoutes;
   readonly sampleEntry?: JsonObject | undefined;
@@ -40,7 +40,10 @@ export class ProgramUnderTest implements HttpNodeContext {
     deleteFolderOnExit(this.#folder);
   }
 
-  /** The first case only listens, which shows the node's dialect. The probes use that dialect, so they come next. */
+  /**
+   * Starts a fresh process for a case. The probes run before the second process, because they use the dialect that the
+   * first case learns by listening.
+   */
   readonly startNode: StartNode = async (servers, onCall) => {
     if (this.#processes.length > 0) await this.agreeOnLanguage();
     return this.#start(servers, (process) => new HttpNode(process, this, onCall));
@@ -50,7 +53,10 @@ export class ProgramUnderTest implements HttpNodeContext {
   readonly agreeOnLanguage = (): Promise<void> =>
     (this.#probing ??= agreeOnLanguage(this.#withFreshNode, this, this.#sampleEntry));
 
-  /** The first process had the time to start elections, so its output may say why it sent none. */
+  /**
+   * Appends the first process's output to a sentence. That process had time to start elections, so its output may
+   * explain why it did not.
+   */
   withFirstOutput(sentence: string): string {
     return this.#processes[0]?.withOutput(sentence) ?? sentence;
   }

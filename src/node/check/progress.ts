@@ -17,12 +17,12 @@ export class CheckProgress {
     this.#print = print;
   }
 
-  /** Results must come in the order of the cases. */
+  /** Prints a case's result. Results must be passed in the order of the cases. */
   show(result: CaseResult): void {
     if (result.stage !== CASES[this.#finished - 1]?.stage)
       this.#print(checkTexts.stages[result.stage]);
     this.#printRow(checkTexts.verdicts[result.verdict], result.title);
-    // In a slow check, the report with the reasons is minutes away.
+    // In a slow check, print the reason now, because the final report is minutes away.
     if (result.verdict === 'undecided' && this.#isSlow)
       this.#explainOnce(firstLineOf(result.reason));
     this.#finished++;

@@ -19,7 +19,7 @@ export interface ReplySample {
 const FIGURE_2_FIELDS = new Set(['term', 'success', 'votegranted']);
 const SENDER_FIELD = /id$|^(?:from|src|sender|node|server|peer|follower|voter)$/;
 
-/** The numbers of a request that a field of its reply may follow. */
+/** Returns the numbers in a request from which an extra reply field may be derived. */
 function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
   if (!('entries' in request)) return [request.term];
   const { term, prevLogIndex, entries } = request;
@@ -27,8 +27,9 @@ function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
 }
 
 /**
- * Each number of `numbersOf` must change by a different amount between the two samples. A field that changes by the same
- * amount follows that number, and any other field is constant. `ownId` is the id of the node that replied.
+ * Infers from two sample replies how to generate the node's extra reply fields. Each number of `numbersOf` must change
+ * by a different amount between the samples. A field that changes by the same amount is derived from that number, and
+ * any other field is constant. `ownId` is the id of the node that replied.
  */
 export function learnReplyExtras(
   first: ReplySample,

@@ -26,7 +26,7 @@ export function verdictOf(report: CheckReport): 'passed' | 'broken' | 'unchecked
   return brokenCasesOf(report).length > 0 ? 'broken' : 'passed';
 }
 
-/** `storyFiles` are by the name of the case. */
+/** Formats the report for the terminal. `storyFiles` maps the name of each failed case to its scenario file. */
 export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string, string>): string {
   const [first, ...others] = brokenCasesOf(report);
   const decided = report.results.filter(({ verdict }) => verdict !== 'undecided').length;
@@ -92,7 +92,7 @@ function formatExchanges({ exchanges }: BrokenCase, { translator }: CheckReport)
 
 const MAX_TITLES_PER_REASON = 4;
 
-/** Cases with the same reason share it. */
+/** Lists the undecided cases, grouped by reason. */
 function formatUndecided(results: readonly CaseResult[]): readonly string[] {
   const undecided = results.filter((result) => result.verdict === 'undecided');
   return [...new Set(undecided.map(({ reason }) => firstLineOf(reason)))].flatMap((sentence) => {
@@ -114,7 +114,7 @@ function formatTotals(results: readonly CaseResult[]): readonly string[] {
   });
 }
 
-/** Scripts read this, so each field is named here, and pinned in tests/compat. */
+/** Builds the `--json` report. Scripts read it, so each field is named explicitly here and pinned in tests/compat. */
 export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, unknown>): object {
   const { results, problem, notes, translator } = report;
   const detailsOf = (result: CaseResult) => {

@@ -20,9 +20,9 @@ export interface WireRequest {
   readonly body: JsonObject;
 }
 
-/** Reads and writes bodies in one program's language, and remembers each as it was sent. */
+/** Translates RPC bodies to and from one program's JSON format, and remembers the wire form of each. */
 export class Translator {
-  /** The program's first RequestVote changes it, and the probes complete it. */
+  /** The program's routes and JSON format, learned from its first RequestVote and completed by the probes. */
   language: Language = DEFAULT_LANGUAGE;
   #isProbed = false;
   /** The first request of each kind that the program has sent. */
@@ -40,7 +40,7 @@ export class Translator {
     this.#isProbed = true;
   }
 
-  /** `listen` is the sender's address. Throws an `UnreadableBodyError`. */
+  /** Parses a request from the program, whose address is `listen`. Throws an `UnreadableBodyError` if it is invalid. */
   readRequest(
     kind: 'pre-vote' | 'vote' | 'append',
     sent: WireRequest,
@@ -52,7 +52,7 @@ export class Translator {
       this.heard[request.entries.length > 0 ? 'entries' : 'heartbeat'] ??= sent;
       return this.#rememberRequest(request, sent);
     }
-    // Only the first request counts, because the node's log is still empty then.
+    // Learn the dialect from the first request only, because the node's log is still empty then.
     const isFirst = this.heard.vote === undefined && this.heard[kind] === undefined;
     if (isFirst && !this.#isProbed) {
       const dialect = learnDialect(body, listen);
@@ -87,7 +87,7 @@ export class Translator {
     return body;
   }
 
-  /** Returns `message`. */
+  /** Records `body` as the wire form of `message`, and returns `message`. */
   remember<T extends object>(message: T, body: JsonObject): T {
     this.#bodies.set(message, body);
     return message;

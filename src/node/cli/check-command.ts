@@ -28,7 +28,9 @@ import { parseRouteOptions, ROUTE_OPTIONS } from './route-options.js';
 
 const EXIT_CODES = { passed: 0, broken: 1, unchecked: 2 };
 
-/** The cases mostly wait for the node's timers, so this does not depend on the number of cores. */
+/**
+ * The number of nodes that run at once. The cases mostly wait for timers, so it does not depend on the number of cores.
+ */
 const CONCURRENT_NODES = 4;
 
 const SLOW_START_MS = 5000;
@@ -50,7 +52,9 @@ interface CheckArguments {
   readonly isJson: boolean;
 }
 
-/** Returns the exit code. Progress goes to standard error, and the report to standard output. */
+/**
+ * Runs `raftarium check` and returns the exit code. Progress goes to standard error, and the report to standard output.
+ */
 export async function runCheckCommand(
   args: readonly string[],
   { out, err }: CliOutput,
@@ -74,7 +78,7 @@ export async function runCheckCommand(
   return EXIT_CODES[verdictOf(report)];
 }
 
-/** Returns null for `--help`. */
+/** Parses the command line. Returns null for `--help`. */
 function parseCheckArguments(args: readonly string[]): CheckArguments | null {
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   const command = args.slice(end + 1);
@@ -137,7 +141,7 @@ async function checkProgram(
   return { results, problem, notes, translator: program.translator };
 }
 
-/** Scenario files, by the name of the case. */
+/** Builds the scenario JSON for each failed case, keyed by the case's name. */
 async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, unknown>> {
   const stories = new Map<string, unknown>();
   for (const failure of brokenCasesOf(report))
@@ -145,7 +149,7 @@ async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, unkno
   return stories;
 }
 
-/** Returns the files' paths. They outlast the command, in a temporary folder. */
+/** Writes the scenarios to a temporary folder, which is kept after exit, and returns their paths. */
 function saveStories(stories: ReadonlyMap<string, unknown>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   if (stories.size === 0) return files;

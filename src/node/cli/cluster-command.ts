@@ -98,7 +98,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   return 0;
 }
 
-/** Nodes that `--members` does not list wait to be added. */
+/** Sets `joins` on the nodes that `--members` does not list. They wait to be added to the cluster. */
 function markJoiningNodes(
   endpoints: readonly NodeEndpoint[],
   list: string | undefined,

@@ -10,7 +10,7 @@ const options = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** More than ten heartbeats. */
+/** How long a leader must last to count as stable. This is more than ten heartbeats. */
 const STABLE_LEADER_MS = 1500;
 
 /**

@@ -40,12 +40,12 @@ const options = {
   language: { type: 'string' },
 } as const;
 
-/** Returns the exit code. */
+/** Runs `raftarium judge` and returns the exit code. */
 export async function runJudgeCommand(args: readonly string[], output: CliOutput): Promise<number> {
   try {
     return await judgeArguments(args, output);
   } catch (error) {
-    // Uncaught, it would exit with 1, which means that the run is wrong.
+    // An uncaught error would exit with 1, which means that the recorded run is wrong.
     output.err(error instanceof Error ? (error.stack ?? error.message) : String(error));
     return EXIT_UNREADABLE;
   }
@@ -73,7 +73,7 @@ async function judgeArguments(args: readonly string[], { out, err }: CliOutput):
   return isConsistent ? EXIT_CORRECT : EXIT_INCORRECT;
 }
 
-/** A name in a file must not look like a line of the report. */
+/** Escapes line breaks, so that a name from a file cannot look like a line of the report. */
 const asOneLine = (text: string) => text.replaceAll('\n', '\\n');
 
 const parseLanguage = (name = 'en'): Language | null =>

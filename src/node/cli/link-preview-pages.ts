@@ -22,7 +22,7 @@ export function renderLessonPage(html: string, { title, watch }: LessonLinkPrevi
   return renderNestedPage(html, { title: title.en, about: watch.en });
 }
 
-/** Adapts the page to an address two folders below the site's root. */
+/** Adapts the page's HTML to a URL two folders below the site's root, and sets its title and description. */
 export function renderNestedPage(
   html: string,
   texts: Readonly<Record<'title' | 'about', string>>,
@@ -33,7 +33,7 @@ export function renderNestedPage(
     .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
 }
 
-/** `title` and `description` must already be escaped. */
+/** Sets the description and adds Open Graph tags. `title` and `description` must already be HTML-escaped. */
 export function addLinkPreviewTags(html: string, title: string, description: string): string {
   const tags = [
     ['name', 'description', description],

@@ -34,11 +34,11 @@ import type { CliOutput } from './output.js';
 const EXIT_ANSWERED = 0;
 const EXIT_BAD_ARGUMENTS = 2;
 
-/** `parseArgs` would also take `- | 1 | 1` for an option. */
+/** Returns true for a command-line option. `parseArgs` is not used, because it would treat `- | 1 | 1` as an option. */
 const isOption = (arg: string) => /^(?:--|-h|--[a-z].*)$/.test(arg);
 const OPTIONS = new Set(['--', '--json', '--help', '-h']);
 
-/** Returns the exit code. */
+/** Runs `raftarium logs` and returns the exit code. */
 export function runLogsCommand(args: readonly string[], { out, err }: CliOutput): number {
   const refuse = (sentence: string) => {
     err(sentence);

@@ -13,9 +13,9 @@ import type { CliOutput } from './output.js';
 
 /* The entry point of `raftarium`, and of `npm run judge`, `npm run cluster` and so on in a checkout. */
 
-/** This file as it was built. A cluster starts its nodes with it. */
+/** The path of this script after the build. A cluster runs it to start each node. */
 const CLI_FILE = fileURLToPath(import.meta.url);
-/** The built page, which only the package has. */
+/** The folder of the built page, which exists only in the npm package. */
 const PAGE_FOLDER = join(import.meta.dirname, 'page');
 /** The first port tried for the page. Nodes start from 7001. */
 const PAGE_PORT = 4747;
@@ -23,7 +23,7 @@ const PAGE_PORT = 4747;
 /** Resolves with the exit code. Servers that it has started keep the process running. */
 type Subcommand = (args: readonly string[]) => Promise<number>;
 
-/** Each is loaded on demand, so that a node starts without the simulator and its texts. */
+/** The subcommands by name. Each is imported on demand, so that a node starts without the simulator and its texts. */
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   async cluster(args) {
     const separator = args.indexOf('--');
@@ -49,7 +49,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
   async check(args) {
     const { runCheckCommand } = await import('./check-command.js');
-    // The user's program is ended by a watchdog. A handler keeps a signal from arriving before that has started.
+    // A watchdog kills the user's program when we exit. These handlers keep a signal from ending this process before
+    // the watchdog has started.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
       process.on(signal, () => process.exit(128 + constants.signals[signal]));
     return runCheckCommand(args, openOutput());
@@ -134,7 +135,7 @@ async function servePageFor(args: readonly string[]): Promise<readonly string[]>
   if (!needsPage || !existsSync(PAGE_FOLDER)) return args;
   const { serveBuiltPage } = await import('./serve-page.js');
   const { server, url } = await serveBuiltPage(PAGE_FOLDER, PAGE_PORT);
-  // The page is served as long as the nodes run.
+  // The page's server must not keep the process alive after the nodes have stopped.
   server.unref();
   return [...args, '--page', url.href];
 }
@@ -146,7 +147,7 @@ function openOutput(): CliOutput {
 }
 
 async function main(args: readonly string[]): Promise<void> {
-  // A server keeps running when the reader of its output has gone.
+  // Ignore write errors, so that a server keeps running when its output pipe is closed.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   const [name = '', ...subcommandArgs] = args;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;

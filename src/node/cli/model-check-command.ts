@@ -52,10 +52,10 @@ const EXIT_BAD_ARGUMENTS = 2;
 
 const [, MAX_NODES] = SETTING_LIMITS.nodes;
 
-/** Seven servers expose a quorum of a fixed size that happens to work with five. */
+/** The default cluster sizes. They include seven, which exposes a hard-coded quorum that happens to work with five. */
 const DEFAULT_SIZES = clusterSizesWith(7).join();
 
-/** Returns the exit code. */
+/** Runs `raftarium survives` and returns the exit code. */
 export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
   const parsed = parseArguments(args, options, err);
   if (parsed === null) return EXIT_BAD_ARGUMENTS;

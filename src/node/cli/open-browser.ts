@@ -6,12 +6,12 @@ const OPEN_COMMANDS: Partial<Record<NodeJS.Platform, readonly [string, ...string
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** Opens an address in the user's browser. Does nothing on a server without a display. */
+/** Opens a URL in the user's browser. Does nothing on Linux without a display. */
 export function openInBrowser({ href }: URL): void {
   if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;
   const [command, ...args] = OPEN_COMMANDS[platform] ?? ['xdg-open'];
   const browser = spawn(command, [...args, href], { stdio: 'ignore', detached: true });
-  // Without a browser, the printed address is enough.
+  // Ignore a missing browser, because the URL is also printed.
   browser.on('error', () => undefined);
   browser.unref();
 }

@@ -1,7 +1,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import type { CliOutput } from './output.js';
 
-/** For commands with positional arguments. Prints the problem and returns null if they cannot be read. */
+/** Parses options and positional arguments. If they are invalid, prints the problem and returns null. */
 export function parseArguments<Options extends NonNullable<ParseArgsConfig['options']>>(
   args: readonly string[],
   options: Options,

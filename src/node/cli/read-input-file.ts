@@ -29,7 +29,7 @@ export async function readInputFile(name: string): Promise<InputFileResult> {
   }
 }
 
-/** The paths of the recordings in a folder; null if the name is not that of a readable folder. */
+/** Returns the paths of the recordings in a folder, or null if `folder` is not a readable folder. */
 export function listRecordingsInFolder(folder: string): readonly string[] | null {
   if (folder === STDIN_FILE_NAME) return null;
   const path = resolveUserPath(folder);
@@ -40,7 +40,7 @@ export function listRecordingsInFolder(folder: string): readonly string[] | null
     });
     return selectRecordings(files).map(({ name }) => join(folder, name));
   } catch {
-    // Reading it as a file gives the reason.
+    // The caller then reads the path as a file, which reports any error.
     return null;
   }
 }

@@ -17,14 +17,14 @@ import { Disturbed, Undecided } from './case-errors.js';
 /* Times in ms. */
 const TICK = 5;
 const LATENCY = 3 * TICK;
-/** Longer than any case. */
+/** A duration in ms that is longer than any case. */
 const FOREVER = 60_000;
 export const SIMULATED_ELECTION_TIMEOUT = [400, 500] as const;
 
-/** Each term takes a simulated timeout, so a node's terms must stay within reach. */
+/** The most terms by which a simulated server may be advanced at once. Each term costs one simulated timeout. */
 const MAX_TIMEOUTS = 500;
 
-/** Something that has just happened, for the story of a case. */
+/** A description of an event in a case. It can become a stop in the scenario that explains a failure. */
 export interface StoryNote {
   readonly at: number;
   readonly name: string;
@@ -32,8 +32,9 @@ export interface StoryNote {
 }
 
 /**
- * The correct servers around the tested node, in the simulator. Their clocks are slow, so they act only when a case
- * tells them to, and their requests are lost unless the case delivers them. S1 is down until a story starts it.
+ * The simulated, correct peers of the tested node. Their clocks are slow, so they act only when a case makes them, and
+ * their requests are dropped unless the case delivers them. The simulated S1 stays down unless `SimulatedLink` starts
+ * it.
  */
 export class OtherServers {
   readonly script: ScriptRecorder;
@@ -96,9 +97,12 @@ export class OtherServers {
     );
   }
 
-  // Requests to the tested node. Each is lost unless it is received or delayed at once.
+  // Requests to the tested node. Each is dropped unless the case immediately passes it to `receive` or `delay`.
 
-  /** A server that is already a candidate in `term` asks again. */
+  /**
+   * Makes a server request the node's vote in `term`. If it is already a candidate in that term, it repeats its
+   * request.
+   */
   voteRequest(candidate: NodeId, term: number): VoteExchange {
     const requests =
       this.stateOf(candidate).candidacy?.term === term
@@ -111,7 +115,7 @@ export class OtherServers {
     return requestToNode(this.#requestsAfter({ do: 'beat', node: leader })) as AppendExchange;
   }
 
-  /** The entries from the leader's nextIndex on. */
+  /** Makes a leader send the node its entries from nextIndex to `upTo`, and returns the request. */
   entries(leader: NodeId, upTo: number = this.stateOf(leader).log.length): AppendExchange {
     const command = { do: 'send', from: leader, to: TESTED_SERVER, upTo } as const;
     return requestToNode(this.#requestsAfter(command)) as AppendExchange;
@@ -139,19 +143,21 @@ export class OtherServers {
     return this.script.world.exchanges.find((one) => one.id === id && isInFlight(one));
   }
 
-  /** Keeps a request from arriving until it is admitted. */
+  /** Keeps a request from arriving until `admit` is called for it. */
   hold({ id }: Exchange): void {
     this.#routed.add(id);
     this.script.do({ do: 'delay', exchange: id, by: FOREVER });
   }
 
-  /** Lets a request arrive, also a delayed one. */
+  /** Lets a request arrive, even if it was delayed. */
   admit({ id }: Exchange): void {
     if (this.#routed.has(id)) this.script.do({ do: 'deliver', exchange: id });
     this.#routed.add(id);
   }
 
-  /** Lets a few ms pass. */
+  /**
+   * Routes the simulated S1's new requests, drops other unhandled requests, and advances the simulation by `TICK` ms.
+   */
   tick(): void {
     for (const exchange of this.script.world.exchanges) {
       if (exchange.phase !== 'request' || this.#routed.has(exchange.id)) continue;
@@ -170,12 +176,15 @@ export class OtherServers {
     return result?.reply ?? null;
   }
 
-  /** Describes the last millisecond that is over. */
+  /** Records a note about what has just happened, dated to the last completed millisecond. */
   note(name: string, title: string): void {
     this.notes.push({ at: this.script.now - 1, name, title });
   }
 
-  /** Returns the requests for `term`. A leader must restart first, because it has no election timer. */
+  /**
+   * Makes a server a candidate in `term`, and returns its vote requests. A leader is restarted first, because it has no
+   * election timer.
+   */
   #startElection(id: NodeId, term: number): readonly Exchange[] {
     const { currentTerm, leadership } = this.stateOf(id);
     if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');

@@ -3,7 +3,7 @@ import { isAppend, type NetworkAction, type SentAppend, type SentRequest } from 
 
 const EXCHANGES_IN_REPORT = 8;
 
-/** The requests that the tested node has sent, and the network's way of treating the next ones. */
+/** Records the requests that the tested node sends, and delivers, drops or delays each according to `actionFor`. */
 export class SentRequests {
   readonly all: SentRequest[] = [];
   highestTerm = 0;
@@ -37,13 +37,15 @@ export class SentRequests {
     return this.all.filter(isAppend).filter(({ request }) => request.term === term);
   }
 
-  /** Puts an exchange in either direction at the end of the evidence. */
+  /** Adds a request to or from the node to the evidence for the report, or moves it to the end. */
   show(exchange: CaseExchange): void {
     this.#shown.delete(exchange);
     this.#shown.add(exchange);
   }
 
-  /** The last exchanges that matter. Of identical ones, only the first is kept. */
+  /**
+   * Returns the last few exchanges passed to `show`, for the report. Of identical exchanges, only the first is kept.
+   */
   evidence(): CaseExchange[] {
     const exchanges = [...this.#shown].map(
       ({ from, to, path, request, reply }) => ({ from, to, path, request, reply }) as CaseExchange,

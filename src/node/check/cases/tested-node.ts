@@ -22,15 +22,20 @@ import type { SentRequests } from './sent-requests.js';
 
 type ReplyTo<Request> = Request extends VoteExchange ? RequestVoteReply : AppendReply;
 
-/** The exchanges with a follower after which a leader has had every chance to act. */
+/** The number of round trips with a follower after which a leader has had every chance to act. */
 const ROUNDS = 20;
 
 /** The node under test, with the steps that cases have in common. Times are in ms. */
 export class TestedNode {
   readonly sent: SentRequests;
-  /** The times between its elections when nobody replies. The first case measures them for all others. */
+  /**
+   * The intervals between the node's elections when no peer replies. The first case measures them for all other cases.
+   */
   readonly #electionTimeouts: readonly number[];
-  /** The times from a heartbeat to its next election. Null until they are measured, and empty if that failed. */
+  /**
+   * The times from a heartbeat to the node's next election. This is null until they are measured, and empty if
+   * measuring failed.
+   */
   readonly #followerTimeouts: readonly number[] | null;
   /** Called before each expectation, with its sentence about correct Raft. */
   onExpectation: (correct: string) => void = () => {};
@@ -81,19 +86,22 @@ export class TestedNode {
     return quantile(this.#allTimeouts, 1);
   }
 
-  /** Gives up if they could not be measured. Until they are, a candidate's timeouts stand in for them. */
+  /**
+   * Returns the node's timeouts as a follower, or its timeouts as a candidate until those are measured. Throws
+   * `Undecided` if measuring failed.
+   */
   requireFollowerTimeouts(): readonly number[] {
     if (this.#followerTimeouts?.length === 0)
       throw new Undecided('The checker could not measure how long your node waits as a follower.');
     return this.#followerTimeouts ?? this.#electionTimeouts;
   }
 
-  /** Enough time for anything that a node does by itself. */
+  /** The default time limit in ms for waiting, which is long enough for anything that the node's timers trigger. */
   get patience(): number {
     return 4 * this.longestTimeout + 1000;
   }
 
-  /** True if it has sent no request for much longer than any of its timers. */
+  /** True if the node has sent no request for much longer than any of its timeouts. */
   get isSilent(): boolean {
     return this.now - (this.sent.all.at(-1)?.at ?? this.#startedAt) > this.patience / 2;
   }
@@ -115,7 +123,7 @@ export class TestedNode {
 
   // Requests to the node
 
-  /** The highest term that it is known to have seen. */
+  /** The highest term that the node is known to have seen. */
   get term(): number {
     return Math.max(this.#highestReceivedTerm, this.sent.highestTerm);
   }
@@ -126,7 +134,10 @@ export class TestedNode {
     return Math.max(this.term, ...terms) + this.#link.termGap;
   }
 
-  /** Delivers a request. Gives up if the reply shows that the node has started an election of its own. */
+  /**
+   * Delivers a request to the node and returns its reply. Unless `mayTimeOut` is set, throws `Disturbed` if the reply
+   * shows that the node has started its own election.
+   */
   async receive<Request extends RequestToNode>(
     request: Request,
     { isReplyLost = false, mayTimeOut = false } = {},
@@ -145,7 +156,7 @@ export class TestedNode {
     return reply as ReplyTo<Request>;
   }
 
-  /** Gives it a new leader's first entries. */
+  /** Replicates a new leader's first entries to the node. Throws `Undecided` if the node rejects them. */
   async store(leader: NodeId): Promise<void> {
     const { success } = await this.receive(this.#others.entries(leader));
     if (!success) throw new Undecided('Your node rejected the entries that this case starts with.');
@@ -158,7 +169,10 @@ export class TestedNode {
 
   // The node as a candidate
 
-  /** Its next election. The request shows where its log ends, and that it no longer waits for a leader (§6). */
+  /**
+   * Waits for the node's next election and returns its RequestVote. The request shows where the node's log ends, and
+   * that it no longer waits for a leader (§6).
+   */
   async timeOut(): Promise<SentVoteRequest> {
     if (this.#electionTimeouts.length === 0)
       throw new Undecided('Its replies were right, but the rest of the case needs elections.');
@@ -193,7 +207,10 @@ export class TestedNode {
     );
   }
 
-  /** Lets its next elections reach `voters`. Resolves with its first AppendEntries, if there is one. */
+  /**
+   * Delivers the node's next vote requests to `voters`. Resolves with its first AppendEntries, or undefined if it sends
+   * none.
+   */
   async runForLeader(
     actionFor: (sent: SentAppend) => NetworkAction,
     voters: readonly NodeId[] = this.#others.ids,
@@ -214,7 +231,10 @@ export class TestedNode {
 
   // The node as a leader
 
-  /** Elects it, and resolves with its term. `actionFor` decides about its AppendEntries in that term. */
+  /**
+   * Elects the node, and resolves with its term. `actionFor` decides whether each AppendEntries of that term is
+   * delivered, dropped or delayed.
+   */
   async lead(
     actionFor: (sent: SentAppend) => NetworkAction,
     voters?: readonly NodeId[],
@@ -240,8 +260,8 @@ export class TestedNode {
   }
 
   /**
-   * False if the leader goes on and on without reaching a goal. It counts replies from `follower` as well as time, so a
-   * slow machine does not change the result.
+   * Waits until `isReached` holds, and returns false if the leader does not get there in time. The limit counts replies
+   * from `follower` as well as time, so a slow machine does not change the result.
    */
   async reaches(term: number, follower: NodeId, isReached: () => boolean): Promise<boolean> {
     const replies = () =>
@@ -257,7 +277,7 @@ export class TestedNode {
     return false;
   }
 
-  /** The highest leaderCommit of its term, after it has had time to announce a new one. */
+  /** Gives the leader time to announce a commit, then returns the highest leaderCommit that it has sent in `term`. */
   async announcedCommit(term: number): Promise<number> {
     const before = this.sent.appends(term).length;
     await this.sleep(this.longestTimeout);

@@ -1,4 +1,4 @@
-/** `fraction` is from 0 (the least value) to 1 (the greatest). */
+/** Returns a quantile of the values. `fraction` ranges from 0 (the minimum) to 1 (the maximum). */
 export function quantile(values: readonly number[], fraction: number): number {
   return values.toSorted((a, b) => a - b)[Math.round(fraction * (values.length - 1))] ?? 0;
 }

@@ -242,11 +242,11 @@ export const VOTE_CASES: readonly Case[] = [
   },
 ];
 
-/** In ms: how much the node's time to reply varies. A busy machine makes its timers vary about as much. */
+/** Measures how much the node's reply time varies, in ms. A busy machine makes its timers vary about as much. */
 async function measureJitter(node: TestedNode, others: OtherServers): Promise<number> {
   const replyTimes: number[] = [];
   while (replyTimes.length < 12) {
-    // An outdated request, because refusing it needs no disk.
+    // Use an outdated request, because rejecting it needs no disk write.
     const request = others.voteRequest('S2', 1);
     const sentAt = node.now;
     await node.receive(request, { isReplyLost: true, mayTimeOut: true });

@@ -7,12 +7,13 @@ import { probeTexts } from './probe-texts.js';
 import { isFailure, orFailure, type WithFreshNode } from './probe.js';
 import { agreeOnVotes, WAIT_FOR_ELECTION } from './vote-probes.js';
 
-/** In ms. The time for a candidate to use its votes, and for a leader to send a client's command. */
+/** The time limit in ms for a candidate to act on its votes, and for a leader to send a client's command. */
 const WAIT_FOR_LEADER = 3000;
 
 /**
- * Completes the translator's language, and proves that the program understands it, with requests whose right answers
- * cannot be mistaken for defaults. Rejects with a `ProgramError` that says what was not understood.
+ * Determines the rest of the program's routes and JSON format, and verifies them with probe requests whose correct
+ * replies cannot be mistaken for default values. Rejects with a `ProgramError` that says what the program did not
+ * understand.
  */
 export async function agreeOnLanguage(
   withFreshNode: WithFreshNode,
@@ -34,7 +35,7 @@ export async function agreeOnLanguage(
     throw new ProgramError(`${ofVotes.message}\n${conclusion}`);
   }
   translator.adopt(ofVotes);
-  // A crash is left to the cases.
+  // Ignore a crash here. The test cases will report it.
   if (heard.vote) await orFailure(withFreshNode((process) => listenToLeader(process, context)));
   const language = await agreeOnAppends(withFreshNode, ofVotes, heard, routes, sampleEntry);
   if (isFailure(language))
@@ -42,7 +43,7 @@ export async function agreeOnLanguage(
   translator.adopt(language);
 }
 
-/** Elects the node, so that the translator hears its heartbeats and, with `--submit`, its entries. */
+/** Elects the node, so that the translator can record its heartbeats and, with `--submit`, its entries. */
 async function listenToLeader(process: NodeProcess, context: HttpNodeContext): Promise<void> {
   const { heard } = context.translator;
   const calls: NodeCall[] = [];

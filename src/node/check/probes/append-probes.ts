@@ -29,7 +29,10 @@ import {
   type WithFreshNode,
 } from './probe.js';
 
-/* Where the program's own requests have shown a field, a wrong answer about it is a bug, which is left to the cases. */
+/*
+ * Probes how the program expects AppendEntries. If the program's own requests have shown a field's format, a wrong
+ * reply about that field is a bug, which the test cases report.
+ */
 
 type Heard = Translator['heard'];
 
@@ -42,7 +45,10 @@ const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntr
   leaderCommit: 0,
 });
 
-/** A node that has no route for AppendEntries is half-written, and its cases will say so. */
+/**
+ * Finds the route and format in which the node accepts AppendEntries. A missing route means that the node is
+ * unfinished, which the test cases report.
+ */
 export async function agreeOnAppends(
   withFreshNode: WithFreshNode,
   ofVotes: Language,
@@ -93,7 +99,10 @@ function ownHeartbeatRoute({ heartbeat, entries }: Heard): string | undefined {
   return differs || HEARTBEAT_ROUTE.test(heartbeat.route) ? heartbeat.route : undefined;
 }
 
-/** A leader without entries may show only its route for heartbeats. */
+/**
+ * Returns the candidate routes for AppendEntries. Some are guesses, because a leader without entries may have used only
+ * its heartbeat route.
+ */
 function routesToTry(voteRoute: string, heard: Heard, named: NamedRoutes): readonly string[] {
   const known = named.append ?? heard.entries?.route;
   if (known !== undefined) return [known];
@@ -134,7 +143,10 @@ const usualFormats = ({ dialect }: Language): readonly EntryFormat[] =>
     })),
   );
 
-/** Also commits the entries, because a command of the wrong type may do harm only when it is applied. */
+/**
+ * Checks that the node accepts entries in this format, and learns its extra reply fields. The probe also commits the
+ * entries, because a command of the wrong type may fail only when it is applied.
+ */
 async function probeEntries(node: NodeProcess, language: Language, isProofNeeded: boolean) {
   const send = (request: AppendEntries) =>
     sendProbe(node, language, request, { mayOmitFalse: true });

@@ -9,7 +9,7 @@ import { probeTexts } from './probe-texts.js';
 /** Runs `use` with a fresh process, and then stops it. */
 export type WithFreshNode = <T>(use: (node: NodeProcess) => Promise<T>) => Promise<T>;
 
-/** Far apart, so that the node's own elections do not catch up. */
+/** The terms used in probes. They are far apart, so that the node's own elections do not catch up. */
 export const [FIRST_TERM, SECOND_TERM] = [1000, 2000];
 
 export interface Probe {
@@ -21,7 +21,7 @@ export interface Probe {
   readonly transcript: string;
 }
 
-/** A reply that a node could have given without understanding the request. */
+/** Thrown for a reply that a node could have given without understanding the request. */
 export class DoubtError extends Error {
   constructor(sentence: string, ...probes: readonly Probe[]) {
     super([sentence, ...probes.map(({ transcript }) => transcript)].join('\n'));
@@ -37,7 +37,10 @@ export const isFailure = (result: unknown): result is ProbeFailure =>
 export const orFailure = <T>(promise: Promise<T>): Promise<T | ProbeFailure> =>
   promise.catch((error: unknown) => (isFailure(error) ? error : Promise.reject(error)));
 
-/** Returns the first result that is no failure, or else the first failure. Another body cannot fix a missing route. */
+/**
+ * Tries each guess and returns the first success, or else the most informative failure. It stops at a missing route or
+ * a timeout, which a different body cannot fix.
+ */
 export async function firstThatWorks<Guess, T>(
   guesses: readonly Guess[],
   attempt: (guess: Guess) => Promise<T>,
@@ -53,7 +56,10 @@ export async function firstThatWorks<Guess, T>(
   return failures.find((one) => one instanceof DoubtError) ?? (failures[0] as ProbeFailure);
 }
 
-/** `mayOmitFalse` is for a request whose right answer is no, after a yes has shown the field's name. */
+/**
+ * Sends a probe request and parses the reply. Set `mayOmitFalse` to read a missing result field as false, once a
+ * positive reply has confirmed that field's name.
+ */
 export async function sendProbe(
   node: NodeProcess,
   language: Language,
@@ -78,7 +84,10 @@ export async function sendProbe(
   }
 }
 
-/** The second reply may still have the first request's term: that is a bug, but it shows that terms are read. */
+/**
+ * Throws a `DoubtError` unless two probes show that the node reads the term field. The second reply may still have the
+ * first request's term: that is a bug, but it shows that terms are read.
+ */
 export function expectTermsAreRead(first: Probe, second: Probe): void {
   if (first.term >= SECOND_TERM) throw new DoubtError(probeTexts.keepsState, first);
   if (second.term < FIRST_TERM) throw new DoubtError(probeTexts.ignoresTerm, second);

@@ -18,7 +18,7 @@ import {
   type WithFreshNode,
 } from './probe.js';
 
-/** In ms. */
+/** How long to wait for the node to start an election, in ms. */
 export const WAIT_FOR_ELECTION = 15_000;
 
 const NAMINGS_TO_TRY = ['camelCase', 'snake_case', 'PascalCase', 'lowercase'] as const;
@@ -30,7 +30,10 @@ const voteIn = (term: number, candidateId: NodeId): RequestVote => ({
   lastLogTerm: 0,
 });
 
-/** `own` is the program's first RequestVote, if it has sent one. Without an id in it, the usual dialects are tried. */
+/**
+ * Finds the format in which the node accepts RequestVote. `own` is the program's first RequestVote, if it has sent one.
+ * If that gives no candidate id, the common dialects are tried.
+ */
 export function agreeOnVotes(
   withFreshNode: WithFreshNode,
   heard: Language,
@@ -48,7 +51,10 @@ export function agreeOnVotes(
   );
 }
 
-/** If the program's own request has shown the fields, a wrong vote is a bug, which is left to the cases. */
+/**
+ * Checks that the node understands RequestVote in this format. If its own request has shown the fields (`isShown`), a
+ * wrong vote is a bug, which the test cases report.
+ */
 async function probeVotes(
   node: NodeProcess,
   language: Language,
