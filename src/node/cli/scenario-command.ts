@@ -57,7 +57,7 @@ const EXIT_MET = 0;
 const EXIT_MISSED = 1;
 const EXIT_UNUSABLE = 2;
 
-/** Returns the exit code. */
+/** Runs `raftarium scenario` and returns the exit code. */
 export async function runScenarioCommand(
   args: readonly string[],
   { out, err }: CliOutput,
@@ -122,7 +122,7 @@ async function playOne(
   return Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
 }
 
-/** Checks the claims of the stops in a run of their own, so that they do not change the printed events. */
+/** Checks the expectations of the scenario's stops in a separate run, so that they do not change the printed events. */
 function checkStops(name: string, document: ScenarioDocument, err: CliOutput['err']): number {
   const expectations = expectationsOfStops(document.subject ?? {});
   if (expectations.length === 0) return EXIT_MET;
@@ -144,7 +144,9 @@ function reportTooLong(name: string, error: unknown, err: CliOutput['err']): num
   return EXIT_UNUSABLE;
 }
 
-/** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
+/**
+ * Reports problems with the steps of a lesson. Garbled characters count as a problem, since students would see them.
+ */
 function checkLessonSteps(
   name: string,
   lesson: Lesson,
@@ -214,7 +216,7 @@ function printNotes(name: string, notes: LoadWarnings, err: CliOutput['err']): v
     err(`${name}: ${sentence}`);
 }
 
-/** A run, or the reasons why there is none. */
+/** A loaded scenario, or the errors that prevented loading it. */
 type ScenarioLookup =
   | ({ readonly document: ScenarioDocument } & Partial<LoadWarnings>)
   | { readonly errors: readonly string[] };

@@ -30,7 +30,7 @@ export async function serveBuiltPage(folder: string, port: number) {
 
 const pathsOfFolder = (folder: string): string[] => [folder, `${folder}index.html`];
 
-/** Serves the same addresses as the site, where each scenario and lesson is a separate file. */
+/** Creates routes for the same URLs as the website, where each scenario and lesson is a separate file. */
 function createPageRoutes(folder: string): Hono {
   const readPageFile = (name: string) => readFileSync(join(folder, name), 'utf8');
   const page = readPageFile('index.html');

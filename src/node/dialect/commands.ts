@@ -3,7 +3,7 @@ import { isJsonObject } from '../../external/observed/rpc-schemas.js';
 
 /* A node's commands may be text, bytes or objects. */
 
-/** Text, Go's `[]byte`, an object, and Rust's `Vec<u8>`. */
+/** The ways to encode a command: as text, as Go's `[]byte` (base64), as an object, and as Rust's `Vec<u8>`. */
 export const COMMAND_ENCODINGS: readonly ((command: string) => unknown)[] = [
   (command) => command,
   (command) => Buffer.from(command).toString('base64'),
@@ -11,10 +11,12 @@ export const COMMAND_ENCODINGS: readonly ((command: string) => unknown)[] = [
   (command) => [...Buffer.from(command)],
 ];
 
-/** A client's command may be wrapped this often: as bytes, as the request's JSON, and in an object. */
+/** The maximum number of encoding layers around a client's command, such as bytes, the request's JSON, or an object. */
 const MAX_WRAPPINGS = 4;
 
-/** The client's command that a value holds in any of these encodings, or else the value as text. */
+/**
+ * Extracts the client's command from a value in any of these encodings. If it holds none, returns the value as text.
+ */
 export function decodeCommand(value: unknown): string {
   return findClientCommand(value) ?? (typeof value === 'string' ? value : JSON.stringify(value));
 }

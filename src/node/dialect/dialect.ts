@@ -27,13 +27,16 @@ export interface Dialect {
   readonly naming: Naming;
   /** True for `candidateID` and `leaderID`, as Go's style guide has it. */
   readonly hasCapitalId: boolean;
-  /** An id with `{id}`, `{id+1}`, `{port}` or `{listen}` for the part that differs between servers. */
+  /**
+   * The template for server ids, with `{id}`, `{id+1}`, `{port}` or `{listen}` for the part that differs between
+   * servers.
+   */
   readonly idPattern: string;
   readonly hasNumericIds: boolean;
   readonly firstIndex: 0 | 1;
   /** The `lastLogTerm` of an empty log. */
   readonly emptyLogTerm: 0 | -1;
-  /** True for Go's `omitempty` and for protobuf. */
+  /** True if fields with a zero value are omitted, as with Go's `omitempty` and protobuf. */
   readonly omitsZeros: boolean;
 }
 
@@ -48,9 +51,9 @@ export const DEFAULT_DIALECT: Dialect = {
 };
 
 export interface EntryFormat {
-  /** Some nodes need each entry's index in the entry, and others reject fields that they don't know. */
+  /** True if each entry includes its index. Some nodes need it, and others reject unknown fields. */
   readonly hasIndex: boolean;
-  /** An entry's fields beside `term` and `index`. */
+  /** Returns an entry's fields other than `term` and `index`. */
   readonly fieldsOf: (command: string, index: number) => JsonObject;
 }
 
@@ -58,15 +61,18 @@ export const TEXT_ENTRIES: EntryFormat = { hasIndex: true, fieldsOf: (command) =
 
 export const PRE_VOTE_FIELDS = ['preVote', 'isPreVote'];
 
-/** The message is the end of a sentence about a body: `has no field "term"`. */
+/** Thrown for a body that cannot be parsed. The message completes a sentence about the body: `has no field "term"`. */
 export class UnreadableBodyError extends Error {}
 
 export const serverOfId = (id: number): NodeId => `S${id + 1}`;
 const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 
-// Learning
+// Inferring a dialect
 
-/** Takes the first RequestVote of a node with an empty log, which was given the id 0 and the address `listen`. */
+/**
+ * Infers a node's dialect from its first RequestVote. The node must have an empty log, the id 0 and the address
+ * `listen`.
+ */
 export function learnDialect(request: JsonObject, listen: string): Dialect {
   const candidateId = fieldOf(request, 'candidateId') ?? 0;
   return {
@@ -79,7 +85,9 @@ export function learnDialect(request: JsonObject, listen: string): Dialect {
   };
 }
 
-/** The part of a dialect that any request shows. Only the number 0 is omitted as an id. */
+/**
+ * Infers the field naming and the id type, which any request reveals. A missing id is taken to be an omitted number 0.
+ */
 export function learnSpelling(
   request: JsonObject,
 ): Pick<Dialect, 'naming' | 'hasCapitalId' | 'hasNumericIds'> {
@@ -108,8 +116,9 @@ const isIndex = (name: string, value: unknown) =>
   isInteger(value) && /index$|idx$|^id$/i.test(name);
 
 /**
- * Formats that give every entry the fields of a sample, the likeliest first. Raft never looks at commands, so they may all
- * be the same. Only `ownEntry`, which the node has sent, can show that it needs no index.
+ * Returns entry formats that copy the fields of `sample`, the likeliest first. Raft never inspects commands, so they
+ * may all be the same. The format without an index comes first only if neither `sample` nor `ownEntry`, which the node
+ * itself sent, has one.
  */
 export function entryFormatsLike(
   sample: JsonObject,
@@ -125,7 +134,7 @@ export function entryFormatsLike(
   return [mayNeedIndex, !mayNeedIndex].map((hasIndex) => ({ hasIndex, fieldsOf }));
 }
 
-/** The naming that explains the most fields of a request, or of the reply to a RequestVote. */
+/** Returns the naming convention that matches the most fields of a request, or of a RequestVote reply. */
 export function namingOf(body: JsonObject): Naming {
   const names = [
     'term',
@@ -155,7 +164,9 @@ function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
   return NAMINGS[naming](name).replace(/Id$/, hasCapitalId ? 'ID' : 'Id');
 }
 
-/** `addresses` are those that the node was given, by id. */
+/**
+ * Converts a server name such as S2 to its id in the dialect. `addresses` are those given to the node, indexed by id.
+ */
 export function spellId(
   server: NodeId,
   dialect: Dialect,
@@ -215,7 +226,7 @@ export function writeAppendEntries(
   return spellFields(body, dialect);
 }
 
-// Reading. All of these throw an `UnreadableBodyError`, and accept any spelling.
+// Reading. These functions accept any naming convention, and throw an `UnreadableBodyError` for an invalid body.
 
 export function parseBody(text: string): JsonObject {
   let body: unknown;
@@ -258,8 +269,9 @@ export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Diale
 const COMMAND_FIELDS = ['command', 'cmd', 'data', 'payload', 'operation', 'op', 'value'];
 
 /**
- * Figure 2 does not name an entry's fields, so a client's command may be in any of them. Other content counts only
- * under a usual name, because a field such as `committed` differs between copies of one entry.
+ * Extracts an entry's command. Figure 2 does not name an entry's fields, so all are searched for a client's command.
+ * Other content is taken only from `COMMAND_FIELDS`, because a field such as `committed` differs between copies of one
+ * entry.
  */
 function commandOf(entry: JsonObject): string {
   const named = COMMAND_FIELDS.map((name) => fieldOf(entry, name)).find((value) => value != null);
@@ -267,7 +279,10 @@ function commandOf(entry: JsonObject): string {
   return clientCommands.find((command) => command !== undefined) ?? decodeCommand(named ?? '');
 }
 
-/** `mayOmitFalse` accepts a missing answer even beside unknown fields. */
+/**
+ * Parses a RequestVote reply. With `mayOmitFalse`, a missing `voteGranted` is read as false even if the body has
+ * unknown fields.
+ */
 export function readVoteReply(body: JsonObject, mayOmitFalse = false): RequestVoteReply {
   const fields = new BodyFields(body, ['voteGranted']);
   return { term: fields.integer('term'), voteGranted: fields.boolean('voteGranted', mayOmitFalse) };
@@ -288,7 +303,10 @@ const isInteger = (value: unknown): value is number => Number.isSafeInteger(valu
 
 class BodyFields {
   readonly #body: JsonObject;
-  /** Go's `omitempty` and protobuf leave out zeros. But beside an unknown field, a missing one may be misnamed. */
+  /**
+   * True if a missing field is read as zero, as Go's `omitempty` and protobuf require. It is false if the body has an
+   * unknown field, which may be the missing field under a wrong name.
+   */
   readonly #mayOmitZeros: boolean;
 
   constructor(body: JsonObject, namesBesideTerm: readonly string[]) {

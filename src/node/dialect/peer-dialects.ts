@@ -29,7 +29,10 @@ const FIELD_BY_NORMALIZED_NAME = new Map(
   ].map((name) => [normalizeName(name), name]),
 );
 
-/** A body of Figure 2 with our names and kinds of values. Anything else stays as it is, for a schema to reject. */
+/**
+ * Converts an RPC body of Figure 2 to our field names and value types. Anything else is left unchanged, for a schema to
+ * reject.
+ */
 export function toOwnSpelling(body: unknown): unknown {
   if (!isJsonObject(body)) return body;
   const own = withOwnNames(body);
@@ -60,14 +63,17 @@ export class PeerDialects {
     this.#dialects.set(peer, { ...DEFAULT_DIALECT, ...learnSpelling(request) });
   }
 
-  /** For a peer that has rejected a request before sending any. Returns false if there is nothing left to try. */
+  /**
+   * Switches to numeric ids for a peer that rejected our request before its dialect was known. Returns false if there
+   * is nothing left to try.
+   */
   tryNumericIds(peer: NodeId, ownId: NodeId): boolean {
     if (this.#dialects.has(peer) || !isNumeral(ownId)) return false;
     this.#dialects.set(peer, { ...DEFAULT_DIALECT, hasNumericIds: true });
     return true;
   }
 
-  /** A request or a reply, as this peer would write it. */
+  /** Converts a request or a reply to the peer's dialect. */
   spell(peer: NodeId, body: object): object {
     const dialect = this.#dialects.get(peer);
     if (dialect === undefined) return body;

@@ -11,14 +11,14 @@ import {
 
 /** The routes that the user has named. */
 export interface NamedRoutes {
-  /** For a client's command. */
+  /** The route that accepts a client's command. */
   readonly submit?: string | undefined;
   readonly vote?: string | undefined;
   readonly append?: string | undefined;
   readonly heartbeat?: string | undefined;
 }
 
-/** A ping only asks whether the peer is up. */
+/** The kinds of request that a node sends. A `ping` only checks whether the peer is up. */
 export type RequestKind = 'vote' | 'pre-vote' | 'append' | 'ping' | 'unknown';
 
 const VOTE_FIELDS = ['candidateId', 'lastLogIndex', 'lastLogTerm'];
@@ -46,7 +46,10 @@ export function kindOfRequest(
   return rpc === 'vote' && isPreVote ? 'pre-vote' : rpc;
 }
 
-/** Goes by the user's options, then by the fields, and then by the route's name, because zeros may be omitted. */
+/**
+ * Identifies the RPC by the user's options, then by the body's fields, and last by the route's name, because fields
+ * with zero values may be omitted.
+ */
 function rpcOf(route: string, body: JsonObject, named: NamedRoutes): 'vote' | 'append' | null {
   const has = (names: readonly string[]) => names.some((name) => fieldOf(body, name) !== undefined);
   const isNamedAppend = route === named.append || route === named.heartbeat;
@@ -63,7 +66,7 @@ function onlyOne(isVote: boolean, isAppend: boolean): 'vote' | 'append' | null {
   return isVote ? 'vote' : 'append';
 }
 
-/** No server acts on a request with a negative term, or with neither a term nor a sender. */
+/** Returns true for a body that no server would act on: it has a negative term, or neither a term nor a sender. */
 function isPing(body: JsonObject): boolean {
   const term = fieldOf(body, 'term');
   const sender = senderNamedIn(body) ?? '';
@@ -80,7 +83,7 @@ function objectOrNull(text: string): JsonObject | null {
   }
 }
 
-/** The likely routes for AppendEntries beside this one for RequestVote, the likeliest first. */
+/** Guesses routes for AppendEntries from the RequestVote route, the likeliest first. */
 export function appendRoutesBeside(voteRoute: string): readonly string[] {
   const folder = voteRoute.slice(0, voteRoute.lastIndexOf('/') + 1);
   const [, r, separator, v] = /(r)equest([_-]?)(v)ote/i.exec(voteRoute) ?? ['', 'r', '_', 'v'];

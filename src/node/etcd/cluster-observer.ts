@@ -24,7 +24,7 @@ import {
   indexesAfterRejection,
 } from './report-received-messages.js';
 
-/** Time in ms in which a message may still explain what a member has saved. */
+/** How long to wait for a message that explains a change on a member's disk. */
 const EXPLANATION_TIMEOUT_MS = 500;
 
 /** Time in ms within which a member usually replies. */
@@ -49,16 +49,22 @@ export class EtcdClusterObserver {
   #exchangeCount = 0;
   /** For each member whose disk has changes that no message explains: since when, and its log at that time. */
   readonly #unexplained = new Map<NodeId, { readonly since: number; readonly log: Log }>();
-  /** Messages that should start an election, and later pre-vote replies. They are reported once it has started. */
+  /**
+   * Messages that should start an election, and subsequent pre-vote replies, by receiver. They are reported once the
+   * election has started.
+   */
   readonly #electionTriggers = new Map<NodeId, readonly PendingEtcdRpc[]>();
-  /** The latest term whose leadership each member has lost without a later term. */
+  /** For each member, the latest term in which it exited, or stepped down without seeing a higher term. */
   readonly #lostTerms = new Map<NodeId, number>();
 
   constructor(founders: readonly NodeId[]) {
     this.#founders = founders;
   }
 
-  /** A message leaves its sender. Returns false if the sender's disk does not have its entries yet. */
+  /**
+   * Records that a message is sent. Returns false if it must wait, because the sender is inactive or has not saved its
+   * entries yet.
+   */
   onSend(message: EtcdMessage, arrives: number): boolean {
     const sender = this.trackers.get(message.from);
     if (sender === undefined) return true;
@@ -84,7 +90,7 @@ export class EtcdClusterObserver {
     return true;
   }
 
-  /** A message reaches its receiver. It has handled a request when its reply leaves. */
+  /** Records that a message reaches its receiver. A request counts as handled only when its reply is sent. */
   onDeliver(message: EtcdMessage): void {
     const call = this.#calls.takeCallOfReply(message) ?? this.#calls.markDelivered(message);
     const tracker = this.trackers.get(message.to);
@@ -110,14 +116,14 @@ export class EtcdClusterObserver {
     if (!tracker.isActive) return;
     this.#reportUnrepliedRequests(tracker);
     if (tracker.disk.vote === tracker.id) this.#reportElection(tracker, tracker.disk.term);
-    // With other voters, its messages show what it has stored.
+    // Report a sole voter's entries from its disk. If there are other voters, its messages show what it has stored.
     if (hasQuorum(voterSetsOf(tracker.node), [tracker.id]))
       reportStoredEntries(tracker, tracker.disk.log.length);
     reportAppliedEntries(tracker);
     this.#reportUnexplainedChanges(tracker);
   }
 
-  /** A leader has become a follower in its own term. */
+  /** Records that a leader has become a follower without a change of term. */
   onStepDown(tracker: EtcdMemberTracker): void {
     if (tracker.node.leadership === null) return;
     this.#lostTerms.set(tracker.id, tracker.node.currentTerm);
@@ -146,7 +152,8 @@ export class EtcdClusterObserver {
       const isSaved = disk.term === term && logHasTermAt(disk.log, last, lastTerm);
       if (!isSaved && epochNowMs() < arrivedAt + EXPLANATION_TIMEOUT_MS) return;
       this.#calls.removeRequest(message);
-      // etcd ignores a sender whose removal it has applied, so only new entries prove that it did not.
+      // etcd ignores a sender whose removal it has applied, so for such a sender only new entries prove that the
+      // request was handled.
       const wasHandled = isMember(from, tracker) || !logHasTermAt(tracker.node.log, last, lastTerm);
       if (isSaved && wasHandled) reportHandledRequest(tracker, call, { term, reject: false }, null);
     }
@@ -177,7 +184,10 @@ export class EtcdClusterObserver {
     }
   }
 
-  /** D§9.6: its election timer has expired, unless this request belongs to a round that has just begun. */
+  /**
+   * Reports the election timeout that a PreVote request implies (D§9.6), unless the request belongs to a round that has
+   * just begun.
+   */
   #reportPreVote(tracker: EtcdMemberTracker, { term }: EtcdMessage): void {
     if (term <= tracker.node.currentTerm) return;
     if (term > tracker.node.currentTerm + 1) tracker.resync();
@@ -189,8 +199,8 @@ export class EtcdClusterObserver {
   }
 
   /**
-   * A member has voted for itself in this term. It may be shown as a follower in it, because a reply is reported when it
-   * arrives, and etcd can read the replies of two members in the other order.
+   * Reports the election of a member that has voted for itself in `term`. The member may already be shown as a follower
+   * in that term, because replies are reported on arrival, and etcd can process two replies in the opposite order.
    */
   #reportElection(tracker: EtcdMemberTracker, term: number): void {
     const { node, id } = tracker;
@@ -208,7 +218,10 @@ export class EtcdClusterObserver {
     else tracker.resync({ ...state, role: 'candidate' });
   }
 
-  /** Catches up with what a leader's message shows. Returns false if it is late, and its sender no longer leads. */
+  /**
+   * Updates a leader's tracked state from a message that it sent. Returns false if the message is late and its sender
+   * no longer leads.
+   */
   #catchUpWithLeader(sender: EtcdMemberTracker, message: EtcdMessage): boolean {
     const { term, commit, type, index } = message;
     if (term < sender.node.currentTerm || term === this.#lostTerms.get(sender.id)) return false;

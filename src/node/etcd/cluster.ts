@@ -31,13 +31,13 @@ export interface EtcdClusterOptions extends Pick<EtcdMemberConfig, 'timing' | 's
   readonly print: (sentence: string) => void;
 }
 
-/** Disks are also read for each message. */
+/** The interval for polling the members' disks. Disks are also read for each message. */
 const POLL_INTERVAL_MS = 20;
 
 /** Time that a page needs to attach to a new member. */
 const ATTACH_DELAY_MS = 2000;
 
-/** The page has no room for more. */
+/** The maximum number of members, which is as many as the page can display. */
 export const MAX_ETCD_SERVERS = 9;
 
 /** Real etcd members on this machine, connected through a proxy that sees all their messages. */
@@ -97,7 +97,7 @@ export class EtcdCluster implements EtcdClusterContext {
     return cluster;
   }
 
-  /** The addresses for the page. */
+  /** The origins of the members' HTTP endpoints, to which the page connects. */
   get origins(): readonly string[] {
     return Array.from(this.#endpoints.values(), ({ url }) => url.origin);
   }
@@ -114,7 +114,7 @@ export class EtcdCluster implements EtcdClusterContext {
     for (const { server } of this.#endpoints.values()) server.close().closeAllConnections();
   }
 
-  /** The members by the latest change that is known to be committed. */
+  /** The members according to the latest configuration that is known to be committed. */
   get #currentMembers(): readonly NodeId[] {
     const [latest] = this.members
       .map(({ tracker: { disk, node } }) =>
@@ -144,7 +144,7 @@ export class EtcdCluster implements EtcdClusterContext {
     const member = await this.#createMember(id);
     const tracker = this.observer.trackers.get(id);
     tracker?.resync();
-    // Gives pages time to find it, so that they see its first messages.
+    // Give open pages time to discover the new member, so that they see its first messages.
     await delay(this.#options.origins.length > 0 ? ATTACH_DELAY_MS : 0);
     if (member !== null) this.#joining.add(member);
     else if (tracker) print(etcdCliTexts.cannotJoin(id, this.#roster.urlOf(id)));
@@ -154,14 +154,14 @@ export class EtcdCluster implements EtcdClusterContext {
   #describeExit({ id, disk }: EtcdMemberTracker, reason: string): string {
     if (!this.#currentMembers.includes(id)) return etcdCliTexts.removed(id);
     const failure = etcdCliTexts.failed(id, reason);
-    // For example, 3.7 cannot apply some entries that 3.5 writes.
+    // Mention a version mismatch as a possible cause. For example, 3.7 cannot apply some entries that 3.5 writes.
     const version = lastRecordedVersion(disk.entries(1));
     return version === undefined || this.#options.program.version.startsWith(`${version}.`)
       ? failure
       : `${failure}\n${etcdCliTexts.otherVersion(version)}`;
   }
 
-  /** Prepares a server. Returns null if the others cannot reach it. */
+  /** Creates a member without starting it. Returns null if the cluster is full or the others could not reach it. */
   async #createMember(id: NodeId): Promise<EtcdMember | null> {
     if (this.members.length === MAX_ETCD_SERVERS) return null;
     const { program, dataFolder, timing, snapshotCount, latency, origins, print } = this.#options;

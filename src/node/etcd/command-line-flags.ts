@@ -8,14 +8,14 @@ export interface EtcdMemberConfig {
   /** Contains a folder for each member. */
   readonly folder: string;
   readonly timing: EtcdTimerSettings;
-  /** Number of applied entries after which it takes a snapshot; null for etcd's own setting. */
+  /** The number of applied entries after which the member takes a snapshot, or null for etcd's default. */
   readonly snapshotCount: number | null;
-  /** Its own addresses for peers and clients. */
+  /** The URLs on which the member itself listens for peers and for clients. */
   readonly peerUrl: string;
   readonly client: string;
 }
 
-/** The member advertises the proxy's address instead of its own. */
+/** Builds etcd's command-line flags for a member, which advertises the proxy's address instead of its own. */
 export function etcdCommandLineFlags(
   { id, folder, timing, snapshotCount, peerUrl, client }: EtcdMemberConfig,
   roster: EtcdRoster,
@@ -36,12 +36,12 @@ export function etcdCommandLineFlags(
     'initial-cluster-state': isFounder ? 'new' : 'existing',
     'heartbeat-interval': timing.heartbeatInterval,
     'election-timeout': timing.electionTimeout,
-    // On by default since 3.5.
+    // Pre-vote is on by default only since etcd 3.5.
     'pre-vote': true,
     ...(snapshotCount !== null && { 'snapshot-count': snapshotCount }),
-    // Keeps all files, because the content of a snapshot is derived from the entries that it replaces.
+    // Keep all WAL files, because we derive a snapshot's content from the entries that it replaces.
     'max-wals': 0,
-    // Pages of other websites may not read anything, under this name or another.
+    // Block other websites from reading anything, whether cross-origin or through another host name.
     'host-whitelist': 'localhost,127.0.0.1',
     cors: client,
     logger: 'zap',

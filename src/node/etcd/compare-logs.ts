@@ -13,9 +13,9 @@ interface SavedLog {
   /** The first and last index with an entry on disk; earlier ones are in a snapshot. */
   readonly first: number;
   readonly last: number;
-  /** The entries of the most up-to-date log that it does not have; null if there are none. */
+  /** The range of entries that this log lacks compared with the most up-to-date log, or null if it lacks none. */
   readonly lacks: readonly [first: number, last: number] | null;
-  /** True if a damaged or incomplete record hides the rest. */
+  /** True if a damaged or incomplete record makes the rest of the log unreadable. */
   readonly isDamaged: boolean;
 }
 
@@ -29,17 +29,17 @@ interface SavedEntry {
 /** The result of comparing the logs of several members. `judge --json` prints it as it is. */
 export interface EtcdLogComparison {
   readonly logs: readonly SavedLog[];
-  /** False if the directories belong to different clusters. */
+  /** True if all directories belong to the same cluster. */
   readonly isOneCluster: boolean;
   /** True for a difference that no leader can repair: within one term, or between two committed entries. */
   readonly isBroken: boolean;
-  /** The first index with different entries, and these; null if all logs agree. */
+  /** The first index at which the logs differ, with their entries there, or null if all logs agree. */
   readonly differs: { readonly index: number; readonly entries: readonly SavedEntry[] } | null;
 }
 
 const isDataDirectory = (folder: string) => listWalFiles(folder).length > 0;
 
-/** The folders of members in a folder: itself, or those of a whole cluster. */
+/** Finds the members' data directories in `folder`, which may belong to one member or to a whole cluster. */
 export function findEtcdDataDirectories(folder: string): readonly string[] {
   if (isDataDirectory(folder)) return [folder];
   const parent = resolve(folder, '..');
@@ -68,7 +68,7 @@ export function compareEtcdLogs(
     const isUnique = members.filter((other) => other.member === member).length === 1;
     return isUnique && names.has(member) ? names.nameOf(member) : folder;
   };
-  // §5.4.1
+  // Compare by last term, then by length (§5.4.1).
   const mostUpToDate = members.reduce((a, b) =>
     (b.lastTerm - a.lastTerm || b.last - a.last) > 0 ? b : a,
   );
@@ -97,7 +97,10 @@ export function compareEtcdLogs(
   };
 }
 
-/** Null if two logs agree wherever both have entries. */
+/**
+ * Returns the first index at which two logs differ, and whether no leader could repair that. Returns null if they agree
+ * wherever both have entries.
+ */
 function firstDifference(a: EtcdDataDirectoryContents, b: EtcdDataDirectoryContents) {
   const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
   if (entry === undefined) return null;

@@ -12,11 +12,11 @@ import type { RawEtcdEntry } from './wal-reader.js';
 /** Types of `raftpb.ConfChange`, in plain words. */
 const KINDS = ['joins', 'leaves', 'changes its address', 'joins as a learner'] as const;
 
-/** A change of members. The server of etcd changes one at a time. */
+/** A membership change. The etcd server changes one member at a time. */
 export interface EtcdConfChange {
   readonly kind: (typeof KINDS)[number] | 'becomes a voter';
   readonly member: string;
-  /** Empty where the entry has none. */
+  /** The member's name, or an empty string if the entry has none. */
   readonly name: string;
   readonly url: string;
 }
@@ -25,11 +25,11 @@ export interface EtcdConfChange {
 const ENTRY_NORMAL = 0;
 const ENTRY_CONF_CHANGE = 1;
 
-/** Null for other entries. */
+/** Parses the membership change in an entry. Returns null for other kinds of entry. */
 export function parseConfChange({ type, data }: RawEtcdEntry): EtcdConfChange | null {
   if (type === ENTRY_NORMAL || data.length === 0) return null;
   const fields = new ProtobufFields(data);
-  // The second version contains a list of changes.
+  // A `ConfChangeV2` nests its changes in a list.
   const [change, typeField] = type === ENTRY_CONF_CHANGE ? [fields, 2] : [fields.message(2), 1];
   const { name, peerURLs, isPromote } = parseJsonLine(fields.text(4)) ?? {};
   return {
@@ -40,10 +40,13 @@ export function parseConfChange({ type, data }: RawEtcdEntry): EtcdConfChange | 
   };
 }
 
-/** etcd 3.4 and 3.5 allow no more, and later versions not by default. */
+/** The learner limit, which is fixed in etcd 3.4 and 3.5, and is the default in later versions. */
 const MAX_LEARNERS = 1;
 
-/** etcd checks a change only when it applies the entry, so rejected ones are in the log too. `earlier` is in log order. */
+/**
+ * Returns true if etcd rejects this change. etcd validates a change only when applying it, so rejected changes are in
+ * the log too. `earlier` holds the preceding configurations in log order.
+ */
 export function isConfChangeRejected(
   { kind, url }: EtcdConfChange,
   id: NodeId,
@@ -53,7 +56,8 @@ export function isConfChangeRejected(
   const configuration = earlier.at(-1) ?? EMPTY_CONFIGURATION;
   const { learners } = configuration;
   const members = membersOf(configuration);
-  // A removed ID never returns. IDs come from the address and the time in seconds, so a quick re-add repeats one.
+  // A removed ID cannot rejoin. IDs are derived from the address and the time in seconds, so a quick re-add repeats an
+  // ID.
   if (!members.includes(id) && earlier.some((old) => membersOf(old).includes(id))) return true;
   if (kind === 'becomes a voter') return !learners.includes(id);
   if (kind === 'leaves' || kind === 'changes its address') return !members.includes(id);

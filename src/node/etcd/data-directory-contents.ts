@@ -13,7 +13,7 @@ export class EtcdDataDirectoryContents {
   readonly entries: RawEtcdEntry[] = [];
   /** The term of its last entry, which may be in a snapshot. */
   lastTerm = 0;
-  /** True if a damaged or incomplete record hides the rest. */
+  /** True if a damaged or incomplete record makes the rest of the log unreadable. */
   readonly isDamaged: boolean;
 
   constructor(folder: string) {
@@ -27,7 +27,8 @@ export class EtcdDataDirectoryContents {
         this.entries.push(record);
         this.lastTerm = record.term;
       } else if (record.index >= this.first && this.at(record.index)?.term !== record.term) {
-        // A leader's snapshot replaces the whole log. The member's own leaves the entries on disk.
+        // A snapshot from the leader replaces the whole log, whereas the member's own snapshot leaves the entries on
+        // disk.
         this.entries.length = 0;
         this.first = record.index + 1;
         this.lastTerm = record.term;
@@ -45,7 +46,10 @@ export class EtcdDataDirectoryContents {
     return this.entries[index - this.first];
   }
 
-  /** etcd deletes old files, so the oldest one can begin at any index. */
+  /**
+   * Truncates or restarts `entries` so that the next entry has `index`. etcd deletes old WAL files, so the oldest file
+   * can begin at any index.
+   */
   #continueAt(index: number): void {
     if (index < this.first || index > this.last + 1) this.first = index;
     this.entries.length = index - this.first;

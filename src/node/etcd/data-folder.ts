@@ -22,7 +22,7 @@ import { resolveUserPath } from '../terminal/user-path.js';
 export interface EtcdDataFolder {
   readonly folder: string;
   readonly servers: RosterEntries;
-  /** Remembers the announced addresses, which the members have saved too. */
+  /** Saves the members' advertised addresses, which the members have stored too. */
   readonly saveRoster: (servers: RosterEntries) => void;
   /** Deletes the data, unless the user named the folder. */
   readonly cleanUp: () => void;
@@ -30,7 +30,7 @@ export interface EtcdDataFolder {
 
 const DEFAULT_NODE_COUNT = 3;
 
-/** The members remember each other's addresses, so a later start needs the same ports. */
+/** The file that stores the members' addresses. The members remember these, so a later start needs the same ports. */
 const ROSTER_FILE = 'raftarium.json';
 
 const rosterFileSchema = v.pipe(
@@ -83,10 +83,10 @@ async function newRosterEntries(nodes: number | null): Promise<RosterEntries> {
   return Object.fromEntries(urls.map((url, i) => [`S${i + 1}`, { url }]));
 }
 
-/** A member's ports are free while it is down, but must not be given to another. */
+/** The URLs assigned so far. A member's ports are free while it is down, but must not be given to another member. */
 const assignedUrls = new Set<string>();
 
-/** Addresses on this machine with random ports where nobody listens now, below those of our own nodes. */
+/** Returns local URLs with random free ports, below the range that our own nodes use. */
 export async function findFreeAddresses(count: number): Promise<readonly string[]> {
   // `fetch` refuses port 10080.
   const endpoints = consecutiveEndpoints(randomInt(10_100, 14_990), count);

@@ -33,7 +33,7 @@ export interface EtcdMessage {
   readonly term: number;
   readonly logTerm: number;
   readonly index: number;
-  /** Only their number, because entries are read from the sender's disk. */
+  /** The number of entries. The entries themselves are read from the sender's disk. */
   readonly entries: number;
   readonly commit: number;
   readonly reject: boolean;
@@ -42,7 +42,7 @@ export interface EtcdMessage {
   readonly isTransfer?: boolean;
 }
 
-/** Reads a `raftpb.Message`; null for types that are not known. */
+/** Decodes a `raftpb.Message`. Returns null if its type is unknown. */
 export function decodeEtcdMessage(
   bytes: Uint8Array,
   names: EtcdMemberNameResolver,
@@ -58,7 +58,7 @@ export function decodeEtcdMessage(
     term: fields.number(4),
     logTerm: snapshot?.number(3) ?? fields.number(5),
     index: snapshot?.number(2) ?? fields.number(6),
-    // The entry of a read holds only its number.
+    // Count entries only in an append. A read message also has an entry, but that holds only the read's ID.
     entries: type === 'App' ? fields.all(7).length : 0,
     commit: fields.number(8),
     reject: fields.number(10) === 1,

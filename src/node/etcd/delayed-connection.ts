@@ -14,14 +14,14 @@ export interface DelayedConnectionHooks {
   /** True while the receiver is paused: its messages queue up. */
   readonly isReceiverPaused: () => boolean;
   readonly isCut: () => boolean;
-  /** Messages whose entries the sender has not saved are lost when it exits. */
+  /** Returns true if the sender has exited. Messages whose entries it had not saved are then lost. */
   readonly hasSenderExited: () => boolean;
 }
 
-/** For waiting on a disk or a paused process. */
+/** The polling interval while waiting for a disk write or a paused process. */
 const POLL_INTERVAL_MS = 1;
 
-/** Passes the frames of one connection on after their travel time, in their order. */
+/** Forwards the frames of one connection in order, each after a simulated latency. */
 export class DelayedConnection {
   readonly #hooks: DelayedConnectionHooks;
   readonly #write: (bytes: Buffer) => void;
@@ -32,7 +32,7 @@ export class DelayedConnection {
   #lastArrivalAt = 0;
   #closed = false;
   #onEmpty: () => void = () => undefined;
-  /** True if a message got lost, so that the receiver can no longer follow the connection. */
+  /** True if a message was dropped, after which the receiver cannot continue this stream. */
   hasLostMessage = false;
 
   constructor(hooks: DelayedConnectionHooks, write: (bytes: Buffer) => void) {
@@ -71,7 +71,7 @@ export class DelayedConnection {
           this.#outgoing.splice(0);
           break;
         }
-        // One after the other, to keep their order.
+        // Wait and retry this frame before sending later ones, to preserve their order.
         await delay(POLL_INTERVAL_MS);
         continue;
       }

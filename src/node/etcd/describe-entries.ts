@@ -16,7 +16,7 @@ export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNameReso
     names.learn(change.member, change.name);
     return `${names.nameOf(change.member)} ${change.kind}`;
   } catch (error) {
-    // From a later version.
+    // The entry may come from a later version of etcd.
     if (error instanceof ProtobufError) return UNKNOWN;
     throw error;
   }
@@ -25,7 +25,7 @@ export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNameReso
 const UNKNOWN = 'unknown entry';
 
 function describeRequest(request: ProtobufFields, names: EtcdMemberNameResolver): string {
-  // A record of etcd's second version is not wrapped like the other requests.
+  // A request of etcd's v2 API is not wrapped like the other requests.
   if (request.text(3).startsWith('/')) return describeV2Request(request, names);
   for (const [field, describe] of REQUESTS) {
     if (request.has(field)) return describe(request.message(field), names);
@@ -51,14 +51,14 @@ const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
   // An alarm can make later puts fail. Other actions list or clear alarms.
   [10, (request) => (request.number(1) === 1 ? 'alarm raised' : 'alarm')],
   [11, () => 'lease renewed'],
-  // From then on, a put without permission is committed, but not carried out.
+  // Once auth is enabled, a put without permission is committed, but not executed.
   [1000, () => 'auth enabled'],
   ...AUTH_FIELDS.map((field) => [field, () => 'auth'] as const),
   [1300, (request) => describeVersion(request.text(1))],
   [1301, (request, names) => describeReady(request.id(1), request.message(2).text(1), names)],
 ];
 
-/** Records of the cluster about itself, as etcd has written them since its second version. */
+/** Describes a v2 request, in which etcd records cluster metadata: a member's attributes or the cluster version. */
 function describeV2Request(request: ProtobufFields, names: EtcdMemberNameResolver): string {
   const path = request.text(3);
   const member = /^\/0\/members\/(?<id>[\da-f]+)\/attributes$/.exec(path)?.groups?.['id'];
@@ -67,7 +67,7 @@ function describeV2Request(request: ProtobufFields, names: EtcdMemberNameResolve
   return path === '/0/version' ? describeVersion(request.text(4)) : UNKNOWN;
 }
 
-/** A member announces its name after each start. */
+/** Describes the entry in which a member announces its name after each start, and records that name. */
 function describeReady(member: string, name: unknown, names: EtcdMemberNameResolver): string {
   if (typeof name === 'string') names.learn(member, name);
   return `${names.nameOf(member)} is ready`;
@@ -75,7 +75,10 @@ function describeReady(member: string, name: unknown, names: EtcdMemberNameResol
 
 const describeVersion = (text: string) => `version ${text.replace(/\.0$/, '')}`;
 
-/** The version of etcd that the cluster last recorded, such as 3.5. A new cluster can record 3.0 before it knows. */
+/**
+ * Returns the etcd version that the cluster last recorded, such as 3.5. It ignores 3.0, which a new cluster can record
+ * before it knows its version.
+ */
 export const lastRecordedVersion = (entries: readonly Entry[]): string | undefined =>
   entries.flatMap(({ command }) => /^version (3\.[1-9]\d*)$/.exec(command)?.[1] ?? []).at(-1);
 
@@ -97,7 +100,8 @@ function describeDelete(request: ProtobufFields): string {
 }
 
 /**
- * A transaction without conditions is shown as its operation. For others, only the members know which branch was taken.
+ * Describes a transaction. A single unconditional put or delete is shown as that operation. With conditions, only the
+ * members know which branch was taken.
  */
 function describeTransaction(request: ProtobufFields): string {
   const [only, ...more] = request.all(2).map((bytes) => new ProtobufFields(bytes));
@@ -112,13 +116,13 @@ function describeTransaction(request: ProtobufFields): string {
 /** Limit in characters for a key, which leaves room for a value. */
 const MAX_KEY_LENGTH = 24;
 
-/** Keeps the end, where the keys of most programs differ. */
+/** Shortens text by cutting its start, because the keys of most programs differ at the end. */
 const truncateStart = (text: string, maxLength: number) =>
   text.length <= maxLength ? text : `…${text.slice(1 - maxLength)}`;
 
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-/** A key or value as one word. Spaces stay visible, and bytes that are not text are written as %00. */
+/** Formats a key or value as one word. Spaces become ␣, and bytes that are not text are percent-encoded. */
 function toWord(bytes: Uint8Array): string {
   let text: string;
   try {

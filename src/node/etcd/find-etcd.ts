@@ -12,7 +12,7 @@ export interface EtcdBinary {
   readonly version: string;
 }
 
-/** Finds etcd and its version. `path` is null for the installed one. */
+/** Finds the etcd binary and its version. If `path` is null, it looks for `etcd` on the PATH. */
 export async function findEtcd(path: string | null): Promise<EtcdBinary> {
   if (platform === 'win32') throw new UsageError(etcdCliTexts.windows);
   const program = path === null ? 'etcd' : resolveUserPath(path);
@@ -45,7 +45,10 @@ function detectSystem(): OperatingSystem {
   }
 }
 
-/** Systems that are only like Fedora, such as RHEL, have no package for etcd. */
+/**
+ * Identifies the Linux distribution from `/etc/os-release`. Fedora derivatives such as RHEL count as `other`, because
+ * they have no etcd package.
+ */
 export function parseOsRelease(text: string): OperatingSystem {
   if (/^ID(?:_LIKE)?=.*(?:debian|ubuntu)/m.test(text)) return 'debian';
   return /^ID="?fedora"?$/m.test(text) ? 'fedora' : 'other';

@@ -16,7 +16,7 @@ export interface EtcdGatewayReply {
   readonly prev_kvs?: Pairs;
 }
 
-/** Null if there is no reply within `timeoutMs`. */
+/** Calls etcd's JSON gateway. Returns null if the call fails or gets no reply within `timeoutMs`. */
 export async function callEtcdGateway(
   client: string,
   [path, body]: EtcdGatewayRequest,
@@ -37,12 +37,15 @@ export async function callEtcdGateway(
 /** gRPC's InvalidArgument, PermissionDenied and Unauthenticated. */
 const REFUSAL_CODES = new Set([3, 7, 16]);
 
-/** The response to an error that shows that a command was not carried out. Null if it may have been. */
+/**
+ * Converts an etcd error to an HTTP response if it proves that the command was not executed. Returns null if the
+ * command may have been executed.
+ */
 export function responseToRefusal({ code = 0, message = '' }: EtcdGatewayReply): {
   readonly status: number;
   readonly body: { readonly error: string };
 } | null {
-  // The code of a learner's refusal differs between versions.
+  // Match a learner's refusal by its message, because its code differs between versions.
   if (message.includes('not supported for learner'))
     return { status: 503, body: { error: 'not-leader' } };
   if (message.endsWith(': no leader')) return { status: 503, body: { error: 'no-leader' } };
@@ -53,7 +56,10 @@ export function responseToRefusal({ code = 0, message = '' }: EtcdGatewayReply):
 
 const toBase64 = (text: string) => Buffer.from(text).toString('base64');
 
-/** Null if etcd has no such command. A local read asks no other member. */
+/**
+ * Converts a key-value command to a gateway request, or returns null if etcd has no such command. A local read contacts
+ * no other member.
+ */
 export function gatewayRequestForKvCommand(
   command: KvCommand,
   isLocal: boolean,
@@ -81,7 +87,10 @@ export function resultOfGatewayReply(
   return pair === undefined ? null : Buffer.from(pair.value ?? '', 'base64').toString();
 }
 
-/** The call that transfers leadership, or removes or promotes one member. Null for all other admin requests. */
+/**
+ * Returns the gateway request that transfers leadership, or removes or promotes one member. Returns null for all other
+ * admin requests.
+ */
 export function gatewayRequestForAdminInput(
   adminRequest: AdminInput,
   leader: RaftNode,

@@ -13,13 +13,13 @@ const NO_VOTE = '0';
 
 /** Everything that a member has saved, read while it runs. */
 export class EtcdMemberDiskReader {
-  /** Its ID; empty until it has started for the first time. */
+  /** The member's etcd ID, which is empty until its first start. */
   member = '';
   term = 0;
   vote: NodeId | null = null;
-  /** Saved with the next entry only, so often behind. */
+  /** The commit index on disk. etcd saves it only with the next entry, so it often lags. */
   commit = 0;
-  /** All entries, also those in its snapshot. */
+  /** The member's log, including the entries that its snapshot covers. */
   log = Log.empty;
   /** The last index of its snapshot. */
   start = 0;
@@ -27,7 +27,7 @@ export class EtcdMemberDiskReader {
   readonly #roster: EtcdRoster;
   readonly #others: () => readonly EtcdMemberDiskReader[];
   #unread: readonly WalRecord[] = [];
-  /** etcd only uses a snapshot once a later record depends on it. */
+  /** The position of the latest snapshot record. etcd uses a snapshot only once a later record depends on it. */
   #snapshot = { index: 0, term: 0 };
 
   /** `folder` is the member's data directory. */
@@ -49,7 +49,9 @@ export class EtcdMemberDiskReader {
     this.#reader.close();
   }
 
-  /** Entries without their configurations, because etcd uses those only once they are applied. */
+  /**
+   * Returns a range of entries without their configurations, because etcd uses a configuration only once it is applied.
+   */
   entries(from: number, to?: number): readonly Entry[] {
     return this.log.slice(from, to).map(({ term, command }) => ({ term, command }));
   }
@@ -85,7 +87,10 @@ export class EtcdMemberDiskReader {
     }
   }
 
-  /** By Log Matching (§5.3), a snapshot stands for the entries of any log that has its last one. */
+  /**
+   * Recovers the entries that the snapshot covers from any member's log that has its last entry, which Log Matching
+   * (§5.3) allows. Returns false if no log has that entry.
+   */
   #restoreSnapshot(): boolean {
     const { index, term } = this.#snapshot;
     if (index <= this.start) return true;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/raft/node.js';
 export class EtcdMemberNameResolver {
   readonly #names = new Map<string, NodeId>();
 
-  /** The first name stays. */
+  /** Records a member's name, unless it already has one. */
   learn(id: string, name: NodeId): void {
     if (name !== '' && !this.has(id)) this.#names.set(id, name);
   }
@@ -13,7 +13,7 @@ export class EtcdMemberNameResolver {
     return this.#names.has(id);
   }
 
-  /** The ID itself if the name is unknown. */
+  /** Returns a member's name, or its ID if the name is unknown. */
   nameOf(id: string): NodeId {
     return this.#names.get(id) ?? id;
   }

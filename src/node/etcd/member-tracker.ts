@@ -41,7 +41,9 @@ export class EtcdMemberTracker {
   readonly id: NodeId;
   readonly disk: EtcdMemberDiskReader;
   readonly timers: EtcdTimerEstimator;
-  /** Identifies this run of the program; the events continue when the member is started again. */
+  /**
+   * A random ID for this run of Raftarium. It does not change when the member restarts, so the event stream continues.
+   */
   readonly boot = randomBytes(3).toString('hex');
   #node: RaftNode;
   #faults: ActiveFaults = { paused: false, cut: [], down: true };
@@ -68,12 +70,12 @@ export class EtcdMemberTracker {
     return this.#faults;
   }
 
-  /** A paused process does nothing: what it has just sent is shown when it resumes. */
+  /** True if the process is running and not paused. Messages sent just before a pause are shown when it resumes. */
   get isActive(): boolean {
     return this.#faults.down === false && !this.#faults.paused;
   }
 
-  /** The member as a node of this page. */
+  /** The member's state as a `RaftServer`, which the page can display. */
   get server(): RaftServer {
     const status = statusOf(this.#faults);
     const node =
@@ -152,12 +154,15 @@ export class EtcdMemberTracker {
     return this.#openStep(input, epochNowMs(), this.#node, []);
   }
 
-  /** Its process has started. It is shown once its state can be read from its disk. */
+  /** Records that the member's process has started. The member is shown once its state can be read from its disk. */
   markStarting(): void {
     this.#isStarting = true;
   }
 
-  /** Reads its disk. A member that founds a cluster writes its first entries before it does anything else. */
+  /**
+   * Reads the member's disk, and reports a starting member as up once it has written its state. A founding member
+   * writes its first entries before it does anything else.
+   */
   pollDisk(isFounder: boolean): void {
     const { disk } = this;
     if (!disk.update() || !this.#isStarting) return;
@@ -168,7 +173,7 @@ export class EtcdMemberTracker {
     this.timers.reset(epochNowMs(), true);
   }
 
-  /** After its process has exited, only its disk is left. */
+  /** Records that the process has exited, and resets the tracked state to what is on its disk. */
   recordExit(wasKilled: boolean): void {
     this.#isStarting = false;
     this.disk.update();
@@ -178,7 +183,9 @@ export class EtcdMemberTracker {
     this.timers.pause(false);
   }
 
-  /** Reports values that no message explains, without giving a reason. By default, those on its disk. */
+  /**
+   * Reports a state change that no message explains. If `state` is omitted, the state is taken from the member's disk.
+   */
   resync(state?: Partial<TraceNodeState>): void {
     if (state === undefined) this.#resetFromDisk({ kind: 'snapshot' }, {});
     else this.recordStep({ event: 'other', state, facts: [] }, { kind: 'snapshot' });
@@ -189,7 +196,7 @@ export class EtcdMemberTracker {
     const { id, disk } = this;
     const { term: currentTerm, vote: votedFor, start } = disk;
     const log = Log.of(disk.entries(start + 1), start === 0 ? null : disk.snapshotAt(start));
-    // The disk is often behind, but what has been committed before a crash stays so.
+    // The commit index on disk often lags, but entries committed before a crash stay committed.
     const commitIndex = Math.min(Math.max(disk.commit, start, this.#node.commitIndex), log.length);
     const members = disk.log.truncate(commitIndex).configured?.configuration ?? EMPTY_CONFIGURATION;
     const empty = createEmptyNode(id, [], members);

@@ -60,12 +60,12 @@ export class EtcdMember implements NodeRoutesBackend {
   readonly #cluster: EtcdClusterContext;
   readonly #info: MemberInfo;
   readonly #timeoutMs: number;
-  /** The addresses of the others, for `settings`. */
+  /** The other members' URLs, exposed as `settings.peers`. */
   readonly #peers = new Map<NodeId, URL>();
   #exchangeCount = 0;
   /** The highest index in a reply to a client. */
   #highestRepliedIndex = 0;
-  /** True if it is to start as soon as its process has ended. */
+  /** True if the member should restart as soon as its process has exited. */
   #startsAgain = false;
 
   constructor(
@@ -79,7 +79,7 @@ export class EtcdMember implements NodeRoutesBackend {
     this.#process = process;
     this.#cluster = cluster;
     this.#info = info;
-    // Long enough for a new leader.
+    // The timeout leaves enough time to elect a new leader.
     this.#timeoutMs = Math.max(3000, 3 * electionTimeout);
     this.settings = {
       id: tracker.id,
@@ -225,7 +225,9 @@ export class EtcdMember implements NodeRoutesBackend {
     return response;
   }
 
-  /** Entries up to the index `before` were committed earlier. */
+  /**
+   * Sends a command to etcd and builds the client's response. Entries up to the index `before` were committed earlier.
+   */
   async #submit(
     call: EtcdGatewayRequest,
     command: KvCommand,
@@ -243,8 +245,8 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 
   /**
-   * etcd does not return the index of a command, so this looks for its entry after those committed before. A read has
-   * no entry, and gets the latest index. Waits until the member's messages show that it has applied the entry.
+   * Finds a command's log index, which etcd does not return, by searching the entries after `before`. A read has no
+   * entry, and gets the latest index. Waits until the member's messages show that it has applied the entry.
    */
   async #indexOf(command: KvCommand, before: number): Promise<number> {
     const text = formatKvCommand(command);
@@ -260,7 +262,10 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 }
 
-/** A leader that hears from no majority steps down (D§6.2). Only its log output shows this. */
+/**
+ * The line that etcd logs when a leader steps down because it hears from no majority (D§6.2). Nothing else reveals this
+ * event.
+ */
 const STEP_DOWN_LOG_LINE = 'stepped down to follower since quorum is not active';
 
 const UNKNOWN_RESPONSE: ClientResponse = { status: 503, body: { error: 'outcome-unknown' } };

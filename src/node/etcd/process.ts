@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 
 /**
- * Starts a program that exits with this one, even after `kill -9`. A second shell waits on a pipe: if the pipe closes
- * without a line, this program has died, and the shell kills the other.
+ * A shell script that starts etcd so that it exits with this process, even after `kill -9`. A subshell waits on a pipe.
+ * If the pipe closes without a line, this process has died, and the subshell kills etcd.
  */
 const WATCHDOG_SCRIPT = '(read -r word <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
 
-/** etcd reads its settings from the environment too, where they may be meant for another cluster. */
+/** The environment without etcd's `ETCD_*` settings, which may be meant for another cluster. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^ETCD_(?!UNSUPPORTED_ARCH)/.test(name)),
 );
@@ -40,7 +40,7 @@ export class EtcdProcess {
 
   start(): void {
     const child = spawn('/bin/sh', ['-c', WATCHDOG_SCRIPT, 'sh', this.#program, ...this.#args()], {
-      // Ctrl-C is for this program, which then ends the others.
+      // Detach the child, so that Ctrl-C reaches only this process, which then stops the members.
       detached: true,
       env,
       stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
@@ -77,7 +77,7 @@ export class EtcdProcess {
     this.#signal('SIGCONT');
   }
 
-  /** `kill` of Node.js would mark it as killed. */
+  /** Pauses or resumes the process. It avoids `ChildProcess.kill`, which would set `killed`. */
   #signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
     const pid = this.#child?.pid;
     if (pid !== undefined && !this.isEnding) process.kill(pid, signal);

@@ -20,12 +20,12 @@ export class ProtobufFields {
     return this.#values.some(([number]) => number === field);
   }
 
-  /** 0 if the field is missing, as in all protobuf messages. */
+  /** Returns an integer field, or protobuf's default of 0 if it is missing. */
   number(field: number): number {
     return Number(this.#integer(field));
   }
 
-  /** The IDs of members, which exceed safe integers, in etcd's hexadecimal form. */
+  /** Returns an ID field in etcd's hexadecimal form, because member IDs exceed safe integers. */
   id(field: number): string {
     return this.#integer(field).toString(16);
   }

@@ -29,7 +29,7 @@ interface Stream {
   readonly end: () => void;
 }
 
-/** Number of waiting frames at which a stream is no longer read, so that its sender notices. */
+/** The queue length at which the proxy stops reading a stream, to apply backpressure to its sender. */
 const MAX_QUEUED_FRAMES = 1000;
 
 /** Attempts to learn a member's name, and the time between them in ms. */
@@ -41,13 +41,13 @@ const STREAM_PATH = /^\/raft\/stream\/(?<kind>message|msgapp)\//;
 const LOOPBACK = '127.0.0.1';
 
 /**
- * The network between the members. Each of them announces an address of ours instead of its own, so all messages pass
- * here: they can be shown, delayed and lost.
+ * A proxy for all traffic between the members. Each member advertises a proxy address instead of its own, so that every
+ * message can be shown, delayed or dropped.
  */
 export class EtcdPeerProxy {
   readonly #hooks: EtcdProxyHooks;
   readonly #latency: readonly [number, number];
-  /** The member behind each announced port, and the port where it listens itself. */
+  /** Maps each advertised port to its member and the port on which that member really listens. */
   readonly #targets = new Map<number, readonly [member: NodeId, own: number]>();
   readonly #streams = new Set<Stream>();
   readonly #agent = new Agent({ keepAlive: true });
@@ -59,7 +59,7 @@ export class EtcdPeerProxy {
     this.#hooks = hooks;
   }
 
-  /** Opens the address that a member announces. Returns false if it is taken, or not on loopback. */
+  /** Listens on the address that a member advertises. Returns false if it is in use or not on loopback. */
   async open(member: NodeId, announced: string, own: string): Promise<boolean> {
     const port = portOf(announced);
     if (!port) return false;
@@ -110,7 +110,7 @@ export class EtcdPeerProxy {
     const body = await buffer(incoming);
     const bytes = messageBytesOf(url, body);
     const message = bytes && decodeEtcdMessage(bytes, this.#hooks.names);
-    // A stream opens across a cut, and then loses its messages.
+    // A stream may be opened across a cut link. Its messages are then dropped individually.
     const isLost =
       message === null
         ? kind === undefined && this.#hooks.isCut(from, to)
@@ -128,7 +128,7 @@ export class EtcdPeerProxy {
     forwarded.on('response', (reply) => {
       response.writeHead(reply.statusCode ?? 502, reply.headers);
       response.flushHeaders();
-      // The messages of a stream travel in the reply.
+      // A stream's messages travel in the HTTP response, so sender and receiver are swapped.
       if (kind !== undefined && reply.statusCode === 200) {
         this.#forwardStream(kind, { from: to, to: from }, reply, response);
       } else {
@@ -136,12 +136,15 @@ export class EtcdPeerProxy {
         reply.pipe(response);
       }
     });
-    // The reply may leave before the call has ended.
+    // Report the delivery first, because the member may send its reply before this HTTP call ends.
     if (message !== null) this.#hooks.onDeliver(message);
     forwarded.end(body);
   }
 
-  /** A member can connect before it has saved the entries that contain its name. */
+  /**
+   * Resolves a member ID to its name. It retries, because a member can connect before it has saved the entries that
+   * contain its name.
+   */
   async #nameOf(id: string): Promise<NodeId> {
     const { names, pollDisks } = this.#hooks;
     if (id === '') return id;
@@ -152,7 +155,7 @@ export class EtcdPeerProxy {
     return names.nameOf(id);
   }
 
-  /** A single message, which etcd sends while it has no stream. Returns false if it is lost. */
+  /** Delays a message that etcd sends as a separate request while it has no stream. Returns false if it is lost. */
   #delaySingleMessage(message: EtcdMessage): Promise<boolean> {
     return new Promise((resolve) => {
       const hooks = {
@@ -165,7 +168,7 @@ export class EtcdPeerProxy {
       };
       const connection = new DelayedConnection(hooks, () => resolve(true));
       connection.enqueue({ bytes: Buffer.alloc(0), message });
-      // Also if it never left.
+      // A message that was never sent also counts as lost.
       connection.whenDrained(() => resolve(false));
     });
   }
@@ -193,7 +196,7 @@ export class EtcdPeerProxy {
       for (const frame of frames.push(data)) connection.enqueue(frame);
       if (connection.length > MAX_QUEUED_FRAMES) source.pause();
     });
-    // What was sent before the end still arrives. Node.js passes the last write on only after this tick.
+    // Deliver the queued frames before closing. Node.js flushes the last write only after this tick.
     const finish = () => connection.whenDrained(() => setImmediate(end));
     source.on('close', finish).on('error', finish);
     target.on('close', end).on('error', end);
@@ -217,7 +220,10 @@ export class EtcdPeerProxy {
 const portOf = (url: string) =>
   Number(/^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)$/.exec(url)?.[1]);
 
-/** The single message in a call. That of a snapshot comes after its length, and before the database. */
+/**
+ * Extracts the Raft message from a request body, or returns null if it has none. In a snapshot request, the message is
+ * between an 8-byte length and the database.
+ */
 function messageBytesOf(url: string, body: Buffer): Buffer | null {
   if (url === '/raft') return body;
   return url === '/raft/snapshot' ? body.subarray(8, 8 + Number(body.readBigUInt64BE())) : null;
