@@ -3,7 +3,10 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { NodePlacement, Point, StageGeometry } from './geometry.js';
 import { linkCurveBetween, pointOnLane, unitVector } from './messages/message-lanes.js';
 
-/** How far a band reaches beyond a server's ring. One that shares a server with another is narrower, so that both show. */
+/**
+ * How far a band extends beyond a server's ring. The second value is for a band that shares a server with another, so
+ * that both are visible.
+ */
 const MARGINS_EM = [0.3, 0] as const;
 /** How far a band reaches outwards between two servers. Labels keep a greater distance from the links. */
 const NECKS_EM = [1, 0.65] as const;
@@ -15,11 +18,11 @@ export interface BandShape {
   readonly radius: number;
   readonly polygons: readonly (readonly Point[])[];
   readonly neck: number;
-  /** True if other servers stand between its own, so that it may cross another band. */
+  /** True if its servers are not all adjacent on the ring, so that it may cross another band. */
   readonly isScattered: boolean;
 }
 
-/** The band of some servers, which is drawn over the bands of the groups `below`. */
+/** Returns the shape of the tinted band behind a group of servers. It is drawn over the bands of the groups `below`. */
 export function bandShapeOf(
   ids: readonly NodeId[],
   below: readonly (readonly NodeId[])[],
@@ -42,7 +45,7 @@ export function bandShapeOf(
   return { ...shape, polygons: below.length === 0 ? [links.flat()] : bridges };
 }
 
-/** The sequences of neighbours that some servers form on a ring, each clockwise. */
+/** Splits the given servers into runs of neighbours on the ring, each in clockwise order. */
 function runsOfNeighbours(
   ring: readonly NodePlacement[],
   ids: readonly NodeId[],
@@ -56,13 +59,15 @@ function runsOfNeighbours(
   return runs.filter(({ length }) => length > 0);
 }
 
-/** From centre to centre. A link bends around the servers in between. */
+/**
+ * Samples points along a link, from one server's centre to the other's. The link bends around any servers in between.
+ */
 function pointsAlongLink(from: Point, to: Point, geometry: StageGeometry): readonly Point[] {
   const curve = { ...linkCurveBetween(geometry, from, to), from, to };
   return range(BRIDGE_SEGMENTS + 1).map((i) => pointOnLane(curve, i / BRIDGE_SEGMENTS));
 }
 
-/** Runs along the ring through these neighbours, and returns inside it, `inset` px nearer to the centre. */
+/** Returns a polygon that follows the ring through these neighbours, and comes back `inset` px nearer to the centre. */
 function outlineOf(
   run: readonly Point[],
   inset: number,

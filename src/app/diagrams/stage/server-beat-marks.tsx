@@ -17,7 +17,7 @@ interface Props {
 
 const SPOT_MARGIN_EM = 0.15;
 
-/** Yellow behind the subjects of the beat, and behind the server whose name the user points at. */
+/** Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. */
 export function ServerSpots({ beat, geometry: { spots, outerRadius, em } }: Props) {
   const pointed = usePointedName();
   return spots
@@ -57,7 +57,7 @@ const RAY_DEGREES = [-38, 0, 38];
 const RAY_GAP_EM = 0.4;
 
 function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: MarkProps) {
-  // Above the top server, the stage may end sooner.
+  // Shorten the rays if they would cross the top of the stage.
   const length = Math.min(outerRadius + RAYS_EM.height * em, spot.y - 1) - ring;
   return (
     <g ref={useBeatMotion(isMoving)} transform={`translate(${spot.x},${spot.y - ring})`}>

@@ -16,7 +16,7 @@ export interface ServerGroup {
   readonly tone: 'cool' | 'warm' | 'broken';
   /** The forms of its note, the preferred one first; none for a band without a note. */
   readonly forms: readonly NoteForm[];
-  /** For screen readers. */
+  /** The text for screen readers. */
   readonly description: string;
 }
 

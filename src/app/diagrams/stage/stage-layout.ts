@@ -5,7 +5,10 @@ import { placeServersOnRing, OUTER_RADIUS_RATIO } from './ring-placement.js';
 
 /** Radius of the ring and width of its stroke, for a disc with radius 1. */
 const RING = { radius: 1.22, width: 0.085 };
-/** In px. A smaller ring would touch its disc, or be hard to see from the back of a room. */
+/**
+ * The timer ring's minimum distance from its disc and minimum stroke width, in px. With less, it would touch the disc,
+ * or be hard to see from the back of a room.
+ */
 const MIN_RING_PX = { distance: 5, width: 3 };
 
 const NO_TABS: Size = { width: 0, height: 0 };

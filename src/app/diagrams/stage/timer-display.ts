@@ -34,8 +34,8 @@ export function displayedTimerOf(node: RaftNode): Timer | null {
 }
 
 /**
- * The servers whose timer runs beyond the end of a scenario, in ms. Only timers that were made very long count: those
- * are out of the story's way, while an ordinary one is part of it.
+ * Returns the servers whose election timer expires after a scenario's `end`, in ms. This only applies if the scenario
+ * set very long timeouts to prevent elections, because an ordinary timer is part of what it shows.
  */
 export function findTimersOutlastingScenario(
   { settings, servers, time }: World,
@@ -51,7 +51,7 @@ export function remainingTimerMs({ deadline }: Pick<Timer, 'deadline'>, time: nu
   return Math.max(0, Math.ceil(deadline - time));
 }
 
-/** The same as text: a range if it is not known exactly. */
+/** Formats a timer's remaining ms, as a range if the deadline is only estimated. */
 export function formatTimeLeft(timer: Timer, time: number): string {
   const { deadline, unsure } = timer;
   const min = !unsure
@@ -60,7 +60,10 @@ export function formatTimeLeft(timer: Timer, time: number): string {
   return `${min}${formatMs(remainingTimerMs(timer, time))}`;
 }
 
-/** The same beside a node, where a range only fits in seconds. It is rounded outwards, so it contains the exact one. */
+/**
+ * Formats the remaining time for a node's caption. A range is given in seconds so that it fits, and is rounded
+ * outwards.
+ */
 export function formatShortTimeLeft(timer: Timer, time: number): string {
   const { deadline, unsure } = timer;
   if (!unsure) return formatTimeLeft(timer, time);
@@ -77,7 +80,10 @@ export function longestTimeoutOf({ settings, oddities, servers }: World): number
   );
 }
 
-/** From the remaining ms to the fraction of a circle. All arcs share it, so the shortest one runs out first. */
+/**
+ * Creates the scale from remaining ms to a fraction of a circle. All arcs use the same scale, so the shortest arc
+ * expires first.
+ */
 export function createTimerArcScale(longestTimeout: number): ScaleLinear<number, number> {
   return scaleLinear([0, longestTimeout], [0, 1]).clamp(true);
 }

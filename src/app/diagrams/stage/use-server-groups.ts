@@ -9,8 +9,9 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { groupsOfSides, groupsOfTwoLeaders, type ServerGroup } from './server-groups.js';
 
 /**
- * The bands on the stage. They are all of one kind, the first of these that exists: the partition that the user is
- * choosing, the sets of voters, the majorities of two leaders, or the network's sides. One server's view has none.
+ * Returns the groups of servers that get a tinted band. It uses the first of these that exists: the partition that the
+ * user is choosing, the voter sets, the majorities of two leaders, or the network's sides. A single server's view has
+ * no bands.
  */
 export function useServerGroups(
   world: World,
@@ -42,6 +43,6 @@ export function useServerGroups(
     return { groups: groupsOfTwoLeaders(proof, isCountDoubtful, words), sides: [] };
   const sides = findNetworkSides(world);
   const groups = groupsOfSides(sides, words);
-  // Which side is a majority is often the question.
+  // Hide the notes during a lesson's question, which is often about which side has a majority.
   return { groups: isAsking ? groups.map((group) => ({ ...group, forms: [] })) : groups, sides };
 }

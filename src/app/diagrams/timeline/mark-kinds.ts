@@ -1,11 +1,14 @@
 import type { StoryEventKind } from '../../../core/history/fact-traits.js';
 
-/** Events get their marks and labels in this order. */
+/** The kinds of timeline marker, in the order in which they claim space. */
 export const MARK_KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
 
 export type MarkKind = (typeof MARK_KINDS_BY_PRIORITY)[number];
 
-/** Each write is stored several times, which would crowd the timeline. */
+/**
+ * The kind of marker for each event. `store` has none, because each write is stored several times, which would crowd
+ * the timeline.
+ */
 export const MARK_KINDS: Readonly<Record<StoryEventKind, MarkKind | null>> = {
   store: null,
   'catch-up': 'medium',

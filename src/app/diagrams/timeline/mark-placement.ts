@@ -5,7 +5,7 @@ import { textWidth } from '../../ui/text-width.js';
 import { MARK_KINDS, MARK_KINDS_BY_PRIORITY, type MarkKind } from './mark-kinds.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
-/** Returns the words under an item's mark, which can be empty. */
+/** Returns the label under an item's marker, which can be empty. */
 export type LabelOf = (item: StoryItem) => string;
 
 /** A text under the band, centred at `x` in px. */
@@ -28,7 +28,10 @@ const TICK_GAP_EM = 12;
 /** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
 const STOP_WIDTH = { em: 1.6, px: 24 };
 
-/** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
+/**
+ * Places markers for the visible events, from left to right. Less important markers and labels are dropped to avoid
+ * overlaps.
+ */
 export function placeTimelineEvents(
   events: readonly StoryEvent[],
   labelOf: LabelOf,
@@ -52,7 +55,7 @@ export function placeTimelineEvents(
   ).toSorted((a, b) => a.x - b.x);
 }
 
-/** For each kind of mark, its events that are at least `gapMs` apart. */
+/** Groups events by kind of marker, keeping only those that are at least `gapMs` apart. */
 function spacedEvents(
   events: readonly StoryEvent[],
   gapMs: number,
@@ -67,8 +70,8 @@ function spacedEvents(
 }
 
 /**
- * Every visible stop, moved aside as far as its neighbours require. A name must not reach under another stop, and the
- * current stop gets its name first.
+ * Places the visible scenario stops, moving them aside to avoid overlaps. A label must not extend under another stop,
+ * and the current stop's label is placed first.
  */
 export function placeTimelineStops(
   stops: readonly StoryStop[],
@@ -101,7 +104,7 @@ export function stopWidth({ fontSize }: TimelineLayout): number {
   return Math.max(STOP_WIDTH.px, STOP_WIDTH.em * fontSize);
 }
 
-/** Round times, where the labels of the items leave room for them. */
+/** Places tick labels at round times, wherever the items' labels leave room. */
 export function placeTicks(
   placed: readonly PlacedItem[],
   scale: TimeScale,
@@ -129,7 +132,10 @@ function itemsInView<Item extends StoryItem>(
   return items.slice(byTime.left(items, from), byTime.right(items, to));
 }
 
-/** A label may move sideways as long as it stays under its mark. */
+/**
+ * Places a marker's label, or returns null if there is no room. It may shift sideways as long as it stays under the
+ * marker.
+ */
 function placeLabel(
   text: string,
   x: number,

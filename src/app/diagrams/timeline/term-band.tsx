@@ -17,7 +17,10 @@ interface Props {
 /** Height of the line under a term that has a leader, in px. */
 const LEADER_LINE_PX = 3;
 
-/** Grey without a leader, hatched during an election, and underlined with a leader. A long run needs no more elements. */
+/**
+ * Draws the timeline's band of terms. It is grey without a leader, hatched during an election, and underlined with a
+ * leader. Segments share SVG paths, so the number of elements does not grow with the run.
+ */
 export const TermBand = memo(function TermBand({ segments, layout }: Props) {
   const id = useId();
   const { bandTop, bandHeight } = layout;
@@ -101,7 +104,10 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   );
 }
 
-/** The flag stands after the violation or, if there is no room, before it. */
+/**
+ * Returns the edges of the flag for a safety violation, or null if none is in view. The flag goes after the violation
+ * or, if there is no room, before it.
+ */
 function violationFlagEdges(
   violationAt: number | null,
   text: string,

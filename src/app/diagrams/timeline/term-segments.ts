@@ -12,7 +12,7 @@ export type TermSegment = { readonly x: number; readonly until: number } & (
   | { readonly kind: 'leaderless'; readonly term: 0; readonly isNewCluster: boolean }
 );
 
-/** A narrower term is not divided into its election and the rest, in px. */
+/** The minimum width in px at which a term's election is drawn as a separate segment. */
 const MIN_DIVIDED_PX = 4;
 
 /** The band from left to right, without gaps. The last segment reaches the right edge, as if nothing else happened. */
@@ -46,7 +46,7 @@ function termPriority({ leader }: TermPeriod): number {
   return leader === null ? 0 : 1;
 }
 
-/** Skips an empty segment, and joins one that continues the last. */
+/** Appends a segment, or merges it into the previous segment if it continues it. Empty segments are skipped. */
 function append(segments: TermSegment[], segment: TermSegment): void {
   if (segment.until <= segment.x) return;
   const last = segments.at(-1);
@@ -56,7 +56,10 @@ function append(segments: TermSegment[], segment: TermSegment): void {
   } else segments.push(segment);
 }
 
-/** A term's period already names its leader during the election, so the win is read from the lanes. */
+/**
+ * Returns the time at which a term's election was won. It is read from the servers' role histories, because a
+ * `TermPeriod` names its leader from the start.
+ */
 function winTime(lanes: RunTimeline['lanes'], { from, term }: TermPeriod): number {
   for (const lane of lanes) {
     for (let i = firstIndexAtOrAfter(lane, from); i <= lane.length; i++) {
@@ -88,7 +91,7 @@ function electionSegments(
   });
 }
 
-/** An election begins a new term. A server that only asks for pre-votes stays in its own. */
+/** Returns true if a candidate is only asking for pre-votes. A real election would have begun a new term. */
 function isPreVote(lane: RunTimeline['lanes'][number], { from, term }: RolePeriod): boolean {
   const before = firstIndexAtOrAfter(lane, from) - 1;
   return before > 0 && lane.at(before).term === term;

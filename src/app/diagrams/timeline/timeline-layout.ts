@@ -27,7 +27,7 @@ export interface TimelineLayout extends Size {
   readonly fontSize: number;
   readonly bandTop: number;
   readonly bandHeight: number;
-  /** False if the timeline is too low for marks and labels under the band. */
+  /** False if the timeline is not tall enough for markers and labels under the band. */
   readonly hasMarkRow: boolean;
 }
 

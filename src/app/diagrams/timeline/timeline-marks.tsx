@@ -13,7 +13,10 @@ interface Props {
   readonly layout: TimelineLayout;
 }
 
-/** The marks and labels under the band. On a low timeline, only stops show, as dots on its lower edge. */
+/**
+ * Draws the markers and labels under the band. Without room for that row, only scenario stops are drawn, as dots on the
+ * band's lower edge.
+ */
 export const TimelineMarks = memo(function TimelineMarks({
   placed,
   ticks,

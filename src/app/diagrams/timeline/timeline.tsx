@@ -27,7 +27,9 @@ import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
 
-/** The timeline marks a scenario's stops or, if there are none, the run's main events. Both are in the order of time. */
+/**
+ * The items that get markers: a scenario's stops or, if there are none, the run's main events. Both are sorted by time.
+ */
 export interface TimelineItems {
   readonly stops: readonly StoryStop[];
   readonly events: readonly StoryEvent[];
@@ -40,7 +42,7 @@ interface DrawingProps {
   readonly layout: TimelineLayout;
 }
 
-/** The whole run as one band of terms, with marks under it. It is also the slider that moves the playhead. */
+/** Shows the whole run as one band of terms, with markers under it. It is also the slider that moves the playhead. */
 export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();

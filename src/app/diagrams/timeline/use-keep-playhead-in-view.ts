@@ -8,7 +8,7 @@ import { shiftWindowToInclude } from './time-window.js';
  */
 export function useKeepPlayheadInView(): (time: number) => void {
   const { raftarium } = useApp();
-  // Outlasts a new layout, which can come between a jump and its frame.
+  // A ref survives a change of layout, which can happen between a seek and the next frame.
   const lastTime = useRef(raftarium.playhead().time);
   return useCallback(
     (time) => {

@@ -4,8 +4,8 @@ import { useApp } from '../../ui/app-context.js';
 import { skipUnchanged, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 
 /**
- * A number that depends on the playhead's time, which also moves between the store's changes. The component renders
- * again only when the number changes. `select` must keep its identity.
+ * Returns a number derived from the playhead's time, which also advances between store updates. The component renders
+ * again only when the number changes. `select` must be a stable reference.
  */
 export function usePlayheadValue(select: (state: AppState, time: number) => number): number {
   const { frames, raftarium } = useApp();

@@ -5,10 +5,13 @@ import type { PlacedItem } from './mark-placement.js';
 import { panTimeWindow, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 
-/** A press within this many px of a mark's middle belongs to the mark, until it has moved as far. */
+/** A press within this many px of a marker's centre counts as a click on it, unless the pointer then moves as far. */
 const HIT_RADIUS_PX = 10;
 
-/** Press or drag to seek, turn the wheel to zoom, and double-click for the whole run. */
+/**
+ * Returns the timeline's event handlers. A press or drag seeks, the wheel zooms, and a double click shows the whole
+ * run.
+ */
 export function useScrubbing(
   scale: TimeScale,
   { bandTop, bandHeight, hasMarkRow }: TimelineLayout,
@@ -17,7 +20,7 @@ export function useScrubbing(
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
   const pressed = useRef<PlacedItem | null>(null);
-  // A finger seeks only once it has moved sideways or is lifted, because it may be scrolling the page around a frame.
+  // A touch seeks only once it moves sideways or ends, because the user may be scrolling a page that embeds this one.
   const touchStartX = useRef<number | null>(null);
   return {
     onPointerDown(event) {

@@ -25,7 +25,10 @@ export function restartAction(node: NodeId | null): Action {
   };
 }
 
-/** Heal replaces Partition while any link is cut. The user still has to choose the groups of a partition. */
+/**
+ * Returns Heal while any link is cut, and otherwise Partition. Its groups are empty, because the user has yet to choose
+ * them.
+ */
 export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Action {
   if (cuts.length > 0) return { name: 'heal', command: { do: 'heal-all' } };
   return {
@@ -47,7 +50,10 @@ export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
 
 export type SuggestedAction = Extract<ActionName, 'crashLeader' | 'restart' | 'heal'> | 'send';
 
-/** The fixed action that is the next step in free play. Modes and violations have their own, beside the headline. */
+/**
+ * Returns the action bar button to emphasize as the next step in free play, or null. Modes and violations have their
+ * own buttons beside the headline.
+ */
 export function suggestedAction(state: AppState): SuggestedAction | null {
   const { world, safety } = state.moment;
   const mode = currentPageMode(state);

@@ -15,7 +15,10 @@ import {
 } from './action-bar-actions.js';
 import { MoreActions } from './lazy.js';
 
-/** The fixed actions. They keep their places and widths as the run changes, and as a story's panel comes and goes. */
+/**
+ * The bar with the main actions. Its buttons keep their positions and widths when the run changes or the panel is
+ * toggled.
+ */
 export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: boolean }) {
   const words = useWords().actions;
   const draft = useClientRequestDraft();

@@ -2,21 +2,24 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { withLiveClusterLimits, type Action, type ImpossibleReason } from './action.js';
 
-/** The reason for a refusal stays this long, in ms. */
+/** How long to show why an action is impossible, in ms. */
 const REASON_DISPLAY_MS = 5000;
 
 interface Props {
   readonly className?: string | undefined;
-  /** The effect of the action. */
+  /** A description of the action's effect. */
   readonly note?: string | undefined;
-  /** The letter key that does the same, for a menu to show. */
+  /** The action's keyboard shortcut, which menus display. */
   readonly shortcut?: string | undefined;
   readonly impossible?: ImpossibleReason | undefined;
   readonly onPress: () => void;
   readonly children: ReactNode;
 }
 
-/** An impossible action keeps its place and the focus. It turns grey, and says why when it is pressed. */
+/**
+ * A button for an action. If the action is impossible, the button turns grey but stays focusable, and shows the reason
+ * when pressed.
+ */
 export function ActionButton({ className, note, shortcut, impossible, onPress, children }: Props) {
   const { reasons } = useWords().actions;
   const key = useAppState(({ preferences }) => (preferences.letterKeys ? shortcut : undefined));

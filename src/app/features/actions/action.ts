@@ -14,12 +14,12 @@ export interface Action {
   readonly impossible?: ImpossibleReason | undefined;
 }
 
-/** Adds the limits of real servers to an action. */
+/** Marks an action as impossible if the connected live cluster cannot carry it out. */
 export function withLiveClusterLimits(
   action: Action,
   liveSource: LiveClusterSource | null,
 ): Action {
-  // Only its type is imported, so that a simulated run does not load it.
+  // `ClusterAttachment` is imported only as a type, so that a simulated run does not load its code.
   const refusal = (liveSource as ClusterAttachment | null)?.refusalOf(action.command);
   const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);
   return { ...action, impossible };

@@ -1,20 +1,22 @@
 import { cross, sum } from 'd3';
 import type { Box } from '../../diagrams/stage/geometry.js';
 
-/** In px, between a menu and its element or the edge of the window. */
+/** The gap between a menu and its anchor element or the window's edge, in px. */
 const GAP = 8;
 
-/** In px. From further away, a menu would no longer seem to belong to its element. */
+/** The maximum distance between a menu and its anchor element, in px. Further away, they would seem unrelated. */
 const MAX_DISTANCE = 64;
 
 interface Surroundings {
   /** The menu should stay inside this box. */
   readonly region: Box;
-  /** The menu must stay inside this one. */
+  /** The menu must stay inside this box. */
   readonly viewport: Box;
   /** The menu should not cover these. */
   readonly obstacles: readonly Box[];
-  /** Parts of the page that stay uncovered. If no place leaves them all free, the last ones give way first. */
+  /**
+   * Parts of the page to leave uncovered, most important first. If that is impossible, the last ones are covered first.
+   */
   readonly keptFree: readonly Box[];
 }
 
@@ -27,7 +29,7 @@ export function placeMenuBeside(
   const boxes = [anchor, ...keptFree];
   const isNear = (box: Box): boolean => distance(box, anchor) <= MAX_DISTANCE;
   const neighbours = obstacles.filter(isNear);
-  // Centred on the element, flush with one of its edges, or next to any of the boxes.
+  // Candidate positions are centred on the anchor, aligned with one of its edges, or next to any of the boxes.
   const startsOn = (axis: 'x' | 'y', side: 'width' | 'height', length: number): number[] =>
     [
       ...[0.5, 0, 1].map((share) => anchor[axis] + share * (anchor[side] - length)),

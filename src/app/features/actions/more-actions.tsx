@@ -16,7 +16,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The menu More. It starts with the fixed actions for which the bar has no room. */
+/** The content of the "More" menu. It starts with the actions that do not fit in the action bar. */
 export function MoreActions({ draft, close, children }: Props) {
   const isLive = useIsLive();
   return (

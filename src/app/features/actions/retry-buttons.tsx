@@ -10,7 +10,7 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ActionButton } from './action-button.js';
 
-/** The stage draws no more of a queue. */
+/** The maximum number of retry buttons, which is the number of clients that the stage draws in a queue. */
 const MAX_CLIENTS = 4;
 
 /** Lets each client beside a server send its request again, to the current leader. */

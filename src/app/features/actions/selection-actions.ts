@@ -20,7 +20,7 @@ export const SHORTCUTS: Readonly<Partial<Record<ActionName, string>>> = {
   duplicate: 'S',
 };
 
-/** The faults of a server. An action and its opposite have the same position. */
+/** Lists the faults that the user can inject into a server. Opposites, such as crash and restart, share a position. */
 export function serverFaultActions(world: World, server: RaftServer): readonly Action[] {
   const { id: node, status } = server;
   const notRunning = mayBeUp(server) ? undefined : 'notRunning';
@@ -50,7 +50,10 @@ function isCutOff({ servers, cuts }: World, node: NodeId): boolean {
   return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
 }
 
-/** For a simulated server. The store's `makeLeader` chooses the commands, of which a timeout is the usual one. */
+/**
+ * Returns the "Make leader" action for a simulated server. The store's `makeLeader` chooses the actual commands,
+ * usually a timeout.
+ */
 export function makeLeaderAction(world: World, server: RaftServer): Action {
   return {
     name: 'makeLeader',

@@ -24,7 +24,8 @@ export function SelectionMenuLoader() {
     [raftarium],
   );
   const isOpen = selection !== null && selection !== dismissed;
-  // The menu cannot do this itself: a message would arrive while its code is loading.
+  // Pause playback here rather than in the lazily loaded menu, or the selected message could arrive before the menu
+  // loads.
   useLayoutEffect(
     () => (isOpen ? raftarium.holdClockForMenu(dismiss) : undefined),
     [isOpen, dismiss, raftarium],
@@ -32,13 +33,19 @@ export function SelectionMenuLoader() {
   return <Suspense>{isOpen && <SelectionMenu selection={selection} dismiss={dismiss} />}</Suspense>;
 }
 
-/** An action closes the menu, also if a key chose it. The arrow keys pass several clock speeds on the way to one. */
+/**
+ * Returns true if the last event was a command, which closes the menu even if it came from a shortcut. Clock speed
+ * changes are exempt, because the arrow keys pass through several speeds.
+ */
 function endsChoice({ moment }: AppState): boolean {
   const { event } = moment.world;
   return event.kind === 'command' && event.command.do !== 'clock';
 }
 
-/** A message that has arrived or a client that has left has no actions, and some modes give a selection another meaning. */
+/**
+ * Returns the selection if it should have a menu, or else null. Arrived messages and departed clients have no actions,
+ * and some modes give a selection another meaning.
+ */
 function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // The menu would float above the sheet.

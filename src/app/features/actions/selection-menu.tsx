@@ -81,7 +81,7 @@ function Menu({ selection, dismiss }: MenuProps) {
   );
 }
 
-/** Leads to the selection's details, where the click has not opened them. */
+/** A button that shows the selection in the Inspect tab. It is hidden if that tab is already open. */
 function InspectButton({ onDone }: { readonly onDone: () => void }): Markup {
   const { raftarium } = useApp();
   const { inspect } = useWords().tabs;

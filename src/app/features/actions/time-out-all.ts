@@ -8,7 +8,10 @@ export const serversWithTimers = ({ servers }: World): readonly string[] =>
     .filter(({ status, node }) => status === 'up' && node.electionTimer !== null)
     .map(({ id }) => id);
 
-/** Timers that are only aligned would be reset by the next message, so they then expire at once. */
+/**
+ * Returns commands that make all election timers expire together. They expire immediately if a message could reset them
+ * first. Otherwise their deadlines are only aligned.
+ */
 export function commandsToTimeOutAll(world: World): readonly SimulationCommand[] {
   const mayBeReset = findLeader(world) !== null || world.exchanges.some(isInFlight);
   return mayBeReset

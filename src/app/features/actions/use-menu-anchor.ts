@@ -15,7 +15,7 @@ const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
 const OBSTACLE_SELECTOR =
   '[data-node], .stage text, .lane-names button, [role="tab"], .way.selected';
 
-/** What a menu leaves free besides its element, the most important first. */
+/** The parts of the page that a menu should not cover, most important first. */
 const KEPT_FREE_SELECTORS = [
   '.regions > .sentence',
   '.page > .bar',
@@ -39,7 +39,7 @@ export function useMenuAnchor(
     const region = menu?.parentElement;
     if (menu === null || region == null) return undefined;
     const page = menu.ownerDocument;
-    // While Space-time loads, the cluster is still there, but has no boxes.
+    // While Space-time loads, the hidden cluster diagram is still in the DOM, so skip elements that are not laid out.
     const findAnchor = (): SVGElement | null =>
       [...region.querySelectorAll<SVGElement>(ANCHOR_SELECTORS[kind])].find(
         (element) => element.getClientRects().length > 0,
@@ -55,11 +55,11 @@ export function useMenuAnchor(
     });
     // A message is marked as selected in the next frame.
     const frame = requestAnimationFrame(() => {
-      // An invisible menu must not hold the clock.
+      // An invisible menu must not keep playback paused.
       if (findAnchor() === null || menu.offsetWidth === 0) dismiss();
       observer.observe(menu);
       observer.observe(region);
-      // A drawing follows its region one render later.
+      // An SVG resizes one render after its region, so observe it too.
       for (const drawing of region.querySelectorAll('svg')) observer.observe(drawing);
     });
     const onPointerDown = (event: PointerEvent) => {
@@ -99,7 +99,7 @@ const LANE_SHARE = 0.9;
 /** The size of the part of a line that its menu leaves free, in px. */
 const LINE_ANCHOR_SIZE = 28;
 
-/** The box that a menu is about. */
+/** Returns the box beside which a menu is placed. */
 function boxOfAnchor(anchor: Element, region: Box, menu: Box): Box {
   const box = anchor.getBoundingClientRect();
   // Beside a lane's name, a wide menu would hide most of the lane.

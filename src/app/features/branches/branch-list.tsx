@@ -92,7 +92,7 @@ const focusAndSelect = (field: HTMLInputElement | null): void => {
   field?.select();
 };
 
-/** Saves the name when it loses the focus. Enter returns the focus to the button that opened it. */
+/** A field for renaming a branch. It saves on blur, and Enter returns the focus to the button that opened it. */
 function NameField({ branch, onDone }: { readonly branch: Branch; readonly onDone: () => void }) {
   const { raftarium } = useApp();
   const oldName = branchDisplayName(branch, useWords());

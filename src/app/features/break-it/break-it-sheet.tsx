@@ -25,7 +25,10 @@ import './break-it-sheet.css';
 const isSame = (one: RuleDraft | undefined, other: RuleDraft): boolean =>
   JSON.stringify(one) === JSON.stringify(other);
 
-/** Known bugs, Raft's rules as boxes, and the verdict on the changed ones. A known bug is just such a change. */
+/**
+ * The "Break it" screen. It shows the known bugs, Raft's rules as editable fields, and whether the edited rules are
+ * safe. A known bug is just a set of such edits.
+ */
 export function BreakItSheet() {
   const { raftarium } = useApp();
   const controller = searchControllerFor(raftarium);

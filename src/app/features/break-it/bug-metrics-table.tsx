@@ -56,7 +56,10 @@ export function BugMetricsTable({
   );
 }
 
-/** Each run takes a few ms, so it gets a task of its own and the page can draw in between. */
+/**
+ * Measures a run with and without a bug, and returns undefined until done. Each run takes a few ms, so it gets its own
+ * task and the page can render in between.
+ */
 function useMetricsComparison(bug: BugName): MetricsComparison | undefined {
   const [, setDone] = useState(0);
   useEffect(() => {

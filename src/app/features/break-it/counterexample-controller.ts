@@ -28,7 +28,10 @@ export const answersQuestion = (
 
 const controllers = new WeakMap<Raftarium, SearchController>();
 
-/** Each page has one controller, so the last verdict is still there when the sheet opens again. */
+/**
+ * Returns the page's only search controller. It outlives the sheet, so the last result is still there when the sheet
+ * reopens.
+ */
 export function searchControllerFor(raftarium: Raftarium): SearchController {
   const controller = controllers.get(raftarium) ?? new SearchController(raftarium);
   controllers.set(raftarium, controller);
@@ -114,7 +117,7 @@ function searchInWorker(question: ModelCheckQuery, onUpdate: UpdateListener): ()
   return () => abortController.abort();
 }
 
-/** Yields to the browser every few ms. */
+/** Runs the search on the main thread, yielding to the browser every few ms. */
 async function searchInPage(
   question: ModelCheckQuery,
   onUpdate: UpdateListener,

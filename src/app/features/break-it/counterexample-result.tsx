@@ -96,7 +96,10 @@ function SearchProgress({ search: { broken, searched } }: Props) {
   );
 }
 
-/** A step leads to its moment in the run. Steps in which an edited line changes the outcome are marked. */
+/**
+ * Lists a counterexample's steps as buttons that jump to them. Steps in which an edited line changes the outcome are
+ * marked.
+ */
 function CounterexampleSteps({ search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const { raftarium } = useApp();

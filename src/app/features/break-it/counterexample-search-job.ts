@@ -14,8 +14,9 @@ export type SearchProgressUpdate = Partial<
 >;
 
 /**
- * Searches, and measures the cost of the edits as soon as there is a first result, so that a stopped search has costs
- * too. The costs of an edit that is unsafe or gets stuck do not matter. Yields an update if something changed, otherwise undefined.
+ * Searches for a counterexample, yielding an update if something changed and otherwise undefined. It measures the
+ * edits' performance cost after the first result, so that a stopped search has it too. That is skipped for edits that
+ * are unsafe or stall.
  */
 export function* runSearchJob(
   question: ModelCheckQuery,
@@ -40,5 +41,5 @@ export function* runSearchJob(
   }
 }
 
-/** Searching all runs with this many steps is faster than measuring the costs. */
+/** The search depth after which performance is measured. Searching this far is faster than the measurement. */
 const STEPS_BEFORE_COSTS = 2;

@@ -14,7 +14,7 @@ interface Props {
   readonly bug: BugName;
 }
 
-/** The verdict on a known bug needs no search: a stored run shows what it breaks. */
+/** Says what a known bug breaks. This needs no search, because a stored run reproduces the bug. */
 export function KnownBugSummary({ bug }: Props) {
   const words = useBugLabWords();
   const { bugNames, safety } = useWords();

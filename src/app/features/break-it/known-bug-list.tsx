@@ -11,14 +11,14 @@ const GROUPS = Object.entries(BUG_GROUPS) as readonly [BugGroupName, readonly Bu
 
 interface Props {
   readonly query: string;
-  /** The bug that is in the boxes. */
+  /** The known bug that the rule editor currently shows. */
   readonly bug: BugName | null;
   readonly onQuery: (query: string) => void;
   readonly onPick: (bug: BugName) => void;
   readonly onEdit: () => void;
 }
 
-/** The known bugs by topic, with a search, and the way to the challenges. */
+/** Lists the known bugs by topic, with a search field and a link to the challenges. */
 export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: Props) {
   const words = useBugLabWords();
   const { bugNames, sheets } = useWords();

@@ -8,10 +8,10 @@ import { validateEditedLine } from '../../../core/edits/validate-line.js';
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import type { Moment } from '../../../core/history/moment.js';
 
-/** The text in the boxes that the user has changed, as typed. It is not part of the run. */
+/** The text of the rule fields that the user has changed, as typed. It is not part of the run. */
 export type RuleDraft = LineEdits;
 
-/** The sheet opens with the run's edited lines, or else with its bug. */
+/** Returns the editor's initial draft: the run's edited lines, or else the edits of its active bug. */
 export function ruleDraftOf(moment: Moment): RuleDraft {
   const [active] = activeBugsAt(moment);
   const { edits } = moment.world;

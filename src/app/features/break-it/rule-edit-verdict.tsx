@@ -21,7 +21,7 @@ import {
 import './rule-edit-verdict.css';
 
 interface Props {
-  /** Null if no rule is changed, or if a box has an error. */
+  /** The query for the model checker. It is null if no rule is changed, or if a field has an error. */
   readonly question: ModelCheckQuery | null;
   readonly bug: BugName | null;
   readonly search: CounterexampleSearchState | null;

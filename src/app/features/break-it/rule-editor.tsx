@@ -25,11 +25,11 @@ interface Props {
   readonly onChange: (draft: RuleDraft) => void;
   readonly onTopic: (topic: RuleTopic) => void;
   readonly onFindOut: () => void;
-  /** Stands beside the title. */
+  /** Content that is displayed beside the title. */
   readonly children: ReactNode;
 }
 
-/** The rules of one topic as boxes. A search shows the matching rules of all topics instead. */
+/** Shows the rules of one topic as editable fields. A search shows the matching rules of all topics instead. */
 export function RuleEditor({
   draft,
   topic,

@@ -21,7 +21,7 @@ interface Props {
   readonly onFindOut: () => void;
 }
 
-/** One rule, with its expression as a text field. Enter does the same as Find out. */
+/** Shows one rule, with its expression in a text field. Enter does the same as the "Find out" button. */
 export function RuleExpressionField({
   name,
   text,
@@ -36,7 +36,7 @@ export function RuleExpressionField({
   const scope = scopeOfLine(name);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  // The names stay after the focus has left, so that the boxes below do not move during a click on one of them.
+  // The buttons that insert names stay visible after blur, so that the fields below do not move during a click.
   const [hasTyped, setTyped] = useState(false);
   const parsed = validateEditedLine(name, text);
   const isEdited = text !== original;

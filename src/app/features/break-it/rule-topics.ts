@@ -51,7 +51,7 @@ const LINE_NAMES = Object.keys(EDITABLE_LINES) as readonly EditableLineName[];
 
 const capabilityOf = (line: EditableLineName) => EDITABLE_LINES[line].needs[0];
 
-/** Every editable line, once. */
+/** All groups of rules. Every editable line is in exactly one group. */
 export const RULE_GROUPS: readonly RuleGroup[] = [
   ...FIGURE_2_GROUPS,
   ...[...new Set(LINE_NAMES.flatMap((line) => capabilityOf(line) ?? []))].map(

@@ -5,7 +5,10 @@ import { useExpectationStatuses } from '../scenarios/goal-checklist.js';
 import { useScenarioWords } from '../scenarios/words.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
-/** In a challenge, a violation can be the goal or a step towards it. Once a goal is missed, this shows its children. */
+/**
+ * The button beside a safety violation in a challenge, where a violation can be the goal or a step towards it. Once a
+ * goal is missed, it renders its children instead.
+ */
 export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): Markup {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();

@@ -9,7 +9,7 @@ import { MenuButton } from '../../ui/menu.js';
 import { BranchComparison } from '../branches/branch-comparison.js';
 import { ReplacedWrongStepNotice } from '../trace-report/lazy.js';
 
-/** Shown on a branch that reruns another one without its bug: the first difference. */
+/** Shows the result of rerunning a branch without its bug, including where the two branches first differ. */
 export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
   const words = useViolationProofWords().rerun;
   const { raftarium } = useApp();

@@ -15,7 +15,7 @@ export async function openRerunWithoutBug(
 ): Promise<void> {
   const run = raftarium.run();
   const { undoHistory } = raftarium.store.getState();
-  // The user can act while the rerun is worked out, so it is made in a copy, and dropped if they do.
+  // The user can act while the rerun is computed, so it runs on a copy, which is discarded if they do.
   const copy = run.copy();
   const work = rerunWithCorrectRaft(copy, raftarium.branch().id, violationMoment);
   const rerun = await loadWithProgress(raftarium, work);

@@ -12,7 +12,7 @@ const validate = optionalFieldsValidator<Record<string, string>>(
   ),
 );
 
-/** The rules that Break it shows instead of the run's. */
+/** The draft of the rules that the "Break it" screen shows instead of the run's rules. */
 export const SHOWN_RULES_DRAFT: DraftKey<LineEdits> = { name: 'rules', validate };
 
 /** The rules as the user last typed them. They stay while Break it shows a known bug. */

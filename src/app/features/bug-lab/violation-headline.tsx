@@ -30,7 +30,7 @@ export function ViolationHeadline() {
   const violation = current ?? primary;
   const name = violation && words.safety.violatedAt(words.safety.properties[violation.property]);
   const { announcer } = useApp();
-  // The announcement of the event has the headline, but not the property.
+  // Announce the violated property, because the event's own announcement has only the headline.
   useEffect(() => {
     if (current !== undefined) announcer.announceNow(name ?? '');
   }, [announcer, current, name]);

@@ -13,7 +13,7 @@ import { createPairedRuns, COMPARISON_SIDES } from './paired-runs.js';
 import { ComparedRunPanel } from './compared-run-panel.js';
 import './capability-comparison.css';
 
-/** Compares a run without and with a capability. It covers the user's own run, which stays as it is. */
+/** Compares a run without and with a capability. The user's own run is hidden meanwhile, and does not change. */
 export function CapabilityComparison({ name }: { readonly name: CapabilityName }) {
   const { raftarium } = useApp();
   const words = useCatalogWords(capabilityWords);
@@ -25,7 +25,7 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
   useEffect(() => {
     // The card or button that opened the comparison is gone.
     if (mayTakeFocus()) results.current?.focus({ preventScroll: true });
-    // A lecturer steps through it from the start.
+    // In presenter mode, stay paused, because the lecturer steps through it from the start.
     if (raftarium.store.getState().presenting) return;
     runs.seek(runs.to);
     if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) runs.toggle();

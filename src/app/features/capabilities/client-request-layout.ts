@@ -33,7 +33,10 @@ export function layOutClientRequests(
       ...describeCall(call, words),
     }));
 
-  /** Labels without room are left out: those of the shortest calls first, and those of stale reads last. */
+  /**
+   * Places the calls' labels in the given form. If room is short, those of the shortest calls are dropped first, and
+   * those of stale reads last.
+   */
   function placeLabels(form: 'long' | 'timed' | 'short') {
     const collisions = new CollisionMap({ ...layout, x: 0, y: 0 });
     collisions.addBox({ x: 0, y: CALL_ROW, width: x(window[0]), height: 1 });
@@ -43,7 +46,7 @@ export function layOutClientRequests(
     return lines.map(({ left, right, state, [form]: text }) => {
       const width = (textWidth(text, SMALL_TEXT_EM, 'bold') + 0.7) * em;
       const boxInRow = (y: number) => (start: number) => ({ x: start, y, width, height: 1, text });
-      // Calls that still wait all end at the same place.
+      // Unanswered calls all end at the same position, so they are labelled at their start.
       const [end, edge] =
         state === 'waits' ? [left, left - em / 2] : [right, right + em / 2 - width];
       const below = [end - width / 2, edge, (left + right - width) / 2];

@@ -15,7 +15,7 @@ export interface ChartClientRequest {
   readonly command: string;
   readonly from: number;
   readonly to: number;
-  /** Null if the client is still waiting at the end. */
+  /** The reply, or null if the client is still waiting at the end. */
   readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
   /** True for a read that misses a write which was acknowledged before it began. */
   readonly isStale?: boolean;
@@ -55,7 +55,7 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
       if (fact.kind === 'client-asked') {
         calls.set(fact.call, { command: fact.command, from: world.time, to, answer: null });
       } else if (fact.kind === 'command-refused' && fact.reason === 'no-leader') {
-        // Such a request reaches no node, so it has no number.
+        // This request reached no node and has no call number, so its key is the negated event number.
         const { event, events, time } = world;
         if (event.kind !== 'command' || event.command.do !== 'request') continue;
         calls.set(-events, {

@@ -19,7 +19,10 @@ const CUTS_HEIGHT_EM = 1.15;
 const CALLS_HEIGHT_EM = 2;
 const LANE_PITCH_EM = { min: 0.95, max: 8 };
 
-/** If space is short, the row for cut links is left out first, then the one for client calls. */
+/**
+ * Lays out the chart of one run. If space is short, the row for cut links is dropped first, then the row for client
+ * calls.
+ */
 export function layOutComparisonChart(
   data: ComparisonChartData,
   { from, to }: { readonly from: number; readonly to: number },

@@ -19,10 +19,12 @@ interface Props {
   readonly layout: ComparisonChartLayout;
 }
 
-/** Events that need no mark, because the lanes or the row for client calls already show them. */
+/** Events that need no marker, because the lanes or the row for client calls already show them. */
 const UNMARKED_KINDS = new Set(['election', 'leader', 'request']);
 
-/** A narrower message is drawn as an almost vertical line, and would only hide the lanes. */
+/**
+ * The minimum horizontal extent of a message's line. Steeper lines are omitted, because they would only hide the lanes.
+ */
 const MIN_MESSAGE_WIDTH_PX = 5;
 
 /** A small space-time diagram of a whole run. The part after the playhead is pale. */
@@ -61,7 +63,10 @@ export function ComparisonChart({ data, layout }: Props) {
   );
 }
 
-/** With more commits than this, their marks would hide rarer ones. The row for client calls shows them too. */
+/**
+ * With more commits than this, their markers are omitted, because they would hide rarer events. The row for client
+ * calls still shows them.
+ */
 const MAX_COMMIT_MARKS = 5;
 
 function markedEvents({ traffic }: ComparisonChartData) {
@@ -71,7 +76,9 @@ function markedEvents({ traffic }: ComparisonChartData) {
   );
 }
 
-/** Explains the marks that occur in the given charts. The style sheet hides the items for lines that are not drawn. */
+/**
+ * Explains the markers that occur in the given charts. The style sheet hides the items for lines that are not drawn.
+ */
 export function ComparisonChartLegend({
   charts,
 }: {
@@ -151,7 +158,7 @@ function TermLabels({ data, layout }: Props) {
   const { x, em, pitch, thick, middles, window } = layout;
   const isBelow = pitch - thick >= 0.85 * em;
   const collisions = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
-  // On a lane, a number must not lie under a mark.
+  // A term number that is drawn on its lane must avoid the event markers.
   for (const { at, node, kind } of isBelow ? [] : data.traffic.events) {
     if (!UNMARKED_KINDS.has(kind))
       collisions.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));

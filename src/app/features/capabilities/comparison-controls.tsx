@@ -69,7 +69,7 @@ function announceSteps(
   words: CapabilityWords,
 ): () => void {
   return runs.clock.subscribe(({ time, playing }, before) => {
-    // The comparison opens paused, and plays at once.
+    // Cancel any pending announcement, because the comparison opens paused and then plays immediately.
     if (playing) announcer.announceNow('', 'moment');
     if (playing || before.playing) return;
     const headlines = COMPARISON_SIDES.map((side) => {

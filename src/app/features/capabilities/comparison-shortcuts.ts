@@ -23,7 +23,7 @@ export function interceptComparisonKeys(
     if (!leavesComparison) runs.step(direction);
     else if (lecture.items[lecture.at] === `comparison/${comparison}`)
       lecture.stepToItem(direction);
-    // A clicker has no key for Exit.
+    // Stepping past the edge exits, because a presentation remote has no key for Exit.
     else raftarium.setComparison(null);
   }
   function stepByStop(direction: 1 | -1): void {

@@ -14,7 +14,7 @@ interface PairedOrigins extends Readonly<Record<ComparisonSide, Origin>> {
   readonly to: number;
 }
 
-/** In real time, however long the simulated range is. */
+/** How long a comparison plays in real time, however long its simulated range is. */
 const PLAYBACK_DURATION_MS = 9000;
 
 export type PairedRuns = ReturnType<typeof createPairedRuns>;
@@ -59,7 +59,7 @@ export function createPairedRuns(origins: PairedOrigins, preferences: Preference
       set({ playing: !playing, time: time === to ? from : time });
     },
 
-    /** Goes to the nearest time at which something is marked in either run. */
+    /** Seeks to the next or previous of both runs' `stopTimes`. */
     step: (direction: 1 | -1): void => {
       const ahead = stopTimes.filter((at) => Math.sign(at - get().time) === direction);
       seek(direction === 1 ? Math.min(...ahead) : Math.max(...ahead));

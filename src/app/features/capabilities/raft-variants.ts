@@ -8,7 +8,7 @@ import type { World } from '../../../core/simulation/world.js';
 
 type RaftSetup = Pick<World, 'preset' | 'capabilities'>;
 
-/** A run stores the list of capabilities, never the variant's name. */
+/** Named combinations of a preset and capabilities. A run stores the list of capabilities, never the variant's name. */
 export const NAMED_RAFT_VARIANTS = {
   minimal: { preset: 'memory-only', capabilities: [] },
   'figure-2': { preset: 'figure-2', capabilities: [] },

@@ -24,5 +24,5 @@ export function CauseNumberBadge({
   );
 }
 
-/** For a one-digit number. */
+/** The width of a badge with a one-digit number. */
 export const CAUSE_BADGE_WIDTH_PX = 21;

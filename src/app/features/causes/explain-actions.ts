@@ -36,7 +36,10 @@ export function explainEntry(raftarium: Raftarium, node: NodeId, index: number):
   raftarium.openTemporaryTab('inspect');
 }
 
-/** The entry that the user asked about; null after a step. */
+/**
+ * Explains the log entry that the user clicked. Returns null if there is none, or if the playhead has moved to another
+ * event.
+ */
 export function clickedEntryAt(state: AppState): ClickedEntry | null {
   const { moment } = state;
   const { entry } = visibleCausalChain(state) ?? {};
@@ -58,7 +61,10 @@ export function explainCurrentEvent(raftarium: Raftarium): void {
   raftarium.openTemporaryTab('inspect');
 }
 
-/** The violating event itself often follows every rule, like the last election in Figure 8. */
+/**
+ * Seeks to the first step that departs from correct Raft, and highlights its causes. The violating event itself often
+ * follows every rule, like the last election in Figure 8.
+ */
 function explainFirstWrongStep(raftarium: Raftarium, violation: SafetyViolation): void {
   const [run, branch] = [raftarium.runSource(), raftarium.branch().id];
   const { event } =

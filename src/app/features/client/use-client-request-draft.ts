@@ -17,18 +17,21 @@ import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
 
-/** An error covers a part of the page, so it goes after this time. */
+/** How long an error is shown. It must disappear, because it covers part of the page. */
 const ERROR_DISPLAY_MS = 8000;
 
 /** The user's next request. */
 export interface ClientRequestDraft {
   readonly text: string;
   readonly setText: (text: string) => void;
-  /** Sent if nothing is typed. */
+  /** The command that is sent if nothing is typed. */
   readonly suggestion: string;
   /** The request in short, for a button. Empty if it is malformed. */
   readonly label: string;
-  /** Empty unless the request is a read, and the cluster has several ways to answer it. */
+  /**
+   * The read modes to choose from. It is empty unless the request is a read that the cluster can answer in several
+   * ways.
+   */
   readonly readModes: readonly ReadMode[];
   readonly readMode: ReadMode;
   readonly setReadMode: (mode: ReadMode) => void;
@@ -73,7 +76,7 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
   function send(): boolean {
     setFailed(problem !== null);
     if (!parsed.ok || problem !== null) return false;
-    // The canonical form, as in a log. Released versions of the page can only read that form in links.
+    // Send the canonical form, as in a log. Released versions of the page can only read that form in links.
     const command = formatKvCommand(parsed.command);
     const { moment } = raftarium.playhead();
     // Repeating an unanswered request is a retry, as it is without sessions.
@@ -109,7 +112,7 @@ function labelOf(command: KvCommand, typed: string): string {
     : typed.trim().replace(/^SET /i, '');
 }
 
-/** `SET x = 5` is followed by `SET x = 6`. */
+/** Returns the command to suggest next, such as `SET x = 6` after `SET x = 5`. */
 function nextSuggestion(command: string): string {
   return command.replace(
     /^(SET \S+) = (\d{1,6})$/,

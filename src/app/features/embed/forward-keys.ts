@@ -1,6 +1,6 @@
 /**
- * Passes a clicker's key and the keyboard focus to the slides around this frame. Cross-origin slides only get the
- * focus, unless they are made with reveal.js, which listens to messages.
+ * Passes a presentation remote's key and the keyboard focus to the slides around this iframe. Cross-origin slides only
+ * get the focus, unless they are made with reveal.js, which listens to messages.
  */
 export function forwardKeyToParentPage({ key, code, keyCode }: KeyboardEvent): void {
   const { parent } = window;

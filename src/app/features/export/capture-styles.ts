@@ -8,7 +8,10 @@ export interface CaptureContext {
   readonly measurer: CanvasRenderingContext2D;
 }
 
-/** Null if nothing is painted. */
+/**
+ * Parses a computed CSS colour and multiplies its alpha by `opacity`. Returns null if it is transparent or not an RGB
+ * colour.
+ */
 export function parsePaint(value: string, opacity: number): PaintColor | null {
   const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+/g) ?? []).map(Number);
   const totalOpacity = Math.round(alpha * opacity * 100) / 100;
@@ -33,7 +36,10 @@ export function intersectClipRectWithBox(
   ];
 }
 
-/** Returns null if all of the box is visible, and undefined if none of it is. */
+/**
+ * Returns the clip rectangle to apply to a box. Returns null if all of the box is visible, and undefined if none of it
+ * is.
+ */
 export function clipRectNeededForBox(
   clip: ClipRect,
   { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>,
@@ -46,7 +52,7 @@ export function clipRectNeededForBox(
   return isWithin ? null : clip;
 }
 
-/** `scale` converts px of the style to px of the picture. */
+/** Reads the font from a computed style. `scale` converts CSS px to px of the picture. */
 export function readFontStyle(style: CSSStyleDeclaration, scale: number) {
   return {
     family: style.fontFamily.replaceAll('"', "'"),
@@ -62,7 +68,7 @@ export function toCssFont({ family, size, weight }: FontStyle): string {
   return `${weight} ${size}px ${family}`;
 }
 
-/** `y` is the baseline. */
+/** Creates a drawable line from styled runs of text. `y` is its baseline. */
 export function createTextLine(
   runs: readonly StyledTextRun[],
   y: number,

@@ -54,7 +54,10 @@ function dashesOf({ strokeDasharray }: CSSStyleDeclaration): readonly number[] {
   return dashes.some((length, i) => i % 2 === 1 && length > 0) ? dashes : [];
 }
 
-/** Returns an empty string if nothing is visible, and null if the element is not a shape. */
+/**
+ * Converts an SVG shape to path data. Returns an empty string if nothing is visible, and null if the element is not a
+ * shape.
+ */
 export function svgElementToPath(element: SVGElement): string | null {
   const attribute = (name: string) => Number.parseFloat(element.getAttribute(name) ?? '0') || 0;
   switch (element.localName) {
@@ -175,7 +178,10 @@ function textNodesIn(element: Element): readonly Text[] {
   );
 }
 
-/** Turns markers into elements of their own, so they can be found and measured. Returns a function that undoes this. */
+/**
+ * Copies the content of SVG `<marker>`s into ordinary elements, so it can be found and measured. Returns a function
+ * that undoes this.
+ */
 export function expandSvgMarkers(root: Element): () => void {
   const corners = Array.from(root.querySelectorAll('polyline[marker-end]'), (line) => {
     const marker = root.querySelector(line.getAttribute('marker-end')?.slice(4, -1) ?? '');

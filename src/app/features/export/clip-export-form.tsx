@@ -39,7 +39,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   useEffect(() => () => abortController.current?.abort(), []);
 
   const window = useAppState((state) => state.timeWindow);
-  // The available part depends on the playhead.
+  // Render again when the playhead moves, because the available time range depends on it.
   useAppState((state) => state.moment);
   const end = branchEndTime(raftarium);
   const { time } = raftarium.playhead();
@@ -151,7 +151,7 @@ function useEstimatedSize(
   const playing = useAppState((state) => state.playing);
   const [estimate, setEstimate] = useState<{ readonly of: unknown; readonly size: string }>();
   const { subject, theme, language, layers } = options;
-  // The identity changes with each different clip.
+  // This object changes only when the clip does, so it serves as the key of the estimate.
   const clip = useMemo(
     () => frames && { frames, format, options: { subject, theme, language, layers } },
     [format, language, layers, subject, theme, frames],

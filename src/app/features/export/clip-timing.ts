@@ -24,13 +24,16 @@ export interface ClipTimeRange {
 
 export interface ClipFrame extends Omit<Playhead, 'moment'> {
   readonly speed: number;
-  /** The number of the event for whose beat the clock stands still. */
+  /** The number of the event whose highlight is being animated, while playback pauses for it. */
   readonly beatEvent?: number;
 }
 
 export const MAX_CLIP_SECONDS = 180;
 
-/** The frames of a clip, as the page would play them at its speed. While it lingers at a stop, one frame repeats. */
+/**
+ * Lists the frames of a clip, as the page would play them at its speed. During the pause at a scenario stop, one frame
+ * repeats.
+ */
 export function clipFrames(
   raftarium: Raftarium,
   range: ClipTimeRange,
@@ -40,7 +43,7 @@ export function clipFrames(
   const { from, to, speed } = range;
   const frameMs = 1000 / framesPerSecond;
   const page = raftarium.store.getState();
-  // Without the headline, a stop has nothing to read, and nothing says that time is skipped.
+  // Pause at stops and skip quiet periods only if the clip includes the headline, which explains both.
   const hasStops = view === 'all' && followsStops({ ...page, tool: null });
   const skipQuiet = hasStops && page.preferences.skipQuiet;
   const state: AppState = {
@@ -85,7 +88,7 @@ function* playFrames(
   while (playhead.time <= to) {
     const state = stateAt(playhead);
     if (state.isAtStop && state.lastStop !== null) {
-      // Like Play, a clip leaves the stop at which it starts at once.
+      // As with the Play button, there is no pause at the stop where the clip starts.
       const lingerMs =
         playhead.time > from ? stopReadingTimeMs(state.lastStop, state.preferences.language) : 0;
       const still = frameAt(playhead, speed);
@@ -119,7 +122,7 @@ export function stretchAround(state: AppState, time: number): readonly [number, 
   return from === undefined || to === undefined ? null : [from.at, to.at];
 }
 
-/** Without its beats. */
+/** The default duration of a clip, not counting pauses for highlight animations. */
 const DEFAULT_CLIP_MS = 10_000;
 
 /** The default range of a clip at a given speed. `end` is the end of the run. All times are in ms. */

@@ -36,7 +36,7 @@ export interface StyledTextRun {
   readonly x: number;
   readonly end: number;
   readonly family: string;
-  /** In px. */
+  /** The font size, in px. */
   readonly size: number;
   readonly weight: number;
   readonly spacing: number;

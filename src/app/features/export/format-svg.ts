@@ -100,7 +100,7 @@ function formatNumber(number: number): string {
   return `${Math.round(number * 100) / 100}`;
 }
 
-/** XML cannot contain control characters, so they are replaced by their symbols. */
+/** Escapes text for XML. Control characters are not allowed there, so they are replaced by their Unicode symbols. */
 function escapeXml(text: string): string {
   return text
     .replaceAll(/(?![\t\n\r])\p{Cc}/gu, controlSymbol)

@@ -4,7 +4,7 @@ import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 /** The palette index for a pixel that is the same as in the previous frame. */
 const UNCHANGED_INDEX = 255;
 
-/** The palette is computed from the clip's first, middle and last frames. */
+/** Creates a GIF encoder whose palette is computed from the clip's first, middle and last frames. */
 export const createGifEncoder: ClipEncoderFactory = async (
   canvas,
   framesPerSecond,

@@ -4,13 +4,13 @@ declare module 'gifenc' {
   type Palette = [number, number, number][];
 
   interface Frame {
-    /** With the first frame, for all frames. */
+    /** The colour palette. If given with the first frame, it applies to all frames. */
     readonly palette?: Palette;
-    /** In ms. */
+    /** How long the frame is shown, in ms. */
     readonly delay: number;
     readonly transparent?: boolean;
     readonly transparentIndex?: number;
-    /** 1 keeps this frame under the next one. */
+    /** The GIF disposal method. 1 keeps this frame under the next frame. */
     readonly dispose?: number;
   }
 

@@ -21,7 +21,10 @@ export interface PictureOptions {
   readonly language: Preferences['language'];
   /** A note on the moment that the picture shows. */
   readonly note?: string;
-  /** Those of the page, whose context does not reach a copy with its own React root. */
+  /**
+   * The page's diagram layers. They are passed explicitly, because React context does not reach the offscreen copy's
+   * root.
+   */
   readonly layers: DiagramLayers;
 }
 
@@ -92,7 +95,8 @@ export async function openOffscreenPage(
   return {
     createCanvas(width) {
       const scale = width / PICTURE_SIZE_PX.width;
-      // Only that window has the fonts, and encoders do not accept a canvas from another window.
+      // Two canvases are needed: only the iframe has the fonts, and encoders do not accept a canvas from another
+      // window.
       const [frameCanvas, canvas] = [frameDocument, document].map((owner) =>
         Object.assign(owner.createElement('canvas'), {
           width,
@@ -114,7 +118,7 @@ export async function openOffscreenPage(
       while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
       shrinkSheetToFit(root);
       for (const draw of drawCallbacks) draw(copy.playhead());
-      // The end of a beat changes the rows.
+      // Let React render first, because the log rows change when a highlight animation ends.
       await Promise.resolve();
       const restoreMarkers = expandSvgMarkers(frameDocument.body);
       const drawables = captureDrawables(frameDocument.body, measurer);
@@ -146,7 +150,7 @@ function copyRun(
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
   copy.store.setState({ selection, causalChain, viewpoint, view });
-  // The tool's handlers stay behind, because they act on the page.
+  // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
     const { name, lessonProgress } = tool;
     copy.store.setState({ tool: { name, lessonProgress }, tab, modeStack });
@@ -156,7 +160,7 @@ function copyRun(
   return copy;
 }
 
-/** A sheet scrolls on the page, but its picture must show all of it. */
+/** Reduces the font size until a sheet fits without scrolling, because its picture must show all of it. */
 function shrinkSheetToFit(root: HTMLElement): void {
   const sheet = root.querySelector('.of-sheet');
   let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
@@ -168,8 +172,8 @@ function shrinkSheetToFit(root: HTMLElement): void {
 }
 
 /**
- * The copy counts as playing, so that it shows the marks and the headline of a run at the clip's speed. A clip can
- * outlast a lesson's step, so it leaves the lesson.
+ * Moves the offscreen copy to a clip's frame. The copy counts as playing, so that its annotations and headline match
+ * the clip's speed. It leaves any lesson, because a clip can outlast a lesson's step.
  */
 function showClipFrame(copy: Raftarium, { speed, beatEvent, ...position }: ClipFrame): void {
   if (beatEvent === undefined) copy.seekBy(position.time - copy.playhead().time);
@@ -196,7 +200,7 @@ function copyStyles(frameDocument: Document): void {
   });
 }
 
-/** Hidden tabs get no animation frames, so waiting for one times out. */
+/** The maximum wait for an animation frame, because hidden tabs get none. */
 const FRAME_TIMEOUT_MS = 100;
 
 /** Waits until a change is fully drawn, which takes two frames. */

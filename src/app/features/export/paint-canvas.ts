@@ -3,7 +3,7 @@ import type { Drawable, PaintColor, DrawableTextLine } from './drawable.js';
 
 type CanvasContext = CanvasRenderingContext2D;
 
-/** The canvas must belong to the offscreen page, which has the fonts. */
+/** Paints drawables on a canvas, which must belong to the offscreen page because that has the fonts. */
 export function paintOnCanvas(
   context: CanvasContext,
   drawables: readonly Drawable[],
@@ -38,7 +38,7 @@ export function paintOnCanvas(
   }
 }
 
-/** Each piece of text is fitted to its width on the page, because a canvas has no tabular figures. */
+/** Paints a line of text. Each run is fitted to its width on the page, because a canvas has no tabular figures. */
 function paintTextLine(context: CanvasContext, { y, runs }: DrawableTextLine): void {
   for (const run of runs) {
     context.font = toCssFont(run);

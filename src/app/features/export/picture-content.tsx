@@ -67,7 +67,7 @@ export function PictureContent({
   );
 }
 
-/** An open question about a figure shows that figure. The run's logs would reveal the answer. */
+/** Renders the run's logs, or the figure of an unanswered lesson question, whose answer the logs would reveal. */
 function PictureLogs() {
   const current = useActiveStep();
   const figure = current?.phase === 'awaiting-answer' ? current.step.figure : undefined;
@@ -88,7 +88,7 @@ function RunHeadline() {
   const moment = useAppState((state) => state.moment);
   const current = useHeadlineContent();
   const stop = useStopHeadline();
-  // A violation stays. A clip could otherwise pass it between two pictures.
+  // A violation stays in the headline, because it could otherwise fall between two frames of a clip.
   const violation = moment.safety.violations.at(-1);
   const { title, why, section }: HeadlineContent =
     stop ?? (violation === undefined ? current : formatViolationHeadline(words.facts, violation));

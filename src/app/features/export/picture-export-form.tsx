@@ -99,7 +99,7 @@ function PictureActions({
   );
 }
 
-/** The defaults match the page. */
+/** Returns the picture options and their setter. The defaults match the page. */
 function usePictureOptions(): readonly [PictureOptions, (changes: PictureChoices) => void] {
   const { theme, language } = useAppState((state) => state.preferences);
   const [overrides, setOverrides] = useDraft(PICTURE_DRAFT);

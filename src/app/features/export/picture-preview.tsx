@@ -28,7 +28,7 @@ export function PicturePreview({
       const dataUrl = await readAsDataUrl(file);
       if (isCurrent) setUrl(dataUrl);
     };
-    // Saving reports its own failure.
+    // Errors are ignored here, because saving the picture reports them.
     const timer = setTimeout(() => void draw().catch(() => {}), PREVIEW_DELAY_MS);
     return () => {
       isCurrent = false;
@@ -47,7 +47,7 @@ export function PicturePreview({
   );
 }
 
-/** The page's security policy allows images from `data:` addresses, but not from `blob:`. */
+/** Converts a blob to a `data:` URL, because the page's security policy forbids images from `blob:` URLs. */
 function readAsDataUrl(file: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();

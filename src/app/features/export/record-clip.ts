@@ -67,7 +67,7 @@ export async function recordClip(
 
 const SAMPLE_COUNT = 12;
 
-/** Extrapolates from the encoded size of a few evenly spaced pairs of frames. */
+/** Estimates a clip's file size by encoding a few evenly spaced pairs of frames. */
 export async function estimateClipBytes(
   raftarium: Raftarium,
   options: PictureOptions,

@@ -8,7 +8,7 @@ import {
 } from 'mediabunny';
 import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 
-/** A clip for slides and players: H.264 if the browser can encode it, because everything plays that. */
+/** Creates a video encoder. It prefers H.264, which all slide programs and players support. */
 export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSecond) => {
   const { width, height } = canvas;
   // WebKit on Linux only initialises its encoders when asked about playback, and crashes without that.

@@ -11,8 +11,8 @@ import { describeLinkState } from './describe-link.js';
 import { useFaultWords } from './words.js';
 
 /**
- * Links that can be pressed. One is in the tab order; the up and down keys lead to the others. A link between two
- * sides shows on hover or focus.
+ * Draws the clickable network links. They are one tab stop, and the up and down keys move between them. A link across a
+ * partition is only shown on hover or focus.
  */
 export function ClickableNetworkLinks(props: NetworkLinksProps) {
   const { geometry } = props;
@@ -83,5 +83,5 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
   );
 }
 
-/** In a smaller gap between two rings, the servers and the other links leave no room for a finger. */
+/** The minimum gap between two servers' rings for a finger to hit the link between them. */
 const MIN_TOUCH_GAP_PX = 64;

@@ -5,7 +5,7 @@ import {
 import type { Tool } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** Tools only work on the cluster view. */
+/** Activates a tool, and switches to the cluster view because tools only work there. */
 function startTool(raftarium: Raftarium, tool: Tool): void {
   raftarium.showView('cluster');
   raftarium.toggleSheet(null);

@@ -4,7 +4,7 @@ import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry
 import { heartbeatDotRadius, heartbeatDotPositions } from '../../diagrams/stage/timer-display.js';
 import './faults.css';
 
-/** Drawn over the nodes, and over the halo of the selected one. */
+/** Draws a pause sign on each frozen server. This layer is above the nodes and the selection's halo. */
 export function FrozenNodeMarks({
   world,
   geometry,

@@ -57,7 +57,7 @@ export function ManualModePanel() {
   );
 }
 
-/** The Story that this list replaces leaves the panel scrolled to its last row. */
+/** Scrolls the panel to the top, because the Story list that was there before leaves it scrolled to the bottom. */
 function scrollPanelToTop(list: Element | null): void {
   list?.closest('.panel')?.scrollTo(0, 0);
 }

@@ -36,7 +36,7 @@ export function PartitionHeadline() {
   );
 }
 
-/** Brings a keyboard user to the servers. */
+/** Moves the focus to the first server, if the user is using the keyboard. */
 function focusFirstServer(): void {
   if (document.activeElement?.matches(':focus-visible, body') !== true) return;
   document.querySelector<SVGElement>('.node > [data-node]')?.focus();

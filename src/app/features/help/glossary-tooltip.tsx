@@ -106,7 +106,10 @@ function useTooltipAnchor(initialTarget: Element): Element | null {
   return anchor;
 }
 
-/** A term with an open popover gets no tooltip, since one would cover the other. */
+/**
+ * Returns the glossary term around an event's target, or null. A term with an open popover is ignored, because its
+ * tooltip would overlap the popover.
+ */
 function termElementAt(target: EventTarget | null): Element | null {
   const field = target instanceof Element ? target.closest('[data-field]') : null;
   return field?.nextElementSibling?.matches(':popover-open') === true ? null : field;

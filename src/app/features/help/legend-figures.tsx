@@ -128,7 +128,10 @@ export function LegendMessageFigure({ exchange }: { readonly exchange: Exchange 
   );
 }
 
-/** A faulty link. One way, the fault is from left to right, and messages to the right use the lower lane. */
+/**
+ * Draws a faulty link. A one-way fault points to the right, so it is drawn on the lower lane, which messages to the
+ * right use.
+ */
 export function LegendLinkFigure(props: Pick<FaultyLineProps, 'fault' | 'isOneWay'>): Markup {
   const to = props.isOneWay ? { x: 34, y: 6 } : { x: 46, y: 0 };
   const lane = { from: { ...to, x: -46 }, control: { ...to, x: 0 }, to };
@@ -153,7 +156,7 @@ export function LegendPartitionFigure() {
   );
 }
 
-/** A branch as on the timeline. */
+/** The size of a sample figure in the legend. */
 const SAMPLE_SIZE_PX = { width: 92, height: 16 };
 
 /** A part of the timeline's band. */

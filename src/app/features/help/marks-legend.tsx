@@ -59,7 +59,7 @@ const FIGURES: Readonly<Record<keyof MarkWords['items'], ReactNode>> = {
   ),
 };
 
-/** The marks that a beat draws on the logs. */
+/** The legend's section for the annotations on the logs. */
 export function MarksLegend({ words }: { readonly words: MarkWords }) {
   return (
     <section className="wide">

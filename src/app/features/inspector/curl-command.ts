@@ -15,6 +15,6 @@ export function formatCurlCommand({
 /** Quotes a word for a shell. */
 const quoteForShell = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** A terminal would interpret such a character, so it is escaped as in JSON. */
+/** Escapes a control character as in JSON, so that a terminal does not interpret it. */
 const unicodeEscape = (character: string) =>
   String.raw`\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;

@@ -1,7 +1,9 @@
 import { GLOSSARY_PAPER_REFERENCES } from '../../../i18n/glossary-paper-references.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
-/** A name of the paper, with its meaning on hover, focus and tap if the glossary has `field`. */
+/**
+ * Shows a field's name from the Raft paper. If the glossary has `field`, its meaning appears on hover, focus or tap.
+ */
 export function FieldName({
   field,
   children,

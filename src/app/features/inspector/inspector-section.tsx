@@ -22,7 +22,7 @@ export function InspectorSection({
   );
 }
 
-/** A field of the paper. */
+/** Shows one of the Raft paper's variables with its value. */
 export function InspectorField({
   field,
   children,

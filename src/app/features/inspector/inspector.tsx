@@ -20,7 +20,10 @@ import { VariableTable } from './variable-table.js';
 import '../../ui/inspector-headings.css';
 import './inspector.css';
 
-/** The selection or the latest event, and all servers' variables. While it is hidden, it does not follow the run. */
+/**
+ * The Inspect tab. It shows the selection or the latest event, and all servers' variables. It renders no content while
+ * hidden.
+ */
 export function Inspector(): Markup {
   const [ref, { width }] = useElementSize<HTMLDivElement>();
   return (
@@ -58,7 +61,7 @@ function useInspectedStep(): InspectedStep | null {
     if (after === null) return null;
     const isFirst = after.events === 0 || startsNewCluster(after);
     const before = isFirst ? after : raftarium.runSource().at(branch, after.events - 1).world;
-    // A live cluster forgets its oldest moments.
+    // The previous world may be unavailable, because a live cluster discards its oldest moments.
     if (before.events >= after.events) return { before: after, after, received: null };
     return { before, after, received: findReceivedExchange(before, after) };
   }, [after, branch, raftarium]);
@@ -74,13 +77,16 @@ function InspectedSubject({ step }: { readonly step: InspectedStep | null }): Ma
   return <EventDescription />;
 }
 
-/** The half that was clicked stays on top, although the selection moves on from a request to its reply. */
+/**
+ * Inspects the selected exchange. The message that was clicked stays on top, even when the selection moves from the
+ * request to its reply.
+ */
 function SelectedMessage({ exchange }: { readonly exchange: Exchange }): Markup {
   const [isReply] = useState(exchange.phase === 'reply');
   return <MessageInspector exchange={exchange} isReply={isReply} />;
 }
 
-/** A timeout, an action or a loss. */
+/** Describes an event that delivered no message, such as a timeout, a user action or a message loss. */
 function EventDescription(): Markup {
   const words = useWords();
   const { hint } = useCatalogWords(nodeInspectorWords);

@@ -48,7 +48,7 @@ interface ProgressProps {
   readonly progress: ExchangeStatus;
 }
 
-/** The receiver's decision and its reason. Until there is one, the purpose of the message. */
+/** Shows the receiver's decision and its reason. Until it has decided, this shows the purpose of the message. */
 function Decision({ progress }: ProgressProps) {
   const { exchange, status, received } = progress;
   const words = useRunWords();
@@ -76,7 +76,10 @@ function Decision({ progress }: ProgressProps) {
   );
 }
 
-/** The simulation reports a loss when the message would have arrived, but it is known before that. */
+/**
+ * Returns the `message-lost` fact of a lost message in advance, or null. The simulation reports it only when the
+ * message would have arrived.
+ */
 const comingLossOf = ({ exchange, status }: ExchangeStatus): Fact | null =>
   status === 'not-sent' || exchange.lost === null
     ? null

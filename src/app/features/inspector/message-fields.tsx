@@ -13,7 +13,7 @@ import { useMessageInspectorWords } from './use-exchange-status.js';
 interface Props {
   readonly progress: ExchangeStatus;
   readonly isReply: boolean;
-  /** True for running text. It marks only the fields of a request that were checked when its reply arrived. */
+  /** True for the compact inline form, which marks only the request fields that were checked when the reply arrived. */
   readonly isBrief?: boolean;
 }
 
@@ -103,7 +103,7 @@ function FirstEntry({ entries }: { readonly entries: readonly Entry[] }): Markup
   );
 }
 
-/** The object in the diagrams that a field stands for. */
+/** Returns what to highlight in the diagrams when the user points at a field. */
 function targetOf(
   name: string,
   body: Readonly<Record<string, unknown>>,

@@ -51,7 +51,10 @@ export function MessageInspector({
   );
 }
 
-/** A recording can contain the arrival of a message without its sending. */
+/**
+ * Returns true if a message has been neither sent nor received. Both are checked, because a recording can contain only
+ * its arrival.
+ */
 const isUnsent = ({ status, received, heard }: ExchangeStatus): boolean =>
   status === 'not-sent' && received === null && heard === null;
 

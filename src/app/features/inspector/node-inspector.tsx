@@ -20,7 +20,7 @@ interface ServerProps {
   readonly server: RaftServer;
 }
 
-/** What the table of variables does not say about a server. */
+/** Shows the details of a server that are not in the table of variables. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
   const { stage } = useWords();
   const showsDetails = useShowsDetails();
@@ -127,7 +127,7 @@ function ContentSections({
 function TimerField({ server: { id, node, status } }: ServerProps) {
   const words = useCatalogWords(nodeInspectorWords);
   const { raftarium } = useApp();
-  // The server in the props does not change with its timers.
+  // Read the timer from the playhead, because the `server` prop is not updated when only its timers change.
   const timeLeft = useCallback(
     (time: number) => {
       const current = findServer(raftarium.visiblePlayhead().moment.world, id)?.node;

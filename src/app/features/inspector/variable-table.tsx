@@ -173,7 +173,7 @@ function ValueCell({
   );
 }
 
-/** The object in the diagrams that a value stands for. */
+/** Returns what to highlight in the diagrams when the user points at a value. */
 function targetOf(
   { name, leader }: VariableRow,
   { id, value }: VariableCell,

@@ -26,7 +26,7 @@ export function findLessonOfResult(
 export interface CheckedSubmission extends SubmittedResultLine {
   readonly result: LessonResult;
   readonly solution: ReplayedChallengeSolution | null;
-  /** Only for an exercise on logs. */
+  /** Whether the logs in the result are the student's own. It is only set for a log exercise. */
   readonly ownership?: LogsOwnership;
 }
 
@@ -40,7 +40,10 @@ export interface LatestSubmission extends CheckedSubmission {
 export const assignmentKeyOf = ({ about, version = '' }: LessonResult): string =>
   JSON.stringify([stableLessonName(about), version].map(normalizeName));
 
-/** Lines without a date count as the oldest. Ties keep their order. */
+/**
+ * Returns each student's latest attempt at each assignment. Lines without a date count as the oldest, and ties keep
+ * their order.
+ */
 export function latestSubmissions(
   submissions: readonly CheckedSubmission[],
 ): readonly LatestSubmission[] {
@@ -82,12 +85,12 @@ export function findStudentWithSameRun(
 
 /** A question and a student's answer, as text. */
 export interface DescribedAnswer {
-  /** The same for all students who had this question. */
+  /** Identifies the question across all students who had it. */
   readonly key: string;
   readonly question: string;
-  /** Null if the student did not choose an answer. */
+  /** The student's answer, or null if they did not choose one. */
   readonly answer: string | null;
-  /** Both are null for an answer in the student's own words. */
+  /** The text of the correct answer. Like `isRight`, it is null for a free-text question. */
   readonly correctAnswer: string | null;
   readonly isRight: boolean | null;
   /** If each student has a different question, a wrong answer is counted under one of these texts. */
@@ -180,8 +183,8 @@ const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'
   JSON.stringify([about, version]);
 
 /**
- * The mismatches by result line. Without the original, the expected task is the one that the most runs have; a tie
- * marks all of them.
+ * Finds the result lines whose task differs from the original challenge. Without the original, the most common task is
+ * expected, and a tie flags all lines.
  */
 export function findTaskMismatches(
   submissions: readonly CheckedSubmission[],

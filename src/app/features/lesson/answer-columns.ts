@@ -4,11 +4,14 @@ import type { CsvCell } from './csv.js';
 
 interface AnswerColumn {
   readonly heading: string;
-  /** Takes one student's answers. The cell is empty if the student did not have the question. */
+  /** Returns this column's cell for one student's answers. It is empty if the student did not have the question. */
   readonly cellOf: (answers: readonly DescribedAnswer[]) => CsvCell;
 }
 
-/** The columns of a class's spreadsheet: first all answers, then the correct answer and the mark for each question. */
+/**
+ * Returns the columns of a class's spreadsheet: first all answers, then the correct answer and the score for each
+ * question.
+ */
 export function answerColumns(
   rows: readonly { readonly title: string; readonly answers: readonly DescribedAnswer[] }[],
   words: LessonWords['check'],

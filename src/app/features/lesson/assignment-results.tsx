@@ -125,7 +125,9 @@ function StudentRow({
   );
 }
 
-/** A student's name, which opens each question with the chosen answer, its mark and the correct answer. */
+/**
+ * Shows a student's name, which expands to list each question with the chosen answer, its score and the correct answer.
+ */
 function AnswerList({
   who,
   answers,

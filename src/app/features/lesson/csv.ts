@@ -29,7 +29,7 @@ function formatCell(cell: CsvCell): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** Local time in the only order that spreadsheets of all countries read in the same way. */
+/** Formats a local time as `YYYY-MM-DD HH:MM`, the only order that spreadsheets in all countries read alike. */
 function formatLocalTime(time: Date): string {
   const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 16).replace('T', ' ');

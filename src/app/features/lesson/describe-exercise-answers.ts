@@ -8,7 +8,10 @@ import {
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
 import type { DescribedAnswer } from './analyze-student-results.js';
 
-/** The answers of a marked exercise. The logs are part of each answer, because they differ from student to student. */
+/**
+ * Describes the answers of a graded exercise. The logs are part of each answer, because they differ from student to
+ * student.
+ */
 export function describeExerciseAnswers(
   { about, version, first, exercise }: LessonResult,
   words: LogExerciseWords,

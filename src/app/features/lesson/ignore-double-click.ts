@@ -1,4 +1,4 @@
-/** Wraps a click handler. The second click of a double click was meant for an element that is gone. */
+/** Makes a click handler ignore the second click of a double click, which was aimed at an element that is now gone. */
 export const ignoreDoubleClick =
   (handler: () => void) =>
   ({ detail }: { readonly detail: number }) => {

@@ -75,7 +75,8 @@ function ForwardButton({
     );
   return (
     <button
-      // A new element, because a button that turns grey would keep the focus and swallow the keys.
+      // The key replaces the element, because a button that becomes disabled would keep the focus and swallow key
+      // presses.
       key={phase}
       type="button"
       className={isComplete && step.bet !== true ? 'primary' : undefined}

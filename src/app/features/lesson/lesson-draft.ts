@@ -26,12 +26,12 @@ function parseFile(file: string | undefined): ScenarioDocument | undefined {
   return parsed?.ok === true ? parsed.value : undefined;
 }
 
-/** `setTool(null)` would keep the lesson's tool. */
+/** Leaves lesson mode. It sets the state directly, because `setTool(null)` would keep the lesson's tool. */
 function stopTakingLesson({ store }: Raftarium): void {
   if (lessonToolOf(store.getState().tool) !== undefined) store.setState({ tool: null });
 }
 
-/** Gives the run an edited subject, which is then the draft. */
+/** Applies an edited description to the run, and saves both as the lesson draft. */
 export function saveEditedSubject(raftarium: Raftarium, subject: RunSubject): void {
   if (subject.lesson === undefined) stopTakingLesson(raftarium);
   raftarium.setSubject(subject);
@@ -43,23 +43,25 @@ export function saveEditedSubject(raftarium: Raftarium, subject: RunSubject): vo
   );
 }
 
-/** The draft, unless the open run has it as its subject. */
+/** Returns the saved lesson draft, unless the open run already has the same description. */
 export function findClosedLessonDraft({ drafts, store }: Raftarium): ScenarioDocument | undefined {
   const draft = parseFile(drafts.read(LESSON_DRAFT));
   const { subject } = store.getState();
   if (draft === undefined || subject === null) return draft;
-  // Reading a file puts its fields into one order.
+  // Serializing and parsing normalizes the order of the fields, so that the JSON can be compared.
   const open = parseFile(fileOf({ ...draft, subject }));
   return JSON.stringify(open?.subject) === JSON.stringify(draft.subject) ? undefined : draft;
 }
 
-/** Equal for runs that differ only in how far they have played. */
+/**
+ * Serializes a run's origin and commands. The result is equal for runs that differ only in how far they have played.
+ */
 function commandsOf({ origin, branches }: RunData): string {
   const run = { origin, branches: branches.map((branch) => ({ ...branch, events: 0 })) };
   return JSON.stringify(toRunFileJson(run, RUN_FILE_DEFAULTS.view));
 }
 
-/** Gives the open run its draft back, if the draft is about this run. */
+/** Restores the draft's description to the open run, if the draft was made from this run. */
 export function reattachLessonDraft(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isBlank = isFreePlay(state) || state.subject === EMPTY_DESCRIPTION;
@@ -92,7 +94,7 @@ export function discardLessonDraft(raftarium: Raftarium): void {
 
 /** Shows the lesson as a learner sees it. Exit returns to the editor. */
 export function tryLesson(raftarium: Raftarium, subject: RunSubject): void {
-  // A lesson that is being taken would go on in the author's run.
+  // Leave any lesson in progress first, or it would continue in the author's run.
   stopTakingLesson(raftarium);
   const covered = raftarium.runToCover();
   openLessonStep(raftarium, subject, 0);

@@ -1,3 +1,11 @@
+/*
+ * Positions the messages on the stage. It keeps no state between frames.
+ *
+ * Each message starts on its lane, at the point that its flight has reached. Each iteration then pushes overlapping
+ * messages apart, pushes them off servers and texts, and pulls back any that strayed too far from their link. This
+ * repeats until nothing moves, or `MAX_ROUNDS` is reached. When the user steps to an event that a message caused, the
+ * messages sent by that event take the nearest free positions instead.
+ */
 import { sum } from 'd3';
 import type { Point } from '../geometry.js';
 import { findCheapestPlace } from './cheapest-place.js';
