@@ -1,6 +1,6 @@
 import { readStreamUpTo } from './deflate-base64url.js';
 
-/** `packed` means that the gzip data is damaged. */
+/** Why a file cannot be decoded. `packed` means that its gzip data is damaged. */
 export type TextFileDecodeFailure = 'too-large' | 'packed';
 
 /**
@@ -27,7 +27,7 @@ export async function decodeTextFile(
 
 const decodeText = (bytes: Uint8Array) => new TextDecoder(detectEncoding(bytes)).decode(bytes);
 
-/** Without a byte order mark, UTF-16 is recognised by the zero byte of its first letter. */
+/** Detects UTF-16 by its byte order mark or the zero byte of its first character, and otherwise returns UTF-8. */
 function detectEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';

@@ -1,4 +1,4 @@
-/** Null if the result would have more than `maxChars` characters. */
+/** Compresses text and encodes it as base64url. Returns null if the result would exceed `maxChars` characters. */
 export async function deflateToBase64Url(text: string, maxChars: number): Promise<string | null> {
   const compressed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   // Four characters encode three bytes.
@@ -6,7 +6,10 @@ export async function deflateToBase64Url(text: string, maxChars: number): Promis
   return bytes && toBase64Url(new Uint8Array(bytes));
 }
 
-/** Null if the text has more than `maxBytes` bytes. Rejects if the input is invalid. */
+/**
+ * Decodes and decompresses base64url text. Returns null if the result exceeds `maxBytes`, and rejects if the input is
+ * invalid.
+ */
 export async function inflateFromBase64Url(
   encoded: string,
   maxBytes: number,
@@ -18,7 +21,7 @@ export async function inflateFromBase64Url(
   return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 }
 
-/** Returns null, and cancels the stream, if it has more than `maxBytes` bytes. */
+/** Reads a whole stream. If it exceeds `maxBytes`, cancels it and returns null. */
 export async function readStreamUpTo(
   maxBytes: number,
   stream: ReadableStream<Uint8Array<ArrayBuffer>>,
@@ -49,7 +52,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Throws if the text is invalid. */
+/** Decodes base64url to bytes. Throws if the text is invalid. */
 export function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
   if (!/^[\w-]+$/.test(text)) throw new RangeError('not base64url');
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));

@@ -1,7 +1,7 @@
 import type { ValidationResult } from '../core/history/json-validators.js';
 import type { JsonSyntaxErrorKind, LineAndColumn } from '../core/history/validation-problem.js';
 
-/** On failure, reports the position of the first error and, if possible, its likely cause. */
+/** Parses JSON. On failure, reports the position of the first error and, if possible, its likely cause. */
 export function parseJsonWithDiagnosis(text: string): ValidationResult<unknown> {
   try {
     return { ok: true, value: JSON.parse(text) as unknown };
@@ -15,7 +15,7 @@ export function parseJsonWithDiagnosis(text: string): ValidationResult<unknown> 
   }
 }
 
-/** Both are counted from 1. */
+/** Converts an offset in a text to a line and column, both counted from 1. */
 function lineAndColumnAt(text: string, position: number): LineAndColumn {
   const lines = text.slice(0, position).split('\n');
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
@@ -68,8 +68,8 @@ const WHITESPACE = /[ \t\n\r]*/y;
 const VALUE_TOKENS = '{[tw';
 
 /**
- * The position of the first invalid character, or the end of the text if something is missing, and what would be
- * possible there. Browsers report it differently, or not at all.
+ * Finds the position of the first syntax error, and the tokens that were expected there. Browsers report this
+ * inconsistently, or not at all.
  */
 function findSyntaxError(text: string): { readonly at: number; readonly expected: string } {
   const openBrackets: string[] = [];

@@ -9,7 +9,7 @@ import {
 } from '../teaching/log-questions/exercises/exercise-task.js';
 import type { LessonResult } from './lesson-result.js';
 
-/** The result with marks that are worked out from its logs: 1 for a solved task, and 0 otherwise. */
+/** Adds scores to an exercise result, computed from its logs: 1 for a solved task, and 0 otherwise. */
 export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>(
   result: Result,
 ): Result & Pick<LessonResult, 'first' | 'right'> {
@@ -21,7 +21,10 @@ export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>
   };
 }
 
-/** Whether the logs of a result are those of its name. Logs from a newer version of the generator cannot be checked. */
+/**
+ * Whether a result contains the logs that are generated for its student's name. Logs from a newer version of the
+ * generator cannot be checked.
+ */
 export type LogsOwnership = 'own' | 'foreign' | 'unchecked';
 
 export function checkLogsOwnership({ who, version = '', exercise }: LessonResult): LogsOwnership {

@@ -6,12 +6,12 @@ import {
   type LessonResult,
 } from './lesson-result.js';
 
-/** A line found in a text that a teacher has pasted. */
+/** A student's result line, found in text that a teacher has pasted. */
 export interface SubmittedResultLine {
   readonly line: string;
-  /** The line of the text in which it begins, counted from 1. */
+  /** The line number at which the result begins in the pasted text, counted from 1. */
   readonly at: number;
-  /** Null if it is damaged or incomplete. */
+  /** The parsed result, or null if the line is damaged or incomplete. */
   readonly result: LessonResult | null;
   /** The student's name, as far as it is legible. */
   readonly who: string | null;
@@ -78,7 +78,7 @@ function intactLineAt(text: string, at: number): { line: string; end: number } |
   return null;
 }
 
-/** A line break that e-mail has made: it follows at most 80 characters, and no checksum. */
+/** Matches a line break inserted by e-mail wrapping, which follows at most 80 characters and no checksum. */
 const EMAIL_LINE_BREAK = String.raw`(?<![\w.-]{81}|\.\w{1,7})=?[^\S\n]*\n(?:>|[^\S\n])*(?!R1\.)`;
 const LINE_FRAGMENT = String.raw`[\w-]{24,}(?:\.\w{1,7})?`;
 
@@ -88,7 +88,7 @@ const DAMAGED_LINE = new RegExp(
   'g',
 );
 
-/** If characters are missing at the beginning, base64 is misaligned, so all four offsets are tried. */
+/** Decodes a damaged line at all four base64 offsets, because missing leading characters misalign it. */
 function decodeDamagedLine(line: string): readonly string[] {
   const [packed = ''] = line.replace(RESULT_LINE_PREFIX, '').split('.');
   return [0, 1, 2, 3].map((shift) => {
@@ -103,11 +103,14 @@ function decodeDamagedLine(line: string): readonly string[] {
   });
 }
 
-/** Tells a part of a result from other long words, such as URLs. */
+/** True if a long word decodes to part of a result, unlike a URL, for example. */
 const isResultFragment = (line: string): boolean =>
   decodeDamagedLine(line).some((text) => /","|",\[|\],\[/.test(text));
 
-/** The name is the second string of the content, which is also the last but one before the first list. */
+/**
+ * Recovers the student's name from a damaged line. It is the second JSON string, which is also the second to last
+ * before the first array.
+ */
 function findStudentName(line: string): string | null {
   const name = /^\["[^"]*","([^"\uFFFD]+)"|"([^"\uFFFD]+)","[^"]*",\[/;
   const [, first, last] =

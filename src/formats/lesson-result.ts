@@ -32,29 +32,32 @@ export interface LessonResult {
   readonly minutes: number;
   /** The run that solves a challenge, in the format of a link. */
   readonly run: string | null;
-  /** When the line was made, in seconds since 1970. Lines of the first version lack this and the following. */
+  /**
+   * When the line was created, in seconds since 1970. Lines from the first release lack this field and all later
+   * fields.
+   */
   readonly at?: number;
   /** The version of a teacher's lesson or challenge, or of a built-in lesson that was rewritten. */
   readonly version?: string;
   /** The texts of a teacher's questions and chosen answers; null for unused ids. */
   readonly answerTexts?: readonly (QuestionAndAnswer | null)[];
-  /** Its title, and the questions that the student answered in their own words. */
+  /** The lesson's title. `wrote` holds the questions that the student answered in their own words. */
   readonly title?: string;
   readonly wrote?: readonly QuestionAndAnswer[];
   /** How often the student cleared their answers before this attempt; missing if never, and in older lines. */
   readonly restarts?: number;
-  /** An exercise on logs. Its `version` is the code of the assignment. */
+  /** The submitted tasks of a log exercise. The result's `version` is then the assignment's code. */
   readonly exercise?: SubmittedExercise;
 }
 
-/** The logs are included, so that they can be marked even after the generator has changed. */
+/** A submitted log exercise. It includes the logs, so that it can be graded even after the generator has changed. */
 export interface SubmittedExercise {
   /** The version of the generator that made the tasks. */
   readonly generator: number;
   readonly tasks: readonly ExerciseTask[];
 }
 
-/** The `about` of an exercise on logs. */
+/** The value of `LessonResult.about` for a log exercise. */
 export const EXERCISE_RESULT_NAME = 'log-exercise';
 
 export const submittedExerciseValidator = objectValidator<SubmittedExercise>({
@@ -81,7 +84,7 @@ export function formatResultLine(result: LessonResult): string {
   return `${RESULT_LINE_PREFIX}${text}.${resultChecksum(text)}`;
 }
 
-/** Null if the line is not a result, or if it was changed. */
+/** Parses a submitted line. Returns null if it is not a result or its checksum is wrong. */
 export function parseResultLine(line: string): LessonResult | null {
   const [prefix, text = '', checksum] = line.trim().split('.');
   if (`${prefix}.` !== RESULT_LINE_PREFIX || checksum !== resultChecksum(text)) return null;
@@ -148,8 +151,8 @@ export interface ReplayedChallengeSolution {
   /** Identifies the starting point and goals of a challenge from a file, which the run itself contains. */
   readonly task: string | null;
   /**
-   * The actions that solve it and their times, without the moment at which the student paused. Missing if all of them
-   * were taken at the opening moment, where students often do the same without copying.
+   * The solving actions and their times, for detecting copied solutions. It excludes where the student paused, and is
+   * omitted if all actions were at the opening moment, where students often coincide.
    */
   readonly moves?: string;
 }

@@ -44,7 +44,10 @@ export function findReopenProblems(text: string): readonly ValidationProblem[] {
   return parsed.ok ? [] : [{ kind: 'outgrown' }, ...parsed.problems];
 }
 
-/** True even for a damaged run file. False for JSON without a run's fields, and for several JSON values in a row. */
+/**
+ * True if a text appears to be a run file, even a damaged one. False for JSON without a run's fields, and for several
+ * JSON values in a row.
+ */
 export function looksLikeRunFile(text: string): boolean {
   if (!/^\s*\{/.test(text)) return text.includes('"raftarium":');
   if (text.length > MAX_RUN_FILE_BYTES) return true;

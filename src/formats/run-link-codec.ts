@@ -4,9 +4,9 @@ import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../core/simulation
 import type { SimulationSettings } from '../core/simulation/settings.js';
 
 /*
- * A short form of a document: lists with fixed positions, without default values at their ends, and with times and
- * event numbers as differences. Packing and unpacking only convert to and from the readable form, so only that form
- * needs validation. Anything that cannot be unpacked is passed on unchanged.
+ * Packs a run document into a compact form for links. Objects become arrays with fixed positions and no trailing
+ * defaults, and times and event numbers are delta-encoded. Unpacking restores the readable form, so only that form
+ * needs validation. Anything that cannot be unpacked is passed through unchanged.
  */
 
 /** Converts between the readable and the packed form of a value. Neither direction throws for any JSON. */
@@ -61,7 +61,7 @@ const flagCodec: Codec = {
 
 const nodeListCodec: Codec = arrayCodec(nodeCodec);
 
-/** Writes a capability as its position in the list, which only grows. */
+/** Writes a capability as its index in `CAPABILITY_NAMES`, which is append-only. */
 const capabilityCodec: Codec = {
   pack: (name) => {
     const at = CAPABILITY_NAMES.indexOf(name as CapabilityName);
@@ -184,7 +184,7 @@ const diskCodec = objectCodec({
   committed: asIs,
 });
 
-/** A whole document. The version comes first in every format. */
+/** The codec for a whole document. The version comes first in every format. */
 export const runLinkCodec = objectCodec({
   raftarium: asIs,
   seed: asIs,

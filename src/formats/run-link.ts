@@ -14,7 +14,7 @@ export const MAX_LINK_LENGTH = 8_000;
 export const MAX_UNPACKED_LINK_BYTES = 1_000_000;
 
 /**
- * The text after `#run=` in a link to this run: packed, deflated and in base64url. Null if the run is too long for a
+ * Encodes a run as the text after `#run=`: packed, deflated and in base64url. Returns null if the run is too long for a
  * link.
  */
 export async function encodeRunLink(document: ScenarioDocument): Promise<string | null> {

@@ -1,3 +1,9 @@
+/*
+ * Turns edited lines of Figure 2 into `Rules`. Each line is an expression, which is parsed, type-checked and compiled
+ * into closures. It is never run as JavaScript. A builder for each rule combines one or more lines into the function
+ * that the node calls, and clamps indexes, terms and times to usable integers. Only the rules that use an edited line
+ * are rebuilt.
+ */
 import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';

@@ -1,3 +1,9 @@
+/*
+ * The discrete-event loop of the simulation. Time jumps to the earliest scheduled event: a command, a due snapshot, a
+ * message or a timer. The event is applied to a `WorldDraft`, which steps the affected server, schedules the messages
+ * that it sends, and collects facts about what happened. The result is a new immutable `World`. All random values are
+ * derived from the seed, so a world always has the same successor.
+ */
 import { applyCommand } from './apply-command.js';
 import { deliverExchange } from './deliver-exchange.js';
 import type { CommandSource, TimedCommand } from './command.js';

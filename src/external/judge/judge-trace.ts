@@ -1,3 +1,12 @@
+/*
+ * The judge compares a recorded run with the paper. For each recorded step, `TraceStepChecker` gives the same input to
+ * our own Raft node, and reports differences that correct Raft does not allow as findings. Each comparison starts from
+ * the recorded state, so one bug does not make all later steps look wrong. The safety properties are checked across
+ * servers at the same time.
+ *
+ * Checks whose fields the trace lacks are skipped and reported as gaps. Finally, the most severe finding is matched
+ * against the known bugs.
+ */
 import type { BugName } from '../../core/edits/bugs.js';
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import type { Trace } from '../traces/trace.js';

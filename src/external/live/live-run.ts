@@ -1,3 +1,9 @@
+/*
+ * Turns the event streams of real processes into a run that the page can display. `ClockAligner` converts each
+ * process's times to the page's clock. Events then wait in `LiveEventQueue` for a short, adaptive delay, so that events
+ * from different processes can be sorted. `LiveWorldBuilder` turns each released event into a world. Unlike simulated
+ * moments, these moments cannot be recomputed, so each is stored, up to a limit.
+ */
 import type { UserCommandAtEvent, Branch, RunSource } from '../../core/history/run-source.js';
 import {
   firstMomentOfWorld,

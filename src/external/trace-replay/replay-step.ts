@@ -45,13 +45,13 @@ export function replayRecordedStep(
   return { node, facts: facts.filter((fact) => !isAboutUnknownEntry(fact)) };
 }
 
-/** Such a fact would describe the placeholder in the log, and not the entry that the server really has. */
+/** True if a fact is about a placeholder for an unknown entry, and so does not describe the server's real entry. */
 function isAboutUnknownEntry(fact: RaftFact): boolean {
   if ('ownTerm' in fact) return fact.ownTerm === UNKNOWN_LOG_ENTRY.term;
   return 'command' in fact && 'term' in fact && fact.term === UNKNOWN_LOG_ENTRY.term;
 }
 
-/** A server's own snapshot, which may not have a line of its own. */
+/** Applies a snapshot that the server took itself, which the trace may not record as a separate step. */
 function applyOwnSnapshot(before: RaftNode, step: TraceStep): ReplayedStep {
   const { id, log } = before;
   const snapshot = step.state.log?.snapshot;
@@ -88,7 +88,7 @@ function runNodeStep(
   try {
     const rules = rulesMatchingStep(before, step, resetsTimer);
     const { node, facts, reply } = stepNode(prepared, input, timing, rules);
-    // It rejected something without a known reason, or supported a candidate in a way that our node does not.
+    // The recorded reply is unexplained if our node accepts what the server rejected, or the reverse.
     const isReplyUnexplained =
       step.reply !== null &&
       reply !== null &&
@@ -98,13 +98,16 @@ function runNodeStep(
       return { node: before, facts: recordsTerm ? facts.filter(isTermFact) : [] };
     return { node, facts: facts.filter(isCertain) };
   } catch (error) {
-    // A foreign state can be impossible, with an index past the end of the log.
+    // Another implementation's state can be invalid, such as an index past the end of the log.
     if (error instanceof RangeError) return null;
     throw error;
   }
 }
 
-/** Only the recording can show that a snapshot is sent, and a new one may just be installed later. */
+/**
+ * False for snapshot facts that a replay cannot establish. Only the recording shows that a snapshot was sent, and a
+ * seemingly ignored snapshot may be installed later.
+ */
 function isCertain(fact: RaftFact): boolean {
   if (fact.kind === 'next-index-lowered') return fact.snapshot === undefined;
   if (fact.kind === 'snapshot-ignored') return fact.lastIncludedIndex <= fact.commitIndex;
@@ -153,7 +156,7 @@ function rulesMatchingStep(
       if (role === undefined || (isPreVote && termRises)) return FIGURE_2_RULES.majority(size);
       return role === 'leader' ? 0 : Infinity;
     },
-    // A late vote counts if it made a leader.
+    // Count a late vote if the recorded server became leader with it.
     isCurrentReply: (requestTerm, own, path) =>
       FIGURE_2_RULES.isCurrentReply(requestTerm, own, path) ||
       (path === '/request_vote' && role === 'leader' && before.leadership === null),

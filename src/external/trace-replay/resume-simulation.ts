@@ -30,7 +30,7 @@ export function toSimulatedMoment(
   return { ...moment, world: resumed, safety: safetyState };
 }
 
-/** The next message, if it is not known to be in flight. */
+/** Returns the next event's exchange if its sending was not recorded, otherwise an empty list. */
 function unrecordedExchange({ exchanges }: World, after: Moment | null): readonly Exchange[] {
   const event = after?.world.event;
   if (event?.kind !== 'message') return [];

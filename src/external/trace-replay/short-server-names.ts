@@ -3,15 +3,15 @@ import { serverIdsInSteps } from '../traces/split-clusters.js';
 import { renameServersInStep, type ServerRenames } from '../traces/rename-servers.js';
 import type { Trace } from '../traces/trace.js';
 
-/** Longer names don't fit into the diagrams. */
+/** The longest server name that fits into the diagrams. */
 const MAX_NAME_LENGTH = 4;
 
-/** The names on the page, by the names in the files. */
+/** Maps the server names in the files to the names on the page. */
 export type ShortServerNames = ServerRenames;
 
 /**
- * A trace in which all servers have names that fit the drawing, and the original names of those that were renamed: S1,
- * S2 and so on, by the numbers in their names, otherwise in order.
+ * Renames servers whose names are too long to draw to S1, S2 and so on, using the numbers in their names if possible.
+ * Returns the new trace and the renames.
  */
 export function shortenServerNames(trace: Trace): {
   readonly trace: Trace;

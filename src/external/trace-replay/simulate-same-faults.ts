@@ -23,7 +23,7 @@ import { adminCommandsForFact } from './extract-faults-and-requests.js';
 /** Number of seeds to try until the simulated cluster elects the same leader first. */
 const MAX_SEEDS = 40;
 
-/** Number of times to try for a node's timeout, until it wins the election that it won in the real run. */
+/** How many forced timeouts to try, to make a node win the election that it won in the real run. */
 const MAX_TIMEOUT_TRIES = 80;
 
 /** A command from outside the cluster, and the leader at that time. */
@@ -54,7 +54,7 @@ export function simulatedCounterpartOf(
   const cluster = {
     nodes: servers.length,
     capabilities: ETCD_CAPABILITIES,
-    // Its snapshots are on the agenda.
+    // Disable automatic snapshots, because the real ones are replayed as scripted commands.
     settings: { ...settings, snapshotAfter: 0 },
     ...(members !== undefined && members.length < servers.length && { members }),
   };
@@ -96,7 +96,10 @@ function withSameLeaders(
   return { origin: { ...origin, agenda }, differs };
 }
 
-/** The latest timeout that makes a node the leader at a time, by getting ahead of the election that would happen. */
+/**
+ * Finds the latest forced timeout that makes a node the leader at `until`, by preempting the election that would
+ * otherwise happen.
+ */
 function findWinningTimeout(
   node: NodeId,
   from: World,
@@ -174,7 +177,7 @@ function commandsFor(fact: Fact, world: World): readonly SimulationCommand[] {
   if (fact.kind === 'timeout-now-sent') return [{ do: 'transfer', to: fact.to }];
   if (fact.kind === 'client-asked')
     return [{ do: 'request', to: fact.node, command: fact.command }];
-  // From another client, such as etcdctl; other entries are the cluster's own.
+  // A valid key-value command came from another client, such as etcdctl. Other entries are internal to the cluster.
   if (fact.kind === 'entry-stored' && parseKvCommand(fact.command).ok)
     return [{ do: 'request', to: CURRENT_LEADER_ALIAS, command: fact.command }];
   if (fact.kind !== 'fault-used') return [];

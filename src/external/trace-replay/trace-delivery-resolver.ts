@@ -15,15 +15,15 @@ import { medianOfSorted } from './estimate-settings.js';
 const LOST_AFTER_LATENCIES = 5;
 
 /**
- * The messages between the servers of a recording. A message that no later line receives was lost, if its receiver
- * records what it receives.
+ * Determines when each recorded message arrived, or whether it was lost. A message counts as lost if its receiver
+ * records arrivals but never records this message.
  */
 export class TraceDeliveryResolver {
   readonly #calls: RpcsByTraceStep;
   readonly #toRunTime: (at: number) => number;
   /** Servers that record requests, and those that record replies. */
   readonly #recorders = { request: new Set<NodeId>(), reply: new Set<NodeId>() };
-  /** Won elections, and whether votes that arrive later are ever recorded. */
+  /** The elections that were won, each as "server term". */
   readonly #wonElections = new Set<string>();
   readonly #recordsLateVotes: boolean;
   readonly #medianLatencyMs: number;
@@ -85,7 +85,7 @@ export class TraceDeliveryResolver {
       : { input, sends, answers: [sentReply] };
   }
 
-  /** A request, when it is sent; null if nothing more is known of it. */
+  /** Returns the request that a step sends, with its arrival or loss. Returns null if its outcome is unknown. */
   #sentRequest(step: TraceStep, now: number): ObservedRequest | null {
     const known = this.#calls.get(step);
     if (known === undefined) return null;
@@ -127,7 +127,10 @@ export class TraceDeliveryResolver {
     return this.#recordsLateVotes || !mayBeLate;
   }
 
-  /** The delivery of a message that no line receives. At the end of the file, it may still be in flight. */
+  /**
+   * Estimates the outcome of a message whose arrival is not recorded. It is lost, unless the file ends so soon that it
+   * may still be in flight.
+   */
   #missingDelivery(now: number): MessageArrivalOrLoss {
     const isLost = now + LOST_AFTER_LATENCIES * this.#medianLatencyMs <= this.#end;
     return { arrivesAt: now + this.#medianLatencyMs, lost: isLost ? 'chance' : null };

@@ -18,7 +18,10 @@ import {
 import { whyNotCommittable } from '../../core/raft/rules.js';
 import type { TraceStep } from '../traces/trace.js';
 
-/** Changes that the message does not explain, because some implementations act later or on their own. */
+/**
+ * Returns facts for state changes that the step's message does not explain, because some implementations act later or
+ * on their own.
+ */
 export function factsForUnexplainedChanges(
   expected: RaftNode,
   actual: RaftNode,
@@ -61,8 +64,8 @@ function membershipFacts(expected: RaftNode, actual: RaftNode): readonly RaftFac
 }
 
 /**
- * A leader sends a snapshot because it has deleted the entry that a follower needs next. The deletion may not be known:
- * since 3.6, etcd takes snapshots that it keeps only in memory.
+ * Returns a `snapshot-sent` fact if the step sends InstallSnapshot. Its nextIndex is null unless that entry is known to
+ * be deleted, because etcd since 3.6 takes snapshots that it keeps only in memory.
  */
 export function snapshotSentFacts(
   { id: node, leadership, log }: RaftNode,
@@ -76,7 +79,7 @@ export function snapshotSentFacts(
   return [{ kind: 'snapshot-sent', rule: 'snapshots', ...sent }];
 }
 
-/** The reason for a later term: its own election, or a message. */
+/** Returns the fact that explains a higher term: the server started an election, or adopted the term. */
 function newTermFact(expected: RaftNode, actual: RaftNode): RaftFact {
   const { id: node, currentTerm: to, candidacy } = actual;
   const { currentTerm: from } = expected;

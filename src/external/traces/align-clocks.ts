@@ -24,8 +24,8 @@ export function splitIntoOrderedStreams(
 }
 
 /**
- * Some programs count time from the start of each process. The order of the lines then shows the difference between two
- * clocks: the shortest gap from one process to the other is assumed to be the same in both directions.
+ * Aligns the clocks of programs that count time from the start of each process. The offsets are estimated from the
+ * order of the lines, assuming that the shortest gap between two processes is the same in both directions.
  */
 function alignProcessClocks(steps: readonly TraceStep[]): readonly TraceStep[] {
   const offsets = clockOffsets(minGapsBetweenProcesses(steps));

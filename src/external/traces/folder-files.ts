@@ -1,4 +1,7 @@
-/** The recordings among a folder's files, by name. A process that recorded nothing may have left an empty file. */
+/**
+ * Selects a folder's recordings by file extension, sorted by name. Skips empty files, which a process that recorded
+ * nothing may leave.
+ */
 export function selectRecordings<File extends { readonly name: string; readonly size: number }>(
   files: readonly File[],
 ): readonly File[] {

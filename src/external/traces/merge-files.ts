@@ -40,7 +40,7 @@ function interleave(
   }
 }
 
-/** Moves each step to a clock that is ahead by its offset in ms. No step gets an earlier time than the one before. */
+/** Adds an offset in ms to each step's time and deadline. No step gets an earlier time than the step before it. */
 export function withShiftedClocks(
   steps: readonly TraceStep[],
   offsetOf: (step: TraceStep) => number,
@@ -112,7 +112,10 @@ interface StepPosition {
 /** For steps that receive a message from another file, the step that sent it. */
 type Senders = ReadonlyMap<TraceStep, StepPosition>;
 
-/** Messages are matched by content, so only unique ones count. */
+/**
+ * Maps each receiving step to the step that sent its message. Messages are matched by content, so only unique messages
+ * are matched.
+ */
 function findSenders(files: readonly (readonly TraceStep[])[]): Senders {
   const sent = new Map<string, StepPosition | null>();
   const recordSend = (name: string, position: StepPosition) =>

@@ -14,7 +14,10 @@ import {
 } from './parse-json-fields.js';
 import type { VoterSets } from './trace.js';
 
-/** Log entries: objects, pairs of term and command, or only terms. Undefined if one is invalid. */
+/**
+ * Parses log entries written as objects, pairs of term and command, or plain terms. Returns undefined if any is
+ * invalid.
+ */
 export function parseLogEntries(value: unknown): readonly Entry[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const entries = value.map(parseEntry);
@@ -44,7 +47,7 @@ function parseEntry(raw: unknown): Entry | null {
     : { term, command };
 }
 
-/** A list of servers, or a set that is written as an object. Undefined if it contains anything else. */
+/** Parses a list of server names, or a set written as an object. Returns undefined if it contains anything else. */
 export function parseServerNames(value: unknown): readonly NodeId[] | undefined {
   const list: unknown = isJsonObjectFields(value)
     ? Object.keys(value).filter((key) => value[key] !== false)
@@ -54,7 +57,7 @@ export function parseServerNames(value: unknown): readonly NodeId[] | undefined 
   return names.every((name) => name !== undefined) ? [...new Set(names)] : undefined;
 }
 
-/** One set of voters, or the old and the new one. Equal values give the same object. */
+/** Parses one voter set, or the old and new sets of a joint configuration. Results are memoized. */
 export const parseVoters = (value: unknown): VoterSets | undefined =>
   value == null ? undefined : parseVotersJson(JSON.stringify(value));
 
@@ -67,7 +70,7 @@ const parseVotersJson = memoizeBounded((text: string): VoterSets | undefined => 
   return voters.length === 0 ? [[]] : voters;
 });
 
-/** An object with `voters`, and perhaps `learners`. */
+/** Parses an object with `voters` and optional `learners`. */
 export function parseRecordedConfiguration(value: unknown): Configuration | undefined {
   const voters = parseVoters(fieldByNormalizedName(value, 'voters'));
   return (
@@ -75,7 +78,7 @@ export function parseRecordedConfiguration(value: unknown): Configuration | unde
   );
 }
 
-/** The parts of a snapshot besides its index. Only Raftarium's own nodes write data that can be read. */
+/** Parses a snapshot's fields other than its index. Its data is readable only if a Raftarium node wrote it. */
 export function parseSnapshotContent(snapshot: JsonObjectFields): Partial<Snapshot> {
   const lastIncludedTerm = parseNonNegativeInteger(
     fieldByNormalizedName(snapshot, 'lastincludedterm'),

@@ -7,7 +7,7 @@ export function isJsonObjectFields(value: unknown): value is JsonObjectFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A line of JSON as an object, also from a list; null if it is something else. */
+/** Parses a line as a JSON object, allowing a trailing comma and common mistakes. Returns null for anything else. */
 export function parseJsonLine(line: string): JsonObjectFields | null {
   if (!line.startsWith('{')) return null;
   const object = line.endsWith(',') ? line.slice(0, -1) : line;
@@ -22,7 +22,7 @@ export const isDamagedJsonLine = (line: string): boolean =>
 function tryParseJson(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
-    // Each level takes two characters, so most lines need no check.
+    // Each level of nesting takes two characters, so short lines need no depth check.
     return text.length > 2 * MAX_DEPTH && isDeeperThan(value, MAX_DEPTH) ? undefined : value;
   } catch {
     return undefined;
@@ -64,7 +64,7 @@ export function memoizeBounded<Argument, Result>(
   };
 }
 
-/** A field name without differences between languages: `PrevLogIndex` and `prev_log_index` become `prevlogindex`. */
+/** Normalizes a field name across naming conventions: `PrevLogIndex` and `prev_log_index` become `prevlogindex`. */
 export const normalizeFieldName = memoizeBounded((name: string) =>
   name.replaceAll(/[_-]/g, '').toLowerCase(),
 );
@@ -84,21 +84,23 @@ export function unwrapTypeName(value: JsonObjectFields): JsonObjectFields {
   return isJsonObjectFields(inner) ? unwrapTypeName(inner) : value;
 }
 
-/** The value of an object's field, by its plain name. */
+/** Returns the value of the field whose normalized name is `name`. */
 export function fieldByNormalizedName(value: unknown, name: string): unknown {
   if (!isJsonObjectFields(value)) return undefined;
   for (const key in value) if (normalizeFieldName(key) === name) return value[key];
   return undefined;
 }
 
-/** A whole number, which 64-bit JSON may contain as text; otherwise undefined. */
+/**
+ * Parses an integer, also from a string, as JSON encoders often write 64-bit values. Returns undefined for anything
+ * else.
+ */
 export function parseJsonInteger(value: unknown): number | undefined {
   if (isJsonObjectFields(value)) return parseJsonInteger(onlyValueOf(value));
   const number = typeof value === 'string' && /^-?\d{1,16}$/.test(value) ? Number(value) : value;
   return Number.isSafeInteger(number) ? (number as number) : undefined;
 }
 
-/** A whole number from 0 on; otherwise undefined. */
 export function parseNonNegativeInteger(value: unknown): number | undefined {
   const number = parseJsonInteger(value);
   return number !== undefined && number >= 0 ? number : undefined;
@@ -125,13 +127,13 @@ export function parseVotedFor(value: unknown): NodeId | null {
   return parseJsonInteger(value) === -1 ? null : (parseServerName(value) ?? null);
 }
 
-/** A role by its first letter, after common prefixes: `Leader`, `StateFollower`, `CANDIDATE`. */
+/** Parses a role by its first letter, ignoring a `State` prefix: `Leader`, `StateFollower`, `CANDIDATE`. */
 export function parseRole(value: unknown): Role | undefined {
   // Some languages store a role's data with it: `{"Leader": {…}}`.
   if (isJsonObjectFields(value))
     return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
   const word = typeof value === 'string' ? value.toLowerCase().replace(/^state[_:]*/, '') : '';
-  // A pre-candidate has not changed anything yet.
+  // A pre-candidate counts as a follower, because it has not changed its term or vote.
   if (isPreCandidateRole(word)) return 'follower';
   const [first] = word;
   return first === undefined ? undefined : ROLE_BY_INITIAL[first];

@@ -24,8 +24,8 @@ function daysSinceEpoch(year: number, month: number, day: number): number {
 }
 
 /**
- * A time in ms, from text or a number. `perMs` is the assumed number of units in a ms. If that gives a time thousands
- * of years ahead, the number is in ms, µs or ns.
+ * Parses a date string or number as a time in ms. `perMs` is the assumed number of units per ms. If that gives a date
+ * thousands of years ahead, the number is read as ms, µs or ns instead.
  */
 export function parseTimestamp(value: unknown, perMs: number): number | undefined {
   const number = typeof value === 'string' && /^[\d.]+$/.test(value) ? Number(value) : value;
@@ -35,7 +35,7 @@ export function parseTimestamp(value: unknown, perMs: number): number | undefine
   return number / (finer?.perMs ?? perMs);
 }
 
-/** Units, with the smallest number for a current time in each. */
+/** The units of Unix timestamps, each with the smallest value that is taken to be in that unit. */
 const EPOCH_UNITS = [
   { from: 1e17, perMs: 1e6 },
   { from: 1e14, perMs: 1000 },

@@ -1,3 +1,10 @@
+/*
+ * Reads the log files of a Raft implementation into a `Trace`. Each file is split by the program that wrote its lines,
+ * and the format is detected from the first lines. That format's parser feeds a `TraceBuilder`, which produces steps
+ * with each server's known state. The steps of all files are then merged on one clock, unrecorded crashes are inferred,
+ * and the result is split into clusters. The trace also lists the fields that were recorded, so that the judge knows
+ * what it can check.
+ */
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import { ccfTraceFormat } from './parsers/ccf.js';
 import { splitIntoOrderedStreams } from './align-clocks.js';
@@ -128,12 +135,13 @@ function withUnifiedNames(builders: readonly TraceBuilder[]): readonly (readonly
   return builders.map(({ steps }) => steps.map((step) => renameServersInStep(step, names)));
 }
 
-/** Number of replies after which at least one should be filled in. */
+/** The minimum number of replies needed to conclude that a trace records only blank replies. */
 const MIN_BLANK_REPLIES = 10;
 
 /**
- * True if all replies were recorded before the request was handled, which would make every server look wrong. With
- * terms that are always 0, such replies are correct. After a request beyond the end of the log, they suggest a panic.
+ * True if all replies are blank because they were recorded before the request was handled, which would make every
+ * server look wrong. Blank replies are not counted if all terms are 0, or after a request beyond the end of the log,
+ * where they suggest a panic.
  */
 function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
   const replies = steps.flatMap((step) =>

@@ -5,7 +5,7 @@ import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js
 import { toPlainState, UNKNOWN_SNAPSHOT_DATA } from '../../core/server/state-machine-state.js';
 import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from './trace.js';
 
-/** From an index on, the log contains exactly these entries. */
+/** A log update that replaces everything from index `from` on with `entries`. */
 export interface LogSuffixReplacement {
   readonly from: number;
   readonly entries: readonly Entry[];
@@ -26,7 +26,7 @@ type LogState = Pick<TraceNodeState, 'log' | 'unknownUpTo'>;
 export class SnapshotContentResolver {
   readonly #known = new Map<number, Snapshot>();
 
-  /** A log that begins with this snapshot. */
+  /** Returns the log with a recorded snapshot applied. */
   applySnapshot({ log = Log.empty, unknownUpTo }: LogState, recorded: RecordedSnapshot): LogState {
     const { lastIncludedIndex: index } = recorded;
     if (index === log.start) return { log, unknownUpTo };
@@ -57,10 +57,10 @@ export class SnapshotContentResolver {
   }
 }
 
-/** A larger gap between the known entries and new ones is probably damage. */
+/** The largest gap in a log that is filled with placeholders. A larger gap probably means that the file is damaged. */
 const MAX_UNKNOWN_ENTRIES = 1_000_000;
 
-/** A log with changed entries; the same object if nothing changed. */
+/** Replaces the end of a log, filling any gap with placeholders. The log stays the same object if nothing changed. */
 export function replaceLogSuffix(
   { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: TraceNodeState,
   { from: recordedFrom, entries, isWhole = false, bySnapshot = false }: LogSuffixReplacement,

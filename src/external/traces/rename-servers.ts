@@ -30,7 +30,7 @@ export function renameServersInStep(step: TraceStep, names: ServerRenames): Trac
 
 const votersCache = new WeakMap<ServerRenames, Map<VoterSets, VoterSets>>();
 
-/** Renames voters. Steps that shared a list still do. */
+/** Renames voters. Results are cached, so that steps that shared an array still share one. */
 function renameVoters(names: ServerRenames, voters: VoterSets): VoterSets {
   const cache = votersCache.get(names) ?? new Map<VoterSets, VoterSets>();
   votersCache.set(names, cache);
@@ -49,7 +49,7 @@ function renameSender(request: TraceRpcRequest, rename: (name: NodeId) => NodeId
   return { path, body: { ...body, leaderId: rename(body.leaderId) } } as TraceRpcRequest;
 }
 
-/** Shortens chains of names, so that each leads directly to the last one. */
+/** Resolves chains of renames, so that each name maps directly to its final name. */
 export function resolveRenameChains(names: ServerRenames): ServerRenames {
   const finalNameOf = (name: NodeId): NodeId => {
     const visited = new Set([name]);

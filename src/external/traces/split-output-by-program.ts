@@ -3,9 +3,9 @@ import type { TraceFileLocation } from './trace.js';
 
 /** The lines of one program, prepared for its parser. */
 export interface ProgramOutput {
-  /** Trimmed. Lines of other programs are empty, so that line numbers stay correct. */
+  /** The trimmed lines. Lines of other programs are empty, so that line numbers stay correct. */
   readonly lines: readonly string[];
-  /** The place of each line, if it differs from its number. */
+  /** Each line's location in the file, if it differs from its position in `lines`. */
   readonly places?: readonly Omit<TraceFileLocation, 'file'>[];
 }
 
@@ -51,7 +51,10 @@ export function splitOutputByProgram(text: string): readonly ProgramOutput[] {
 const stripEscapes = (text: string) =>
   text.includes('\u001B') || text.includes('#033') ? text.replaceAll(ESCAPES, '') : text;
 
-/** Colours and window titles. Some system logs write the escape character as `#033`. */
+/**
+ * Matches terminal escape sequences for colours and window titles. Some system logs write the escape character as
+ * `#033`.
+ */
 // oxlint-disable-next-line no-control-regex
 const ESCAPES = /(?:\u001B|#033)(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007\u001B]*(?:\u0007|\u001B\\))/g;
 
@@ -130,7 +133,7 @@ function joinMultilineObjects(raw: readonly string[]): string[] {
   return lines.map((line, i) => objects.get(i)?.join(' ') ?? line);
 }
 
-/** The separate objects of a list, or of lines with several objects. */
+/** Splits JSON arrays, and lines with several objects, into one object per line. */
 function oneObjectPerLine(lines: readonly string[]): ProgramOutput {
   const items: string[] = [];
   const places: Omit<TraceFileLocation, 'file'>[] = [];

@@ -34,7 +34,7 @@ export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | '
  */
 export class TraceStateAndRpcParser {
   readonly #recordedFields: Set<TraceFieldName>;
-  /** The correction that turns an index into the paper's. */
+  /** The offset that converts the program's log indexes to the paper's, which start at 1. */
   #shift = 0;
   /** True if the program's logs begin with a dummy entry; undefined until a log shows it. */
   #hasDummy: boolean | undefined;
@@ -47,7 +47,7 @@ export class TraceStateAndRpcParser {
     return this.#shift === 1;
   }
 
-  /** A log index, counted as in the paper. */
+  /** Parses a log index and converts it to the paper's numbering. */
   index(value: unknown): number | undefined {
     const index = parseJsonInteger(value);
     if (index === undefined) return undefined;
@@ -59,7 +59,10 @@ export class TraceStateAndRpcParser {
     return Math.max(0, index + this.#shift);
   }
 
-  /** A request; null if its kind is unknown. The kind follows from its fields, unless `recordedPath` gives it. */
+  /**
+   * Parses a request, or returns null if its kind is unknown. The kind is inferred from its fields, unless
+   * `recordedPath` gives it.
+   */
   request(raw: unknown, sender: NodeId | null, recordedPath?: unknown): TraceRpcRequest | null {
     if (!isJsonObjectFields(raw)) return null;
     const value = unwrapTypeName(raw);
@@ -132,7 +135,10 @@ export class TraceStateAndRpcParser {
     return { path, body: { term, leaderId: from, ...previous, entries, leaderCommit: commit } };
   }
 
-  /** A struct with the names of Figure 13, or just an index. Many programs write -1 while they have no snapshot. */
+  /**
+   * Parses a snapshot from a struct with Figure 13's field names, or from a plain index. Many programs write -1 while
+   * they have no snapshot.
+   */
   snapshot(raw: unknown): RecordedSnapshot | undefined {
     const value = isJsonObjectFields(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
     const index = parseJsonInteger(fieldByNormalizedName(value, 'lastincludedindex'));
@@ -140,7 +146,7 @@ export class TraceStateAndRpcParser {
     return { ...parseSnapshotContent(value), lastIncludedIndex: this.#toPaperIndex(index) };
   }
 
-  /** The known parts of a server's state. `takenSnapshot` comes from the rest of the line. */
+  /** Parses the fields of a server's state. `takenSnapshot` is a snapshot named elsewhere in the line. */
   state(raw: JsonObjectFields, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
     const changes: { -readonly [Field in keyof TraceNodeState]?: TraceNodeState[Field] } = {};
     let from: number | undefined;
@@ -236,7 +242,7 @@ export class TraceStateAndRpcParser {
     return { rewrites, snapshot: { ...dummy, ...snapshot } };
   }
 
-  /** The reply to a request; null if it does not say yes or no. */
+  /** Parses the reply to a request. Returns null if it shows neither acceptance nor rejection. */
   reply(raw: unknown, { path, body }: TraceRpcRequest): TraceRpcReply | null {
     if (!isJsonObjectFields(raw)) return null;
     const value = unwrapTypeName(raw);
@@ -259,7 +265,7 @@ export class TraceStateAndRpcParser {
     return { term, success: accepted === true, matchIndex };
   }
 
-  /** An index for each server: a list by number, or an object by name. Undefined if there is none. */
+  /** Parses an index for each server, from an array or an object keyed by name. Returns undefined if there are none. */
   indexes(value: unknown): LogIndexByNode | undefined {
     if (typeof value !== 'object' || value === null) return undefined;
     const indexes: Record<NodeId, number> = {};

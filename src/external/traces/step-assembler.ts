@@ -25,7 +25,7 @@ export class TraceStepAssembler {
     this.#open.set(parsed.node, draft);
   }
 
-  /** A line that only reports a sent message. */
+  /** Adds a line that only reports a sent message. */
   addSend(line: number, parsed: Omit<ParsedTraceLine, 'event'>): void {
     this.#lines.push([line, { ...parsed, event: 'send' }]);
   }
@@ -54,7 +54,7 @@ export class TraceStepAssembler {
     if (open?.event === 'request' && reply !== undefined) open.reply = reply;
   }
 
-  /** Later lines can no longer be attributed to the servers' current steps. */
+  /** Closes all open steps, so that later lines are not attributed to them. */
   closeSteps(): void {
     this.#open.clear();
   }

@@ -68,7 +68,9 @@ export class TraceBuilder {
   /** The lines that could not be read, in order. */
   readonly #unreadLines: number[] = [];
 
-  /** `placeOf` converts a line number, counted from 1, to its place. */
+  /**
+   * Creates the builder for one program's output. `placeOf` converts a line number, counted from 1, to a file location.
+   */
   constructor(
     id: number,
     placeOf: (line: number) => TraceFileLocation,

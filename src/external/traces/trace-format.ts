@@ -15,7 +15,7 @@ export interface TraceFormat {
 
 /** Information that a file does not contain itself. */
 export interface TraceParseOptions {
-  /** The wording of a text log, if it is unusual. */
+  /** Custom patterns for a text log with unusual wording. */
   readonly patterns?: Partial<RoleChangeRegexes>;
 }
 

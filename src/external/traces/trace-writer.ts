@@ -61,7 +61,7 @@ export class SimulationTraceWriter {
     const isStart = action.ev === 'start';
     const previous = isStart ? { ...NOTHING_WRITTEN, boot: known.boot + 1 } : known;
     const line = { t, node: node.id, boot: previous.boot, ...action };
-    // Its last line reports its end.
+    // A `stop` line carries no state.
     if (action.ev === 'stop') return line;
     const current = recordedStateOf(node, capabilities.length > 0);
     this.#written.set(node.id, {
@@ -142,7 +142,7 @@ function actionsOf(id: NodeId, before: World | null, world: World): readonly Act
 
 const isRecorded = ({ path }: Exchange) => path !== '/request';
 
-/** Names the path where the fields alone would suggest another one. */
+/** Returns a request's trace fields. Adds `path` for PreVote and TimeoutNow, whose bodies resemble other RPCs. */
 const requestOf = ({ path, request: req }: Exchange) =>
   path === '/pre_vote' || path === '/timeout_now' ? { path, req } : { req };
 
@@ -201,7 +201,7 @@ const UNDELIVERED_KINDS: readonly Fact['kind'][] = [
   'call-failed',
 ];
 
-/** The reply, even if its receiver no longer runs. */
+/** Reconstructs a node's reply from the event's facts, which works even if the caller has crashed. */
 function replyOf({ path }: Exchange, facts: readonly Fact[], { currentTerm: term }: RaftNode) {
   const hasFact = (wanted: Fact['kind']) => facts.some(({ kind }) => kind === wanted);
   if (path === '/request_vote') return { term, voteGranted: hasFact('vote-granted') };

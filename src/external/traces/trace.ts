@@ -35,7 +35,7 @@ export interface TraceNodeState {
   readonly voters: VoterSets | undefined;
   readonly learners?: readonly NodeId[] | undefined;
   readonly log: Log | undefined;
-  /** The last index whose entries are known only by their number; 0 if all are known. */
+  /** The last index whose entry is known to exist but has unknown content, or 0 if all entries are known. */
   readonly unknownUpTo: number;
   /** The index after which a line repeated an unchanged log, so that a snapshot may end there. */
   readonly repeatedAfter?: number;
@@ -43,7 +43,7 @@ export interface TraceNodeState {
   readonly lastApplied: number | undefined;
   readonly nextIndex: LogIndexByNode | undefined;
   readonly matchIndex: LogIndexByNode | undefined;
-  /** The end of its election timer, in ms of `TraceStep.at`. */
+  /** When the election timer expires, in ms on the same clock as `TraceStep.at`. */
   readonly deadline: number | undefined;
 }
 
@@ -86,17 +86,17 @@ export interface TraceFileLocation {
 /** One line of a file: a server's action, and its state afterwards. */
 export interface TraceStep {
   readonly place: TraceFileLocation;
-  /** In ms, or the line number if the file has no times. */
+  /** The step's time in ms, or its line number if the file has no times. */
   readonly at: number;
   readonly node: NodeId;
-  /** Changes each time the server starts. */
+  /** Identifies the server's process. It changes each time the server starts. */
   readonly incarnation: string;
   /** True if an unreadable line since this server's previous step may have been about it. */
   readonly isAfterGap: boolean;
   readonly event: TraceEventName;
   /** The other server: the caller, the receiver, or for `other` one that is no longer reachable. */
   readonly peer: NodeId | null;
-  /** Null for other kinds of requests, and if unknown. */
+  /** The RPC request that the step concerns, or null if it is unknown or of an unsupported kind. */
   readonly request: TraceRpcRequest | null;
   /** The reply to the request; null if unknown. */
   readonly reply: TraceRpcReply | null;

@@ -3,7 +3,7 @@ import type { Language } from '../languages.js';
 import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 import { zhCapabilityComparisons } from '../zh/capability-comparisons.js';
 
-/** Loaded with the comparison of a run without and with a capability. */
+/** The text for comparing a run with and without a capability, loaded with that comparison. */
 export const capabilityComparisonWords: Readonly<Record<Language, CapabilityComparisonWords>> = {
   en: enCapabilityComparisons,
   zh: zhCapabilityComparisons,

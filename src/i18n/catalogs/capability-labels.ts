@@ -2,7 +2,7 @@ import { enCapabilityLabels, type CapabilityLabelWords } from '../en/capability-
 import type { Language } from '../languages.js';
 import { zhCapabilityLabels } from '../zh/capability-labels.js';
 
-/** Loaded with the first cluster that has capabilities. */
+/** The labels for capabilities, loaded with the first cluster that has any. */
 export const capabilityLabelWords: Readonly<Record<Language, CapabilityLabelWords>> = {
   en: enCapabilityLabels,
   zh: zhCapabilityLabels,

@@ -12,13 +12,16 @@ import {
 import type { Language } from '../languages.js';
 import { zhCounterexampleSearch } from '../zh/counterexample-search.js';
 
-/** Loaded when a line of Figure 2 is edited. */
+/** The text of the counterexample search, loaded when a line of Figure 2 is edited. */
 export const counterexampleSearchWords: Readonly<Record<Language, CounterexampleSearchWords>> = {
   en: enCounterexampleSearch,
   zh: zhCounterexampleSearch,
 };
 
-/** The answer for a run that the search has found, and what limits it; null if there is no such run. */
+/**
+ * Describes the violation, crash or stall that the search found, followed by any caveats. Returns null if it found
+ * none.
+ */
 export function formatFinding(
   { broken, stall }: ModelCheckResult,
   words: CounterexampleSearchWords,
@@ -100,7 +103,7 @@ function formatSearchStepResults(
   ];
 }
 
-/** In display order. */
+/** The formatter for each performance measure, in display order. */
 export const COST_FORMATTERS: readonly (readonly [
   keyof RunPerformance,
   (value: number) => string,

@@ -6,7 +6,7 @@ import { commandInSentence, shortCommand } from '../short-command-formats.js';
 import type { Language } from '../languages.js';
 import { zhExpectations } from '../zh/expectations.js';
 
-/** Loaded with the card of a scenario. */
+/** The text for expectations, loaded with a scenario's card. */
 export const expectationWords: Readonly<Record<Language, ExpectationWords>> = {
   en: enExpectations,
   zh: zhExpectations,

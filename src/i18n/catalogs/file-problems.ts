@@ -8,7 +8,7 @@ import type { Language } from '../languages.js';
 import { zhFileProblems } from '../zh/file-problems.js';
 import type { DiskProblem } from '../../core/safety/disk-problems.js';
 
-/** Loaded when a link or file has problems. */
+/** The error messages for links and files, loaded when one has problems. */
 export const fileProblemWords: Readonly<Record<Language, FileProblemWords>> = {
   en: enFileProblems,
   zh: zhFileProblems,
@@ -149,5 +149,5 @@ const formatReplayDifference = (
   words: FileProblemWords,
 ) => words.differs(formatNumber(time), formatNumber(events), formatNumber(saved));
 
-/** `1,000,000`, the same in both languages. */
+/** Formats a number as `1,000,000` in both languages. */
 const formatNumber = (value: number) => value.toLocaleString('en', { maximumFractionDigits: 4 });

@@ -7,7 +7,7 @@ import {
 } from '../glossary-paper-references.js';
 import { zhGlossary } from '../zh/glossary.js';
 
-/** Loaded when the user first opens a glossary tooltip. */
+/** The glossary's text, loaded when the user first opens a glossary tooltip. */
 export const glossaryWords: Readonly<Record<Language, GlossaryWords>> = {
   en: enGlossary,
   zh: zhGlossary,

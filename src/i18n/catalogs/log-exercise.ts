@@ -3,7 +3,7 @@ import { enLogExercise, type LogExerciseWords } from '../en/log-exercise.js';
 import type { Language } from '../languages.js';
 import { zhLogExercise } from '../zh/log-exercise.js';
 
-/** Loaded with the exercises, and with the teacher's results. */
+/** The text of log exercises, loaded with the exercises and with the teacher's results. */
 export const logExerciseWords: Readonly<Record<Language, LogExerciseWords>> = {
   en: enLogExercise,
   zh: zhLogExercise,
@@ -16,7 +16,10 @@ export function formatTaskOption(words: LogExerciseWords, option: string): strin
   return index === undefined ? option : words.entry(Number(index), Number(term));
 }
 
-/** Returns the title that the teacher sees when setting and marking an exercise, and students when they open it. */
+/**
+ * Returns the title that the teacher sees when setting and grading an exercise, and that students see when they open
+ * it.
+ */
 export function formatExerciseTitle(
   words: LogExerciseWords,
   { id, kinds, tasksPerKind, servers }: Assignment,

@@ -2,7 +2,7 @@ import { enLogSheet, type LogSheetWords } from '../en/log-sheet.js';
 import type { Language } from '../languages.js';
 import { zhLogSheet } from '../zh/log-sheet.js';
 
-/** Loaded with the sheet "Ask about any logs". */
+/** The text of "Ask about any logs", loaded with that sheet. */
 export const logSheetWords: Readonly<Record<Language, LogSheetWords>> = {
   en: enLogSheet,
   zh: zhLogSheet,

@@ -2,7 +2,7 @@ import { enMembershipChange, type MembershipChangeWords } from '../en/membership
 import type { Language } from '../languages.js';
 import { zhMembershipChange } from '../zh/membership-change.js';
 
-/** Loaded with the diagrams of a membership change. */
+/** The text of the membership change diagrams, loaded with them. */
 export const membershipChangeWords: Readonly<Record<Language, MembershipChangeWords>> = {
   en: enMembershipChange,
   zh: zhMembershipChange,

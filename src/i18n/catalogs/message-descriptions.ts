@@ -2,7 +2,7 @@ import { enMessageDescriptions, type MessageDescriptionWords } from '../en/messa
 import type { Language } from '../languages.js';
 import { zhMessageDescriptions } from '../zh/message-descriptions.js';
 
-/** Loaded with the announcements, and with the panels that describe messages. */
+/** The descriptions of messages, loaded with the screen reader announcements and the panels that use them. */
 export const messageDescriptionWords: Readonly<Record<Language, MessageDescriptionWords>> = {
   en: enMessageDescriptions,
   zh: zhMessageDescriptions,

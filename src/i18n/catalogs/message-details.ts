@@ -2,7 +2,7 @@ import { enMessageDetails, type MessageDetailsWords } from '../en/message-detail
 import type { Language } from '../languages.js';
 import { zhMessageDetails } from '../zh/message-details.js';
 
-/** Loaded with the details of a message. */
+/** The text of the message details, loaded with them. */
 export const messageDetailsWords: Readonly<Record<Language, MessageDetailsWords>> = {
   en: enMessageDetails,
   zh: zhMessageDetails,

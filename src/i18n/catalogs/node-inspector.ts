@@ -2,7 +2,7 @@ import { enNodeInspector, type NodeInspectorWords } from '../en/node-inspector.j
 import type { Language } from '../languages.js';
 import { zhNodeInspector } from '../zh/node-inspector.js';
 
-/** Loaded with the details of a node. */
+/** The text of the node inspector, loaded with it. */
 export const nodeInspectorWords: Readonly<Record<Language, NodeInspectorWords>> = {
   en: enNodeInspector,
   zh: zhNodeInspector,

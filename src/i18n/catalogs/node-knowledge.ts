@@ -2,7 +2,7 @@ import { enNodeKnowledge, type NodeKnowledgeWords } from '../en/node-knowledge.j
 import type { Language } from '../languages.js';
 import { zhNodeKnowledge } from '../zh/node-knowledge.js';
 
-/** Loaded when the user looks at one node's knowledge. */
+/** The text about what one node knows, loaded when the user opens that view. */
 export const nodeKnowledgeWords: Readonly<Record<Language, NodeKnowledgeWords>> = {
   en: enNodeKnowledge,
   zh: zhNodeKnowledge,

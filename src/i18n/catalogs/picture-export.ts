@@ -2,7 +2,7 @@ import { enPictureExport, type PictureExportWords } from '../en/picture-export.j
 import type { Language } from '../languages.js';
 import { zhPictureExport } from '../zh/picture-export.js';
 
-/** Loaded with pictures and clips. */
+/** The text for exporting pictures and clips, loaded with that feature. */
 export const pictureExportWords: Readonly<Record<Language, PictureExportWords>> = {
   en: enPictureExport,
   zh: zhPictureExport,

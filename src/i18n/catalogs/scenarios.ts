@@ -3,7 +3,7 @@ import { enScenarios, type ScenarioWords } from '../en/scenarios.js';
 import type { Language } from '../languages.js';
 import { zhScenarios } from '../zh/scenarios.js';
 
-/** Loaded with the scenarios. */
+/** The text of the scenarios, loaded with them. */
 export const scenarioWords: Readonly<Record<Language, ScenarioWords>> = {
   en: enScenarios,
   zh: zhScenarios,

@@ -2,7 +2,7 @@ import { enAnnouncements, type AnnouncementWords } from '../en/screen-reader-ann
 import type { Language } from '../languages.js';
 import { zhAnnouncements } from '../zh/screen-reader-announcements.js';
 
-/** Loaded with the announcements. */
+/** The text of the screen reader announcements, loaded with them. */
 export const announcementWords: Readonly<Record<Language, AnnouncementWords>> = {
   en: enAnnouncements,
   zh: zhAnnouncements,

@@ -2,5 +2,5 @@ import { enStory, type StoryWords } from '../en/story.js';
 import type { Language } from '../languages.js';
 import { zhStory } from '../zh/story.js';
 
-/** Loaded with the list of events. */
+/** The text of the event list, loaded with it. */
 export const storyWords: Readonly<Record<Language, StoryWords>> = { en: enStory, zh: zhStory };

@@ -36,7 +36,10 @@ export const ccfTraceFormat: TraceFormat = {
   },
 };
 
-/** Current versions send each line over a network, so the lines of a process can be out of order. They are numbered. */
+/**
+ * Sorts each process's lines by sequence number. Current CCF versions send each line over a network, which can reorder
+ * them.
+ */
 function sortByWriterSequence(events: readonly CcfEvent[]): readonly CcfEvent[] {
   const byWriter = new Map<string, CcfEvent[]>();
   for (const event of events) {
@@ -51,10 +54,10 @@ function sortByWriterSequence(events: readonly CcfEvent[]): readonly CcfEvent[] 
   return events.map((event) => next.get(event.writer)?.next().value ?? event);
 }
 
-/** An event with our names. CCF's own names differ between versions. */
+/** A CCF event with normalized field names, because CCF's own names differ between versions. */
 interface CcfEvent {
   readonly line: number;
-  /** The author of the line, and the number of its earlier lines; 0 if unknown. */
+  /** The process that wrote the line. `number` counts its earlier lines, and is 0 if unknown. */
   readonly writer: string;
   readonly number: number;
   readonly name: string;
@@ -94,7 +97,7 @@ function parseEvent(text: string, line = 0): CcfEvent | null {
   };
 }
 
-/** Passes on an event. Received messages come with the state before them. */
+/** Adds an event to the assembler. For a received message, CCF logs the state before handling it. */
 function addEvent(
   { line, name, at, node, peer, changes, packet }: CcfEvent,
   assembler: TraceStepAssembler,
@@ -165,7 +168,7 @@ function parseReply(packet: JsonObjectFields): TraceRpcReply | null {
   return { term, success: success === 'OK', matchIndex };
 }
 
-/** The request that belongs to a reply, which does not repeat it. */
+/** Reconstructs the request for a reply, because the trace does not repeat it. */
 function inferRequest(
   packet: JsonObjectFields,
   node: NodeId,

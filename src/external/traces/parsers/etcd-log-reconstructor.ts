@@ -33,7 +33,7 @@ export interface EtcdTraceMessage {
 interface PendingAppend {
   readonly index: number;
   readonly entries: readonly Entry[];
-  /** True after a snapshot with these entries, which can replace the log. */
+  /** True if the entries come from a snapshot, which can replace the log. */
   readonly isSnapshot: boolean;
 }
 
@@ -82,7 +82,7 @@ export class EtcdLogReconstructor {
     return { from: 1, entries: this.logOf(node).slice(1) };
   }
 
-  /** Entries from a server's own log in a message. */
+  /** Records a sent message and returns its entries, taken from the sender's log. */
   recordSend(message: EtcdTraceMessage): readonly Entry[] {
     const { from, index, entries } = message;
     const sent = this.logOf(from).slice(index + 1, index + entries);
@@ -99,7 +99,7 @@ export class EtcdLogReconstructor {
     const entries = this.#sent.get(messageKey(message)) ?? null;
     this.#received.delete(to);
     const isSnapshot = type === 'MsgSnap';
-    // Ignores messages that start before its commitIndex, and replies with that index.
+    // etcd ignores a message that starts before its commitIndex, and replies with that index.
     const isAccepted = message.term >= term && (isSnapshot || index >= commitIndex);
     if (isAccepted) {
       const accepted = entries ?? repeatEntry(message.entries, UNKNOWN_LOG_ENTRY);

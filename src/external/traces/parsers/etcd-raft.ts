@@ -121,7 +121,7 @@ class EtcdTraceParser {
     this.#assembler.flushTo(builder);
   }
 
-  /** A line is missing: its server is unknown, and so are all logs from here on. */
+  /** Discards all reconstructed state after an unreadable line, which could have changed any server's log. */
   resetAfterGap(): void {
     this.#assembler.closeSteps();
     this.#logs = new EtcdLogReconstructor();
@@ -151,8 +151,8 @@ class EtcdTraceParser {
   }
 
   /**
-   * The start of a step without an earlier event: a new set of voters, a leader without contact to its followers
-   * (CheckQuorum), or an unrecorded message such as a rejected pre-vote.
+   * Detects a step that begins without its own trace event, and returns its kind or null. Causes are new voters, a
+   * leader that steps down (CheckQuorum), or an unrecorded message such as a rejected pre-vote.
    */
   #implicitStepKind(
     { name, term, changes }: EtcdTraceEvent,
@@ -203,7 +203,7 @@ class EtcdTraceParser {
   }
 }
 
-/** A request with the paper's names; null for unknown kinds or unknown entries. */
+/** Converts an etcd request to the paper's form. Returns null for unknown kinds or unknown entries. */
 function toRequest(
   message: EtcdTraceMessage,
   sent: readonly Entry[] | null,
@@ -219,7 +219,7 @@ function toRequest(
     case 'MsgApp':
       return sent === null ? null : toAppendEntries(message, index, logTerm, sent);
     case 'MsgHeartbeat':
-      // A leader only commits what the receiver is known to have, so that much is confirmed.
+      // A heartbeat's commit index never exceeds what the receiver is known to have, so it can serve as prevLogIndex.
       return commit > log.length ? null : toAppendEntries(message, commit, termAt(log, commit), []);
     default:
       return null;
@@ -237,7 +237,8 @@ const toAppendEntries = (
 });
 
 /**
- * A reply with the paper's names. A reply to an outdated message contains the current term and need not be a rejection.
+ * Converts an etcd reply to the paper's form. A reply to an outdated message counts as a rejection, even if etcd does
+ * not flag it as one.
  */
 function toReply(
   { type, term, reject, index }: EtcdTraceMessage,
@@ -249,7 +250,7 @@ function toReply(
   return isAppend ? { term, success: isPositive, matchIndex: isPositive ? index : 0 } : null;
 }
 
-/** The request that belongs to a reply, which only says up to which index the log matches. */
+/** Reconstructs the request for a reply. The reply says only up to which index the log matches. */
 function inferRequest(
   { type, term, index }: EtcdTraceMessage,
   node: NodeId,

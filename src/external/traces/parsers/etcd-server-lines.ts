@@ -17,7 +17,7 @@ const LINE_PATTERNS: readonly RegExp[] = [
   /^(?<time>\d{4}-\d\d-\d\dT\S+)\t\w+\t(?:[\w.-]+\t)?\S+\.go:\d+\t(?<text>[^\t]*)(?:\t(?<fields>\{.*\}))?$/,
 ];
 
-/** Null if the line is not from an etcd server. */
+/** Parses a line of an etcd server's JSON or text log. Returns null for other lines. */
 export function parseEtcdLogLine(line: string): EtcdLogLine | null {
   const fields = parseJsonLine(line);
   if (fields !== null) {
@@ -44,7 +44,7 @@ export interface LastLogPosition {
   readonly term: number;
 }
 
-/** A candidate's request. */
+/** Builds a candidate's RequestVote. */
 export const voteRequestFrom = (
   candidateId: NodeId,
   term: number,
@@ -54,7 +54,7 @@ export const voteRequestFrom = (
   body: { term, candidateId, lastLogIndex: last.index, lastLogTerm: last.term },
 });
 
-/** A leader's message of which only sender and term are known. */
+/** Builds an empty AppendEntries to represent a leader's message of which only the sender and term are known. */
 export const placeholderHeartbeat = (leaderId: NodeId, term: number): TraceRpcRequest => ({
   path: '/append_entries',
   body: { term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },

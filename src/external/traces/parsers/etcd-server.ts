@@ -104,7 +104,7 @@ class EtcdLogParser {
   addLine(line: number, logged: EtcdLogLine, next: EtcdLogLine | undefined): void {
     const { at, text, fields } = logged;
     this.#line = line;
-    // Lines with whole seconds are not earlier than those before them.
+    // Some timestamps are rounded down to whole seconds, which must not move time backwards.
     const isRoundedDown = at !== undefined && at < this.#at && this.#at < at + 1000;
     if (at !== undefined && !isRoundedDown) this.#at = at;
     this.#learnName(logged);
@@ -132,11 +132,11 @@ class EtcdLogParser {
     this.#assembler.beginStep(this.#line, { ...parsed, at: this.#at });
   }
 
-  /** A server starts under a name, while others know it by its ID. */
+  /** Extracts a server's name from its startup lines. Other servers know it only by its ID. */
   #learnName({ text, fields }: EtcdLogLine): void {
     const name =
       text === 'starting an etcd server' ? fields['name'] : /^name = (\S+)/.exec(text)?.[1];
-    // The default if no name is given.
+    // etcd uses the name "default" if none is configured.
     if (name !== undefined && name !== 'default') this.#name = parseServerName(name);
     const attributes = /\{Name:(?<name>\S+) /.exec(
       `${text} ${stringifyValue(fields['local-member-attributes'])}`,
@@ -157,7 +157,7 @@ class EtcdLogParser {
     const changes = { role: 'follower', currentTerm: termIn(captures) } as const;
     const rewrites = this.#logEndingAt(node, positionIn(captures));
     this.#beginStep({ node, event: 'start', changes, rewrites });
-    // Its first role belongs to its start.
+    // Treat the server's first role change as part of its start step.
     this.#newTermSenders.set(node, node);
   }
 
@@ -183,7 +183,9 @@ class EtcdLogParser {
     this.#beginStep({ node, event: 'other', changes });
   }
 
-  /** Records new members, including those read from the log. Numbers stand for IDs. */
+  /**
+   * Records new members, including those read from the log. These lines give member IDs in decimal, not hexadecimal.
+   */
   #onConfigurationChange(captures: Captures): void {
     const node = idIn(captures, 'id');
     const text = captures['voters'] ?? '';
@@ -266,7 +268,7 @@ class EtcdLogParser {
     this.#beginStep({ node, event: 'reply', peer, request, reply });
   }
 
-  /** Only the last entry of a log is known. */
+  /** Returns a log update for a server of whose log only the last entry is known. */
   #logEndingAt(node: NodeId, end: LastLogPosition): LogSuffixReplacement {
     const { index, term } = end;
     this.#lastEntries.set(node, end);
@@ -274,7 +276,10 @@ class EtcdLogParser {
     return { from: Math.max(1, index), entries, isEndOnly: true };
   }
 
-  /** A server recognizes its leader by the first message from it. */
+  /**
+   * Records a placeholder heartbeat when a server learns of its leader, because it must have received a message from
+   * it.
+   */
   #onLeaderElected(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');

@@ -102,7 +102,7 @@ class EventStreamParser {
       case 'compact':
         return { event: 'snapshot' };
       case 'deadline': {
-        // Without a new term, it only sends heartbeats or repeats its requests.
+        // A timer that does not raise the term usually only sends heartbeats or repeats requests.
         const isNew =
           parseNonNegativeInteger(state['currentTerm']) !== this.#builder.stateOf(node).currentTerm;
         if (isNew) return { event: deriveRole(state) === 'follower' ? 'other' : 'timeout' };
@@ -132,7 +132,7 @@ class EventStreamParser {
     }
   }
 
-  /** A leader's new entry, if its client was not seen. */
+  /** Infers a step from new log entries, for a command whose client was not observed. */
   #parseNewEntry({
     log,
     leadership,

@@ -72,7 +72,7 @@ function parseMessage(line: string): LogMessage | null {
   return { logger: loggerOf(module), at: parseDateTime(String(time)), text, value };
 }
 
-/** `node-1.raft` belongs to node-1. */
+/** Strips the `.raft` suffix from a logger's name, so that `node-1.raft` becomes `node-1`. */
 const loggerOf = (name: string) => name.replace(/\.raft$/, '') || 'raft';
 
 /**
@@ -104,7 +104,10 @@ class AuthorResolver {
     if (from !== undefined && to !== undefined && from !== to) this.#builder.names.set(from, to);
   }
 
-  /** Undefined if several servers use this logger, and the line does not say which one wrote it. */
+  /**
+   * Returns the server that wrote a line, or undefined if several servers share its logger and the line does not name
+   * one.
+   */
   authorOf(message: LogMessage): NodeId | undefined {
     const self = namedAuthor(message);
     if (self !== undefined) return self;
@@ -130,7 +133,7 @@ function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
 
 /** Interprets lines about elections. */
 class ElectionParser {
-  /** The default since version 1.7. */
+  /** True if the servers use pre-vote, which is the default since hashicorp/raft 1.7. */
   readonly #usesPreVote: boolean;
   /** The latest term for which each server was a candidate, and whether it has begun. */
   readonly #terms = new Map<NodeId, { readonly term: number; readonly hasBegun: boolean }>();
@@ -162,7 +165,7 @@ class ElectionParser {
           : { ...begins, changes: { ...begins.changes, ...changes } };
       }
       case 'entering follower state': {
-        // It may have reached a later term without saying which.
+        // The server may have moved to a later term without logging it.
         const changes = { role: 'follower', currentTerm: undefined, votedFor: undefined } as const;
         return { node, at, event: 'other', changes };
       }

@@ -73,7 +73,10 @@ function parseLine(
   };
 }
 
-/** A log can show that a snapshot was installed without naming it. An unknown request may have been one, too. */
+/**
+ * Adds an installed snapshot that the line implies only through its log. A request of unknown kind may also have been
+ * InstallSnapshot.
+ */
 function withInstalledSnapshot(
   parsedState: ParsedStateFields,
   request: TraceRpcRequest | null,
@@ -88,7 +91,10 @@ function withInstalledSnapshot(
   return { ...parsedState, snapshot: { lastIncludedIndex, lastIncludedTerm, ...snapshot } };
 }
 
-/** Some recorders show a snapshot only by writing the rest of the log again. */
+/**
+ * Sets `repeatedAfter` if a line repeats the unchanged end of the log, which is the only sign of a snapshot in some
+ * recorders.
+ */
 function withRepeatedLogMark(parsed: ParsedTraceLine, { log }: TraceNodeState): ParsedTraceLine {
   const { from = 1, entries = [] } = parsed.rewrites ?? {};
   if (from === 1 || log === undefined) return parsed;

@@ -6,7 +6,7 @@ import type { TraceNodeState } from '../trace.js';
 /** `000411 VOTE S1 <- S2 Got vote`: a time, a topic of four letters, a server, and free text. */
 const LINE = /^(?<time>\d{5,}) (?<topic>[A-Z][A-Z0-9]{3}) (?<node>S\d+) (?<text>.*)$/;
 
-/** The most common wording. */
+/** Patterns for the most common ways in which students log role changes. */
 const DEFAULT_PATTERNS: RoleChangeRegexes = {
   leader: /(?:convert|becom|became|entering|achieved|won|elected)\w*.*\bleader\b|election won/i,
   follower: /(?:convert|becom|became|entering|step)\w*.*\b(?:follower|down)\b/i,
@@ -38,8 +38,8 @@ export const studentLogFormat: TraceFormat = {
 };
 
 /**
- * The number of digits gives the unit: 0.1 ms with six, 0.01 ms with seven. Only numbers with leading zeros show how
- * many digits there are, because long runs need more.
+ * Infers the time units per ms from the timestamps' width: six digits mean 0.1 ms, and seven mean 0.01 ms. Only
+ * zero-padded timestamps show the width, because long runs overflow it.
  */
 function unitsPerMs(lines: readonly string[]): number {
   const padded = lines.flatMap((line) => LINE.exec(line)?.groups?.['time'] ?? []);
@@ -47,10 +47,10 @@ function unitsPerMs(lines: readonly string[]): number {
   return 10 ** (digits - 5);
 }
 
-/** Something that only a leader does: `Leader, sends heartbeats at T2`. */
+/** Matches an action that only a leader takes: `Leader, sends heartbeats at T2`. */
 const LEADER_ACTION = /^leader\b[,:]? *(?:send|check|broadcast|replicat|append|commit)/i;
 
-/** `S2 has become leader` or `the new leader is S2`, written by another server. */
+/** Matches a line about another server's leadership: `S2 has become leader` or `the new leader is S2`. */
 const ABOUT_ANOTHER_SERVER = /\bS\d+\b[^,;:.]*\bleader\b|\bleader\b[^,;.]*\bS\d+\b/i;
 
 function parseChanges(
@@ -62,7 +62,7 @@ function parseChanges(
   const term = termText === undefined ? undefined : Number(termText);
   const role = matchRole(text, wording);
   if (role === 'leader') {
-    // Only a term mentioned together with its role is certainly the one it leads.
+    // A leader's term is certain only if it appears on the same line as the role.
     if (term !== undefined && term >= known) return { role, currentTerm: term };
     return previousRole === 'leader' ? {} : { role, currentTerm: undefined };
   }
