@@ -33,7 +33,7 @@ export type DiagramSelection =
   | { readonly kind: 'node'; readonly id: NodeId }
   /** The clients beside a node. */
   | { readonly kind: 'clients'; readonly node: NodeId }
-  /** A link in both directions, with its first node first. */
+  /** The link between two nodes, in both directions. `from` is the first of the two. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'message'; readonly exchange: Exchange; readonly hasEnded: boolean };
 
@@ -45,7 +45,10 @@ export interface ClientRequestStatus {
   readonly answer: ClientReply | { readonly failure: ExchangeFailure } | null;
 }
 
-/** A tool changes what a press in the diagram does. */
+/**
+ * An interactive mode, such as a lesson or Predict. Its handlers can intercept presses in the diagram, commands and
+ * playback.
+ */
 export type Tool =
   | LessonTool
   | (ToolHandlers & ToolData & { readonly suspendedLesson?: LessonTool });
@@ -68,7 +71,7 @@ interface ToolHandlers {
   readonly ignoresLinks?: boolean;
   /** Decides whether the run stops for a question about the event after a moment. */
   readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
-  /** What to mark at a moment instead of its event. */
+  /** Returns what to highlight at a moment, instead of that moment's event. */
   readonly subjectAt?: (moment: Moment) => MarkSubject | undefined;
   /** The action of a number key; null for the default action. */
   readonly actionForDigit?: (digit: number) => (() => void) | null;
@@ -84,13 +87,16 @@ interface ToolHandlers {
   readonly onDetourEnd?: () => void;
 }
 
-/** Saved in session storage during a detour, so the field names must not change. */
+/**
+ * The learner's position and answers in a lesson. It is saved in session storage during a detour, so the field names
+ * must not change.
+ */
 export interface LessonProgress {
   /** The number of the step from 0, counted through all runs of the lesson. */
   readonly step: number;
-  /** The branch of the lesson. On any other branch, the learner is trying something. */
+  /** The id of the branch that the lesson plays. On any other branch, the learner is experimenting. */
   readonly path: number;
-  /** The chosen answer for each step; null if the answer was shown. */
+  /** The index of the chosen answer for each step, or null if the answer was revealed without a choice. */
   readonly said: Readonly<Record<number, number | null>>;
 }
 
@@ -114,7 +120,7 @@ export interface PredictionState {
 export interface PendingQuestion {
   readonly question: PredictionQuestion;
   readonly moment: Moment;
-  /** Null while the question is open. */
+  /** The user's prediction. It is 'shown' if they revealed the outcome instead, and null while the question is open. */
   readonly answer: DecisionOutcome | 'shown' | null;
 }
 
@@ -146,7 +152,7 @@ export type SheetName =
 export interface Lecture {
   /** The names of its items, in order. */
   readonly items: readonly string[];
-  /** The position of the current one, from 0. */
+  /** The index of the current item. */
   readonly at: number;
   /** Opens the next or previous item if a step leads there. Returns whether it does. */
   readonly stepToItem: (direction: 1 | -1) => boolean;
@@ -156,7 +162,7 @@ export interface Lecture {
   readonly slideAt: (state: AppState) => 'title' | 'end' | null;
 }
 
-/** In simulated ms. */
+/** A range of time, in simulated ms. */
 export type TimeWindow = readonly [from: number, to: number];
 
 export type MainViewName = 'cluster' | 'space-time';
@@ -186,7 +192,10 @@ export interface RunPosition {
   readonly subject: RunSubject | null;
 }
 
-/** A run as the user left it, for a mode or by an action. Exit and Undo return to it. */
+/**
+ * A saved state of a run and its view, captured when a mode suspends the run or an action changes it. Exit and Undo
+ * restore it.
+ */
 export interface CoveredRun {
   readonly position: RunPosition;
   readonly state: RunState &
@@ -194,16 +203,16 @@ export interface CoveredRun {
   readonly branches: SavedBranches;
 }
 
-/** A mode that has taken the page away from somewhere, and the place to which Exit returns. */
+/** An entry of the mode stack: an active mode, and the state to which Exit returns from it. */
 export type StackedMode =
   /**
-   * `returnTo` is null if the user's own run was given its subject later. Exit then stays in that run. The mode outlasts
-   * the subject if an action replaces the scenario's run.
+   * A scenario, lesson or other run with a description is open. `returnTo` is null if the user added the description to
+   * their own run, and Exit then stays in that run. The mode remains even if an action replaces the scenario's run.
    */
   | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
   /** The run shows the effect of changed rules. */
   | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun }
-  /** The run shows the answer to a question, or how a dot in Setup comes about. */
+  /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
   | { readonly mode: 'demonstration'; readonly returnTo: CoveredRun; readonly leftSheet: LeftSheet }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: CoveredRun };
@@ -217,13 +226,16 @@ export interface LeftSheet {
 export interface UndoableAction {
   readonly name: UserActionName;
   readonly before: CoveredRun;
-  /** The point at which the user took the action back, if they ever did. */
+  /**
+   * The state just before the user undid this action, which Redo restores. It is missing if the action was never
+   * undone.
+   */
   readonly after?: CoveredRun;
   /** Reverses and repeats an action that did not edit the run. The run then stays as it is. */
   readonly change?: { readonly undo: () => void; readonly redo: () => void };
 }
 
-/** Undo and Redo move the last action of one list to the end of the other. */
+/** The Undo and Redo stacks. Each of the two commands moves the last action of one stack to the other. */
 export interface UndoHistory {
   readonly done: readonly UndoableAction[];
   readonly undone: readonly (UndoableAction & { readonly after: CoveredRun })[];
@@ -237,27 +249,36 @@ export interface LeaderAttempt {
   readonly resultEvent: number;
 }
 
-/** From 0 to 1. */
+/** The progress of opening a run, from 0 to 1. */
 export interface LoadProgress {
   readonly fraction: number;
 }
 
-/** The fields that belong to the open run. They start afresh with another run, and return with a covered one. */
+/**
+ * The fields that belong to the open run. They are reset when another run opens, and restored when a suspended run
+ * resumes.
+ */
 export interface RunState {
   /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
   readonly subject: RunSubject | null;
-  /** The ways back from this run. A covered run keeps its own. Empty in free play. */
+  /**
+   * The active modes, each with the state to which Exit returns. It is empty in free play. A suspended run keeps its
+   * own stack.
+   */
   readonly modeStack: readonly StackedMode[];
   /** The opening moment of a scenario, at which its description is the headline. */
   readonly describedMoment: Moment | null;
   /** The scenarios whose ends led to the open one, with the latest one last. */
   readonly earlierScenarios: readonly ScenarioName[];
-  /** True once the user has asked for the action row and the panel, which a story opens without. */
+  /**
+   * True once the user has asked for the action row and the panel, which scenarios, presenter mode and embeds hide at
+   * first.
+   */
   readonly areControlsRequested: boolean;
   readonly selection: DiagramSelection | null;
   /** The highlighted event and its causes, on any branch. */
   readonly causalChain: CausalChain | null;
-  /** Null unless the cluster is shown as one node sees it. */
+  /** The node whose view of the cluster is shown, or null in the normal view. */
   readonly viewpoint: NodeViewpoint | null;
   readonly tool: Tool | null;
   readonly clientRequest: ClientRequestStatus | null;
@@ -273,17 +294,17 @@ export interface RunState {
 export interface AppState extends RunState {
   /** The moment that the panels show. The playhead can be a few events ahead. */
   readonly moment: Moment;
-  /** The marks at the playhead. Like `lastStop`, they also change between events. */
+  /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
   readonly beat: Beat | null;
-  /** True while the clock stands still for the beat. */
+  /** True while playback pauses for the highlight animation. */
   readonly isInBeat: boolean;
   /** The step that is being animated; null if there is none. */
   readonly stepAnimation: StepAnimation | null;
-  /** True if the playing scenario passes over the beat without showing it. */
+  /** True if the playing scenario skips the current highlight without showing it. */
   readonly isBeatSkipped: boolean;
-  /** True while the playing scenario hurries through routine events. */
+  /** True while the playing scenario fast-forwards through routine events. */
   readonly isFastForwarding: boolean;
-  /** The deleted entries that are still drawn, also after their beat. */
+  /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
   readonly strikes: readonly StrikeMark[];
   /** The current branch up to its end. It contains the moment. */
   readonly branch: Branch;
@@ -291,16 +312,19 @@ export interface AppState extends RunState {
   readonly branches: readonly Branch[];
   readonly view: MainViewName;
   readonly logView: LogViewName;
-  /** False while the logs' cells are too narrow for the newest command. Only the drawn page can tell. */
+  /** True if the logs' cells are wide enough for the newest command. This is only known after rendering. */
   readonly cellsShowCommands: boolean;
   readonly playing: boolean;
-  /** The visitor's first action ends the greeting. */
+  /** True while the first-visit introduction is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;
-  /** The scenario's last stop that the playhead has reached. The moment cannot tell, since a stop can lie between events. */
+  /**
+   * The last scenario stop that the playhead has reached. It cannot be derived from `moment`, since a stop can lie
+   * between events.
+   */
   readonly lastStop: StoryStop | null;
   /** True while the playhead stands exactly at `lastStop`. */
   readonly isAtStop: boolean;
-  /** The capability whose comparison covers the run; null if there is none. */
+  /** The capability whose comparison is shown instead of the run, or null. */
   readonly comparison: CapabilityName | null;
   /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
   readonly logSheet: LogSheet | null;
@@ -320,11 +344,14 @@ export interface AppState extends RunState {
    */
   readonly baseTab: PanelTab;
   readonly sheet: SheetName | null;
-  /** On a narrow page, the panel is one line until it is expanded. */
+  /** True if the user has expanded the panel, which a narrow page otherwise collapses to one line. */
   readonly isPanelExpanded: boolean;
-  /** 'parts' if the address names the parts to show, in a frame or not. */
+  /**
+   * How the page is embedded. It is 'parts' if the URL lists the parts to show, whether or not the page is in an
+   * iframe.
+   */
   readonly embedding: 'none' | 'frame' | 'parts';
-  /** What the address of a frame has opened; null outside a frame, and if the address names nothing. */
+  /** The content that an iframe's URL opened. It is null outside an iframe, or if the URL names no content. */
   readonly embeddedContent: Pick<AppState, 'subject' | 'sheet' | 'comparison'> | null;
   readonly presenting: boolean;
   /** What was open when presenter mode began; null if that was the user's own run. */
@@ -339,7 +366,10 @@ export interface AppState extends RunState {
   readonly loadProgress: LoadProgress | null;
   /** The addresses with which the Connect sheet opens. */
   readonly attachOffer: string;
-  /** The last recording, or changed scenario, that the user has left. Never their own run, which Exit and Undo keep. */
+  /**
+   * The last recording or changed scenario that the user has left. It is never their own run, which Exit and Undo
+   * restore.
+   */
   readonly previousRun: CoveredRun | null;
   readonly preferences: Preferences;
 }

@@ -32,7 +32,7 @@ export function createBranchActions(
       });
     },
 
-    /** If the branch is open, its parent is opened at the fork. */
+    /** Deletes a branch. If it is the open branch, its parent is opened at the fork. */
     removeBranch(id: number): void {
       const { run, branch } = controller;
       const { parent, fork } = run.branch(id);

@@ -1,10 +1,13 @@
-/** All tabs share `local`, so read it right before each write. `session` lasts as long as one tab. */
+/**
+ * A kind of browser storage. All tabs share `local`, so read it right before each write. `session` lasts as long as one
+ * tab.
+ */
 export type StorageArea = 'local' | 'session';
 
 /** The type of the window's event for a write that the browser has refused. */
 export const SAVE_FAILED_EVENT = 'raftarium-save-failed';
 
-/** Throws if the browser forbids storage. */
+/** Returns an area's `Storage`. Throws if the browser forbids storage. */
 const storageOf = (area: StorageArea): Storage =>
   area === 'local' ? localStorage : sessionStorage;
 

@@ -25,7 +25,7 @@ import {
 } from '../../teaching/episodes/leader-plan.js';
 import { findElectionResultEvent } from '../../teaching/episodes/lost-election.js';
 
-/** With these, the user asks for another election than that of Make leader. */
+/** The commands that cancel an unfinished Make leader, because they ask for a different election. */
 const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'time-out',
   'transfer',
@@ -152,13 +152,13 @@ export function createCommandActions(
       set({ clientRequest });
     },
 
-    /** Null clears the tool. */
+    /** Activates a tool. Pass null to clear it. */
     setTool(tool: Tool | null): void {
       if (tool?.name === 'by-hand') controller.pause();
-      // Undo must not lead out of a lesson's step.
+      // Clear the history, so that Undo cannot leave the lesson's step.
       if (tool?.name === 'lesson') set({ undoHistory: EMPTY_UNDO_HISTORY });
       setActiveTool(controller, tool);
-      // A tool can have marks of its own.
+      // Publish again, because the tool may highlight something else.
       controller.publish();
     },
   };

@@ -65,14 +65,17 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
   /** Unfinished calls of `advance` and `seek`. */
   let pendingCalls = 0;
 
-  /** A time slice can end between two events of the same ms, and a recording can end before the time. */
+  /**
+   * Returns whether all events up to `time` have been played. Comparing times is not enough: a time slice can end
+   * between two events of the same ms, and a recording can end earlier.
+   */
   function hasReached(time: number): boolean {
     const [run, { id }, playhead] = [raftarium.run(), raftarium.branch(), raftarium.playhead()];
     const until = Math.min(time, run.endTimeOf(id));
     return playhead.time >= until && run.nextAt(id, playhead.moment) > until;
   }
 
-  /** Short calls end before this returns. */
+  /** Advances the run to a time, in time slices. If one slice is enough, the work finishes synchronously. */
   async function advanceTo(time: number): Promise<void> {
     const { events } = raftarium.playhead().moment.world;
     pendingCalls++;

@@ -1,3 +1,10 @@
+/*
+ * A draft is the input of a field or form, kept so that it survives closing the form and reloading the page.
+ *
+ * Drafts are cached in memory and written to session storage. Each tab therefore has its own, and students' names and
+ * results are deleted with the tab. A draft whose key sets `outlastsTab` is also written to a list in local storage. A
+ * new tab starts from the latest item of that list, and each tab replaces only its own item.
+ */
 import {
   boundedStringValidator,
   throwUnexpectedValue,
@@ -9,9 +16,12 @@ import { readStored, writeStored } from './browser-storage.js';
 /** Identifies the input of one field or form. Its value must be JSON. */
 export interface DraftKey<Value> {
   readonly name: string;
-  /** Checks a stored value. One that fails counts as missing. */
+  /** Validates a stored value. An invalid value is treated as missing. */
   readonly validate: Validator<Value>;
-  /** Set for long work of the user's own, which a new tab then offers too. Tabs follow each other's edits of it. */
+  /**
+   * Also keeps the draft in local storage, so that new tabs offer it and open tabs see each other's edits. Use it for
+   * work that takes the user a long time.
+   */
   readonly outlastsTab?: true;
 }
 
@@ -43,19 +53,22 @@ export const LESSON_EDITOR_OPEN: DraftKey<boolean> = checkboxDraftKey('lesson-ed
 export interface Drafts {
   /** The draft, which keeps its identity until the next write; undefined if there is none. */
   readonly read: <Value>(key: DraftKey<Value>) => Value | undefined;
-  /** Undefined discards the draft. */
+  /** Saves a draft. Pass undefined to discard it. */
   readonly write: <Value>(key: DraftKey<Value>, value: NoInfer<Value> | undefined) => void;
   readonly subscribe: (listener: () => void) => () => void;
 }
 
 const STORAGE_PREFIX = 'raftarium.draft.';
 
-/** Marks a draft that did not fit into local storage, where the tab would otherwise take an older version for a newer one. */
+/**
+ * The key prefix of a flag that a draft did not fit into local storage. Without the flag, the tab would mistake the
+ * older version there for another tab's edit.
+ */
 const UNSHARED_PREFIX = `${STORAGE_PREFIX}unshared.`;
 
 /**
- * Drafts are in session storage, so each tab has its own, and students' names and results end with the tab. Frames
- * share that storage with their tab, so an embed keeps its drafts only in memory.
+ * Creates the store for drafts. An embedded page keeps them only in memory, because iframes share session storage with
+ * their tab.
  */
 export function createDrafts(isEmbed: () => boolean): Drafts {
   const values = new Map<string, unknown>();
@@ -114,7 +127,7 @@ function validateDraft<Value>(
   return result.ok ? result.value : undefined;
 }
 
-/** The drafts that outlast their tabs, the latest last. */
+/** Returns the versions of a draft that tabs have saved in local storage, oldest first. */
 function sharedDrafts(name: string): readonly unknown[] {
   const stored = readStored('local', STORAGE_PREFIX + name);
   return Array.isArray(stored) ? stored : [];

@@ -9,8 +9,9 @@ import { hasBeats } from './playback/beats.js';
 import { followsStops } from './playback/scenario-stops.js';
 
 /**
- * The crashed server whose messages the headline offers to drop, or null. A playing run only offers it at the user's
- * own crash, for which the clock waits. Lessons, a scenario's script and manual mode have their own buttons.
+ * Returns the crashed server whose in-flight messages the headline offers to drop, or null. During playback, the offer
+ * appears only while the clock pauses for a crash that the user caused. Lessons, scripted scenarios and manual mode
+ * have their own buttons.
  */
 export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId | null {
   const {

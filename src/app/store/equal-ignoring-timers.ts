@@ -5,7 +5,10 @@ const TIMER_FIELDS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', '
 /** The objects that contain timers. They are compared in depth, since they are replaced whenever a timer is set. */
 const FIELDS_WITH_TIMERS = new Set(['server', 'leader', 'node', 'leadership', 'candidacy']);
 
-/** For `memo`: every heartbeat resets some timers, and the frame loop draws those without React. */
+/**
+ * Compares props for `memo`, ignoring timers. Every heartbeat resets some timers, and the frame loop draws those
+ * without React.
+ */
 export function arePropsEqualIgnoringTimers<Props extends object>(
   before: Props,
   after: Props,

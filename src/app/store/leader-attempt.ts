@@ -1,13 +1,16 @@
 /*
- * Make leader writes its later commands into the branch at once, ahead of the playhead. So steps, links and Undo treat
- * them like any others.
+ * The Make leader action adds all its planned commands to the branch at once, ahead of the playhead. Stepping, links
+ * and Undo therefore treat them like any other commands.
  */
 import type { NodeId } from '../../core/raft/node.js';
 import type { LeaderPlan } from '../../teaching/episodes/leader-plan.js';
 import type { LeaderAttempt } from './app-state.js';
 import type { PlayheadController } from './playback/playhead-controller.js';
 
-/** The attempt that the playhead is in; null once the run has been played to its result. */
+/**
+ * Returns the Make leader attempt that is in progress at the playhead, or null if there is none or it has reached its
+ * result.
+ */
 export function unfinishedAttempt(controller: PlayheadController): LeaderAttempt | null {
   const attempt = controller.store.getState().leaderAttempt;
   if (attempt?.branch !== controller.branch.id) return null;
@@ -35,7 +38,10 @@ export function scheduleAttempt(
   controller.publishBranches();
 }
 
-/** Returns the unfinished attempt, and takes back its coming commands, which would make the next action start a branch. */
+/**
+ * Cancels the unfinished attempt and returns it. Its future commands are removed, because otherwise the user's next
+ * action would start a branch.
+ */
 export function withdrawAttempt(controller: PlayheadController): LeaderAttempt | null {
   const { run, playhead, store } = controller;
   if (store.getState().leaderAttempt === null) return null;

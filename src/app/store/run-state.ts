@@ -21,7 +21,7 @@ export function createRunState(): RunState {
   };
 }
 
-/** Leaves out all other fields of the page's state. */
+/** Extracts the `RunState` fields from the page's state. */
 export function pickRunState(state: RunState): RunState {
   const fresh = createRunState();
   const fields = Object.entries(state).filter(([name]) => name in fresh);

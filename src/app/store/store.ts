@@ -31,9 +31,11 @@ export type Raftarium = ReturnType<typeof createRaftarium>;
 export function createRaftarium(
   origin: Origin,
   preferences: Preferences,
-  /** True if Play lingers at a scenario's stops. That takes a headline to read. */
+  /** True if playback waits briefly at a scenario's stops. This only makes sense if there is a headline to read. */
   lingersAtStops = true,
-  /** False in a frame, where the host page decides when playing ends. */
+  /**
+   * True if playback pauses at a scenario's end. It is false in an iframe, where the host page decides when to stop.
+   */
   pausesAtEnd = lingersAtStops,
 ) {
   const run = new Run(origin);
@@ -61,7 +63,7 @@ export function createRaftarium(
     /** The playhead at this instant. It is a new object whenever it has moved. */
     playhead: (): Playhead => controller.playhead,
 
-    /** The playhead for drawing a frame, which can wait for the panels. */
+    /** The playhead at which frames are drawn. It can lag behind, to match the panels. */
     visiblePlayhead: (): Playhead => controller.visiblePlayhead,
 
     /** The page's own run with all its branches. */

@@ -33,7 +33,7 @@ function updateClientRequest(
 
 type MessageSelection = Extract<DiagramSelection, { kind: 'message' }>;
 
-/** The selection has ended once the message is no longer in flight. */
+/** Updates a selected message for a moment. It sets `hasEnded` once the message is no longer in flight. */
 export function messageSelectionAt(
   { world }: Moment,
   selection: MessageSelection,

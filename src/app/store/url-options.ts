@@ -25,7 +25,7 @@ export interface UrlOptions {
   /** Simulated ms per real ms. */
   readonly speed: number | null;
   readonly autoplay: boolean | null;
-  /** Null if the URL does not mention presenter mode. */
+  /** Whether to open in presenter mode, or null if the URL does not say. */
   readonly presenting: boolean | null;
   readonly hiddenParts: readonly HideablePagePart[];
 }

@@ -49,17 +49,17 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ describedMoment: get().moment });
     },
 
-    /** Opening a run clears this list. */
+    /** Sets the scenarios that led to the open one. Opening a run clears this list. */
     setEarlierScenarios(earlierScenarios: AppState['earlierScenarios']): void {
       set({ earlierScenarios });
     },
 
-    /** Covers the run with a comparison; null uncovers it. The run waits meanwhile. */
+    /** Shows a comparison instead of the run, which does not advance meanwhile. Pass null to return to the run. */
     setComparison(comparison: AppState['comparison']): void {
       set({ comparison, sheet: null });
     },
 
-    /** Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
+    /** Switches the main view. Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
     showView(view: MainViewName): void {
       const { view: before, timeWindow } = get();
       set({ view, timeWindow: before === 'space-time' && view !== before ? null : timeWindow });
@@ -95,7 +95,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ senderNote: text ? { text, branch: branch.id, events: moment.world.events } : null });
     },
 
-    /** If one node's view is shown, selecting another node switches to that node's view. */
+    /** Sets the selection. If one node's view is shown, selecting another node switches to that node's view. */
     select(selection: DiagramSelection | null): void {
       const { viewpoint } = get();
       set({ selection });
@@ -140,13 +140,13 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ openQuestion, sheet: 'scenarios', isPanelExpanded: false });
     },
 
-    /** Brings out a story's panel, with the details of the selection if there is one. A class gets those of the step. */
+    /** Shows the hidden panel. It opens on Inspect if something is selected, or in presenter mode. */
     showControls(): void {
       const { selection, presenting, tab } = get();
       this.openTemporaryTab(selection === null && !presenting ? tab : 'inspect');
     },
 
-    /** Puts a story's panel away, with everything that it was showing. */
+    /** Hides the panel, and clears the selection and the highlighted causes. */
     hideControls(): void {
       set({
         areControlsRequested: false,
@@ -187,7 +187,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ selection: null, tab: 'story', baseTab: 'story', areControlsRequested: false });
     },
 
-    /** Null once the window is closed. */
+    /** Stores the lecturer's popup window. Pass null once it is closed. */
     setPresenterWindow(presenterWindow: AppState['presenterWindow']): void {
       set({ presenterWindow });
     },
@@ -196,7 +196,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ lecture });
     },
 
-    /** In a lecture, a sheet must not cover what happens next, nor a temporary tab the next task. */
+    /** Closes any sheet or temporary tab in presenter mode, so that it does not hide the next event or task. */
     restoreTabIfPresenting(): void {
       const { presenting, baseTab } = get();
       if (presenting) this.selectTab(baseTab);

@@ -1,4 +1,6 @@
-/** In real ms. After a longer interruption, a run continues from where it was. */
+/**
+ * The most real time that one frame may report, in ms. After a longer interruption, a run continues from where it was.
+ */
 const MAX_FRAME_MS = 100;
 
 export interface AnimationLoop {
@@ -17,7 +19,8 @@ export function createAnimationLoop(
 
   function frame(now: number): void {
     pending = 0;
-    // Requested before any writing: later in the frame, browsers take far longer to grant it.
+    // Request the next frame before writing to the DOM. Browsers take far longer to grant a request made later in the
+    // frame.
     if (isPlaying()) request();
     onFrame(previous === null ? 0 : Math.min(now - previous, MAX_FRAME_MS), now);
     previous = isPlaying() ? now : null;

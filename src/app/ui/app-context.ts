@@ -36,7 +36,7 @@ export function useAppState<Slice>(
   const last = useRef<{ state: AppState; selector: typeof selector; slice: Slice }>(null);
   return useStore(useApp().raftarium.store, (state) => {
     const before = last.current;
-    // React asks several times for each change.
+    // Reuse the last result, because React calls the selector several times for each change.
     if (before?.state === state && before.selector === selector) return before.slice;
     const next = selector(state);
     const slice = before?.slice !== undefined && isSame(before.slice, next) ? before.slice : next;

@@ -3,7 +3,7 @@ import { useWords } from './app-context.js';
 import type { Markup } from './jsx/jsx-runtime.js';
 
 interface Props<Value> {
-  /** Undefined if there is nothing to discard. */
+  /** The current draft, or undefined if there is nothing to discard. */
   readonly draft: Value | undefined;
   /** A draft that the sheet keeps while it shows something else, such as a link's content. */
   readonly kept?: Value | undefined;
@@ -12,7 +12,10 @@ interface Props<Value> {
   readonly onChange: (draft: Value | undefined) => void;
 }
 
-/** Takes a sheet from its draft to the current run. While the sheet stays open, a second click takes that back. */
+/**
+ * A button that discards a sheet's draft, so that the sheet shows the current run. While the sheet stays open, a second
+ * click restores the draft.
+ */
 export function DiscardDraftButton<Value>({
   draft,
   kept,

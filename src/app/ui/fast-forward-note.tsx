@@ -3,7 +3,7 @@ import { betweenStopsWords } from '../../i18n/catalogs/between-stops.js';
 import { useAppState, useCatalogWords } from './app-context.js';
 import './fast-forward-note.css';
 
-/** Shown while a scenario hurries through routine events. */
+/** A label shown while a scenario fast-forwards through routine events. */
 export function FastForwardNote() {
   const words = useCatalogWords(betweenStopsWords);
   if (!useAppState((state) => state.isFastForwarding)) return null;

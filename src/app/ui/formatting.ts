@@ -3,18 +3,21 @@ import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../core/ser
 import type { Stripes } from './stripes.js';
 
 const TERM_COLOR_COUNT = 6;
-/** log-entry.css has a class for each of these numbers. */
+/** The stripe patterns for terms. log-entry.css has a class for each of these angles and widths. */
 const TERM_STRIPES: readonly Stripes[] = [5, 2].flatMap((width) =>
   [135, 90, 45, 0].map((degrees) => ({ degrees, width })),
 );
 
-/** Each time the colours repeat, entries get other stripes. Terms 1 to 6 have none, and later looks repeat after 48 terms. */
+/**
+ * Returns the stripe pattern that distinguishes a term from others of the same colour. Terms 1 to 6 have none, and
+ * later combinations repeat every 48 terms.
+ */
 export function termStripes(term: number): Stripes | undefined {
   const round = Math.floor((term - 1) / TERM_COLOR_COUNT);
   return round < 1 ? undefined : TERM_STRIPES[(round - 1) % TERM_STRIPES.length];
 }
 
-/** The class with the hue of a term: six in turn, and grey for term 0. */
+/** Returns the CSS class for a term's hue. Terms cycle through six hues, and term 0 is grey. */
 export function termHueClass(term: number): string {
   return `t${term === 0 ? 0 : ((term - 1) % TERM_COLOR_COUNT) + 1}`;
 }

@@ -17,7 +17,10 @@ export interface FrameLoop {
   add(draw: FrameCallback, intervalMs?: number): () => void;
 }
 
-/** Minimum time between changes of a legible number, in ms. They change together with the panels. */
+/**
+ * The minimum time between updates of a displayed number, in ms, so that it stays readable. It matches the panels'
+ * redraw interval.
+ */
 export const TEXT_UPDATE_INTERVAL_MS = REDRAW_INTERVAL_MS;
 
 /** Minimum time between frames with reduced motion, in ms. */
@@ -83,7 +86,10 @@ interface Subscriber {
   playhead: Playhead;
 }
 
-/** For frequent updates. It creates no node, unless a browser's translator has replaced the element's text node. */
+/**
+ * Sets an element's text cheaply, for frequent updates. It reuses the text node, unless a browser's translator has
+ * replaced it.
+ */
 export function writeText(element: Element, text: string): void {
   const { firstChild, lastChild } = element;
   if (firstChild?.nodeType === Node.TEXT_NODE && firstChild === lastChild)

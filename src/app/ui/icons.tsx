@@ -93,7 +93,10 @@ export function BallotIcon({
   );
 }
 
-/** The first character of the Chinese word for Chinese. As text, it would make every visit look for a Chinese font. */
+/**
+ * Draws the character 中 (Chinese) as an icon. As text, it would make the browser look for a Chinese font on every
+ * visit.
+ */
 export function ZhongIcon() {
   return (
     <svg

@@ -3,10 +3,13 @@ import { useEffect, useState } from 'react';
 /** True if the page has been idle since it opened. */
 let hasBeenIdle = false;
 
-/** In ms. A slow device is never idle while the run plays, and its first frames must not wait for other work. */
+/**
+ * The longest wait for idle time, in ms. A slow device is never idle during playback, but deferred work must not delay
+ * its first frames.
+ */
 const IDLE_TIMEOUT_MS = 1500;
 
-/** In ms. A shorter pause is only the gap between two busy frames. */
+/** The shortest pause that counts as idle, in ms. A shorter one is only the gap between two busy frames. */
 const MIN_IDLE_MS = 12;
 
 export function runWhenIdle(callback: () => void): void {

@@ -3,11 +3,14 @@
  * touch the browser's storage: any site can embed it, and several frames can share a page.
  */
 export function isEmbedded(): boolean {
-  // The build draws the first view without a window.
+  // There is no `window` while the build prerenders the page.
   return typeof window !== 'undefined' && window.parent !== window;
 }
 
-/** False for a frame that the reader is not using. It must neither take the focus nor scroll the page around it. */
+/**
+ * Returns whether the page may move the focus or scroll. An iframe that the reader is not using must not, since that
+ * would disturb its parent page.
+ */
 export function mayTakeFocus(): boolean {
   return !isEmbedded() || document.hasFocus() || document.documentElement.matches(':hover');
 }

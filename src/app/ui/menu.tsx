@@ -12,7 +12,7 @@ import { useApp } from './app-context.js';
 import { createResizeObserver } from './resize-observer.js';
 import './menu.css';
 
-/** In px, between a menu and its button or the edge of the window. */
+/** The gap in px between a menu and its button or the edge of the window. */
 const GAP = 6;
 
 interface Props {
@@ -78,13 +78,13 @@ export function MenuButton({ label, button, buttonLabel, className, children }: 
   );
 }
 
-/** Opens towards the middle of the window, and stays inside it. */
+/** Positions a menu so that it opens towards the middle of the window, and stays inside it. */
 function placeMenu(menu: HTMLElement, button: HTMLElement): void {
   const { clientWidth, clientHeight } = button.ownerDocument.documentElement;
   const { left, right, top, bottom } = button.getBoundingClientRect();
   const opensDown = top < clientHeight - bottom;
   const wanted = GAP + (opensDown ? Math.max(bottom, highestTopOf(menu)) : clientHeight - top);
-  // A tall menu covers its button before it scrolls.
+  // A tall menu is moved over its button, and scrolls only if it still does not fit.
   const inset = `${Math.min(wanted, clientHeight - menu.offsetHeight - GAP)}px`;
   const x = left < clientWidth / 3 ? left : right - menu.offsetWidth;
   Object.assign(menu.style, {

@@ -7,11 +7,14 @@ import type { Markup } from './jsx/jsx-runtime.js';
 
 const CLASS_BY_KIND = { server: 'server-name', entry: 'entry-name log-entry', term: 'term-name' };
 
-/* A line can break on both sides of a box, so these stay in one box with their name. */
+/* Punctuation next to a name goes into the same inline box, because a line can break on either side of that box. */
 const OPENING_PUNCTUATION = /[\p{Ps}\p{Pi}]*$/u;
 const CLOSING_PUNCTUATION = /^(?:['’]s\b)?[\p{Pe}\p{Pf}\p{Po}]*/u;
 
-/** A sentence in which the names of servers, entries and terms look like their objects. Pointing at one spots it. */
+/**
+ * Renders a sentence with the names of servers, entries and terms styled as in the diagrams. Pointing at a name
+ * highlights its object there.
+ */
 export function NamedText({
   text,
   hasTabStops = false,

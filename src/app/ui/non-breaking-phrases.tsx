@@ -5,7 +5,7 @@ const UNBREAKABLE =
   /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+|\b\w{1,8} \+?= \w{1,8}|\d[\d,]* (?:ms\b|毫秒))/u;
 
 /**
- * The same text, but a line cannot break inside "term 1", "x = 2" or "150 ms". It uses spans rather than no-break
+ * Renders a text so that a line cannot break inside "term 1", "x = 2" or "150 ms". It uses spans rather than no-break
  * spaces, so that a copied request is plain text.
  */
 export function withNonBreakingPhrases(text: string): ReactNode {

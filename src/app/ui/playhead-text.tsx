@@ -12,7 +12,7 @@ export function PlayheadText({ text }: Props) {
   return <span ref={usePlayheadTextRef<HTMLSpanElement>(text)} />;
 }
 
-/** The same inside an SVG text. */
+/** Like `PlayheadText`, but for use inside an SVG text element. */
 export function PlayheadSvgSpan({ text }: Props) {
   return <tspan className="playhead-text" ref={usePlayheadTextRef<SVGTSpanElement>(text)} />;
 }

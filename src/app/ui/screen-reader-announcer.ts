@@ -53,7 +53,7 @@ export function createAnnouncer() {
       urgent.set(topic, text);
     },
 
-    /** A later text on the same topic replaces a queued one. */
+    /** Queues a text until the current announcement has been spoken. It replaces any queued text on the same topic. */
     enqueue(topic: string, text: string): void {
       queued.delete(topic);
       queued.set(topic, text);
@@ -68,7 +68,7 @@ export function createAnnouncer() {
   };
 }
 
-/** Adds a full stop to a text that lacks one, unless it is the last. */
+/** Joins texts with spaces. Each but the last gets a full stop if it ends without punctuation. */
 export function joinSentences(texts: readonly string[]): string {
   return texts
     .map((text, i) => (i < texts.length - 1 && /[\p{L}\p{N}]$/u.test(text) ? `${text}.` : text))

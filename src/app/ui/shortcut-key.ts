@@ -1,6 +1,6 @@
 type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'ctrlKey' | 'metaKey' | 'altKey'>;
 
-/** Thai and Indic vowel signs are marks. */
+/** Matches a non-Latin letter. It includes Unicode's Mark category, for Thai and Indic vowel signs. */
 const NON_LATIN_LETTER = /^(?!\p{Script=Latin})[\p{Letter}\p{Mark}]/u;
 
 const ASCII_SYMBOL = /^(?![a-z\d])[!-~]$/i;

@@ -1,6 +1,9 @@
 import { textWidth } from './text-width.js';
 
-/** A command that is at most as wide as this many digits. A value is whole or left out, since a part of it would read as another value. */
+/**
+ * Shortens a command to the width of `maxChars` digits. A value is never cut in the middle, since the remainder would
+ * read as another value.
+ */
 export function shortenCommand(text: string, maxChars: number): string {
   const fits = (part: string) =>
     textWidth(part, 100, 'mono') <= maxChars * textWidth('0', 100, 'mono');

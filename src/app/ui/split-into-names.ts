@@ -5,7 +5,7 @@ import { findServer } from '../../core/simulation/world.js';
 import { shortCommand } from '../../i18n/short-command-formats.js';
 import type { ObjectName } from './use-pointed-name.js';
 
-/** An object of the run, with what decides its look. */
+/** A server, entry or term that a sentence names, with the data that determines its style. */
 export interface NamedObject {
   readonly name: ObjectName;
   /** The term that gives it its colour. */
@@ -15,7 +15,7 @@ export interface NamedObject {
 
 export interface TextPiece {
   readonly text: string;
-  /** Null for plain text. */
+  /** The object that this piece names, or null for plain text. */
   readonly object: NamedObject | null;
 }
 
@@ -68,14 +68,17 @@ function findNamedTerm(term: number, { world }: Moment): NamedObject | null {
   return hasBegun ? { name: { kind: 'term', term }, term, state: null } : null;
 }
 
-/** Null also if the command is in entries from several terms. If it is at several indexes, all must be committed. */
+/**
+ * Finds the log entry that has a command. Returns null if there is none, or if entries from several terms have it. If
+ * it is at several indexes, it counts as committed only if all are.
+ */
 function findNamedEntry(command: string, { world, safety }: Moment): NamedObject | null {
   const copies = world.servers.flatMap(({ node: { log, commitIndex } }) => {
     const from = Math.max(log.start, log.length - MAX_ENTRIES_SEARCHED) + 1;
     return log.slice(from).flatMap((entry, i) => {
       if (entry.command !== command) return [];
       const index = from + i;
-      // The safety check does not follow a recording, and a restart forgets commitIndex.
+      // Check both sources, because the safety check does not track recordings, and a restart resets commitIndex.
       const isCommitted = index <= commitIndex || wasEverCommitted(safety, index, entry);
       return { index, term: entry.term, isCommitted };
     });

@@ -33,7 +33,7 @@ const WIDTHS: Readonly<Record<Exclude<Font, 'mono'>, readonly number[]>> = {
   ],
 };
 const MONO_WIDTH = 60;
-/** Exact for Chinese, and enough for arrows and other symbols. */
+/** The width assumed for unmeasured characters. It is exact for Chinese, and enough for arrows and other symbols. */
 const FULL_WIDTH = 100;
 
 /**

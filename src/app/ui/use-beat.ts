@@ -7,8 +7,8 @@ import { skipUnchanged } from './frame-loop.js';
 export const useBeat = (): Beat | null => useAppState(visibleBeat);
 
 /**
- * While `isMoving`, the beat moves the element and those of its descendants that have the class `phase`
- * (`styles/beat.css`). Each is only written to during its own part of the beat.
+ * Returns a ref for an element that the highlight animation moves while `isMoving`, along with its descendants of class
+ * `phase`. Each element is updated only during its own part of the animation.
  */
 export function useBeatMotion<E extends HTMLElement | SVGElement>(
   isMoving: boolean,
@@ -43,12 +43,12 @@ function createPhaseWriter(element: HTMLElement | SVGElement): (beatProgress: nu
   return (progress) => write(Math.min(1, Math.max(0, (progress - from) / (to - from))).toFixed(3));
 }
 
-/** True until the beat has finished. */
+/** Returns true while the highlight animation is running. */
 export function useIsBeatRunning(): boolean {
   const { frames, raftarium } = useApp();
   const subscribe = useCallback((onChange: () => void) => frames.add(onChange), [frames]);
   const isRunning = () => raftarium.visiblePlayhead().beatProgress !== undefined;
-  // A beat starts with a change of the store, which must not be drawn finished first.
+  // Render again when the store's highlight changes, so that a new animation is not first drawn as finished.
   useAppState(({ beat }) => beat);
   return useSyncExternalStore(subscribe, isRunning, isRunning);
 }

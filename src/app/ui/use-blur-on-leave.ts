@@ -1,7 +1,10 @@
 import { useEffect } from 'react';
 import { useApp } from './app-context.js';
 
-/** For fields that save when they lose the focus. Escape, Back and a reload would remove them without that event. */
+/**
+ * Blurs the focused input when the sheet changes or the page unloads, so that fields that save on blur keep their
+ * value. Escape, Back and a reload would not fire that event.
+ */
 export function useBlurOnLeave(): void {
   const { raftarium, root } = useApp();
   useEffect(() => {
@@ -9,7 +12,7 @@ export function useBlurOnLeave(): void {
     const unsubscribe = raftarium.store.subscribe((state, before) => {
       if (state.sheet !== before.sheet) blur();
     });
-    // Comes before `pagehide`, on which the run is saved.
+    // `beforeunload` fires before `pagehide`, on which the run is saved.
     window.addEventListener('beforeunload', blur);
     return () => {
       unsubscribe();

@@ -7,7 +7,7 @@ export function useDeepEqualSlice<Data>(selector: (state: AppState) => Data): Da
   return useAppState(selector, (a, b) => JSON.stringify(a) === JSON.stringify(b));
 }
 
-/** The same for plain data that a component has worked out. */
+/** Returns a copy of plain data that keeps its identity between renders while its content stays the same. */
 export function useDeepEqualValue<Data>(value: Data): Data {
   const json = JSON.stringify(value);
   return useMemo(() => JSON.parse(json) as Data, [json]);

@@ -18,7 +18,10 @@ export type ObjectName =
   | { readonly kind: 'entry'; readonly command: string }
   | { readonly kind: 'term'; readonly term: number };
 
-/** Inspect also points at places in some servers' logs, and at a leader's marks under a follower's log. */
+/**
+ * Something to highlight when the user points at its name. Inspect can also point at ranges of log indexes, and at a
+ * leader's nextIndex or matchIndex under a follower's log.
+ */
 export type PointedName =
   | ObjectName
   | {
@@ -38,7 +41,9 @@ type PointedNameSetter = Dispatch<SetStateAction<PointedName | null>>;
 const NameContext = createContext<PointedName | null>(null);
 const SetterContext = createContext<PointedNameSetter>(() => {});
 
-/** Without a provider, as in an exported picture, nothing can be pointed at. */
+/**
+ * Shares the name that the user points at. Without this provider, as in an exported picture, pointing has no effect.
+ */
 export function PointedNameProvider({ children }: { readonly children: ReactNode }): Markup {
   const [name, setName] = useState<PointedName | null>(null);
   return createElement(
@@ -53,7 +58,7 @@ export function usePointedName(): PointedName | null {
   return useContext(NameContext);
 }
 
-/** The handlers of an element that spots an object in the diagrams while it is pointed at. */
+/** Returns event handlers that highlight an object in the diagrams while the element is hovered or focused. */
 export function usePointingProps(name: PointedName | null): DOMAttributes<HTMLElement> {
   const setPointedName = useContext(SetterContext);
   const [isPointed, setIsPointed] = useState(false);

@@ -10,7 +10,7 @@ import type { Raftarium } from '../store/store.js';
 import { activeStops, storyTime } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';
 
-/** Predict and lessons must not reveal what comes next. */
+/** Returns whether items after the playhead are hidden, because Predict and lessons must not reveal what comes next. */
 export const hidesFutureStoryItems = ({ tool, subject }: AppState): boolean =>
   tool?.name === 'predict' || subject?.lesson !== undefined;
 

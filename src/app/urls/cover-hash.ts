@@ -4,7 +4,10 @@ import { visibleQuestion } from '../store/view-actions.js';
 import { formatLogSheetHash } from './log-sheet-hash.js';
 import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
 
-/** The address of what covers the run and is shared in its place; null if there is no such thing. */
+/**
+ * Returns the URL hash of the open logs sheet, question or comparison, which is shared instead of the run. Returns null
+ * if none is open.
+ */
 export function coverHashOf(state: AppState): string | null {
   const [logSheet, question] = [visibleLogSheet(state), visibleQuestion(state)];
   if (logSheet !== null) return formatLogSheetHash(logSheet);

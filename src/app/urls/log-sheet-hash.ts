@@ -1,7 +1,10 @@
 import type { LogSheet } from '../store/modes/log-sheet.js';
 import { LOGS_HASH_PREFIX } from './page-urls.js';
 
-/** For example `#logs=1,1,2/1,1/-&terms=3&leader=1&crashed=2&hide=elect,safe`. Servers are counted from 1. */
+/**
+ * Encodes a question about logs as a URL hash, such as `#logs=1,1,2/1,1/-&terms=3&leader=1&crashed=2&hide=elect,safe`.
+ * Servers are counted from 1.
+ */
 export function formatLogSheetHash({ question, hidden }: LogSheet): string {
   const { logs, currentTerms = [], leader, crashed = [], names = [] } = question;
   const options = Object.entries({

@@ -6,17 +6,17 @@ import { isEmbedded } from '../ui/is-embedded.js';
 export const RUN_HASH_PREFIX = '#run=';
 const SCENARIO_HASH_PREFIX = '#scenario=';
 const LESSON_HASH_PREFIX = '#lesson=';
-/** Followed by the name of a capability. */
+/** Starts the hash of a comparison. The name of a capability follows. */
 export const COMPARISON_HASH_PREFIX = '#comparison=';
 /** Starts the hash of a question about logs: `#logs=1,1,2/1,1/1,3&hide=safe`. */
 export const LOGS_HASH_PREFIX = '#logs=';
-/** Followed by the code of an assignment. */
+/** Starts the hash of an exercise. The code of an assignment follows. */
 export const EXERCISE_HASH_PREFIX = '#exercise=';
-/** Followed by the name of a learner's question. */
+/** Starts the hash of a learner's question. The question's name follows. */
 export const QUESTION_HASH_PREFIX = '#question=';
 /** The query parameter for the URL of a lesson's file. */
 export const LESSON_URL_PARAM = 'lesson';
-/** Followed by the URLs of recorded runs, separated by commas. */
+/** Starts the hash that opens recorded runs. Their URLs follow, separated by commas. */
 export const TRACE_HASH_PREFIX = '#trace=';
 /** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
 export const PLAYLIST_HASH_PREFIX = '#class=';
@@ -42,14 +42,14 @@ function isSite(): boolean {
   return document.querySelector('base') !== null;
 }
 
-/** A scenario's folder on a site, or a hash for a single file. */
+/** Returns a scenario's URL, which is a folder on a site, or a hash if the page is a single file. */
 export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
   return isSite()
     ? `${documentBaseUrl()}scenario/${name}/${indexFileName()}`
     : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
 }
 
-/** The name as the user wrote it, which may be unknown; null if there is none. */
+/** Returns the scenario name in a URL, or null if there is none. The name is not validated. */
 export function scenarioNameInUrl(url: UrlParts = window.location): string | null {
   return nameInUrl(url, 'scenario/', SCENARIO_HASH_PREFIX);
 }

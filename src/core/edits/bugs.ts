@@ -113,5 +113,5 @@ export const BEGINNER_BUG_NAMES: readonly BugName[] = [
 
 export const isBugName = (name: string): name is BugName => Object.hasOwn(BUG_EDITS, name);
 
-/** A set of rules with a bug in it; the same object each time. */
+/** Returns the rules with a bug's edits applied. The same arguments always give the same object. */
 export const withBug = (rules: Rules, name: BugName): Rules => withEdits(rules, BUG_EDITS[name]);

@@ -29,7 +29,7 @@ export async function attachToCluster(
     Promise.all(origins.map((origin, i) => fetchNodeInfo(origin, permissions[i] ?? null)));
   const firstReplies = await fetchAllInfo();
   const isDenied = permissions.some((permission) => permission?.state === 'denied');
-  // A page that is still busy opening can miss every reply.
+  // Retry once, because all requests can time out while the page is still busy loading.
   const replies =
     !isDenied && firstReplies.every((reply) => reply === null)
       ? await fetchAllInfo()
@@ -63,7 +63,7 @@ export async function attachToCluster(
   return null;
 }
 
-/** Browsers do not say why a call failed, so this goes by how the page was opened. */
+/** Guesses why no node replied from how the page was opened, because browsers do not say why a request failed. */
 function explainNoReply(origins: readonly string[], isDenied: boolean): AttachProblem {
   const { protocol } = window.location;
   if (protocol === 'file:') return { kind: 'opened-as-file' };

@@ -1,3 +1,10 @@
+/*
+ * Connects the page to a cluster of real processes. A `NodeConnection` for each node streams its steps into a
+ * `LiveRun`, which the page plays like a simulated run. A timer processes the queued steps and publishes the new
+ * events. If a step mentions an unknown peer, the page looks up its address and connects to it too.
+ *
+ * The user's commands become HTTP requests. They are accepted only while the playhead is near the present.
+ */
 import { createStore } from 'zustand/vanilla';
 import { MIN_DISPLAY_DELAY_MS } from '../../../external/live/display-delay-estimator.js';
 import { LiveRun } from '../../../external/live/live-run.js';
@@ -44,7 +51,7 @@ interface AttachmentState {
   readonly nodes: readonly LiveNode[];
   /** A message for the user, until it is closed. */
   readonly notice: LiveActionError | null;
-  /** From the proxies that watch the nodes, oldest first, in English. */
+  /** The warnings from the proxies that watch the nodes, oldest first, in English. */
   readonly warnings: readonly string[];
 }
 
@@ -75,7 +82,7 @@ export class ClusterAttachment implements LiveClusterSource {
   readonly #timer: ReturnType<typeof setInterval>;
   #publishedTip;
   #closed = false;
-  /** A `performance.now()` time. */
+  /** The `performance.now()` time of the last search for new members. */
   #lastDiscoveryAt = -Infinity;
 
   constructor(raftarium: Raftarium, nodes: readonly LiveNode[], settings: SimulationSettings) {
@@ -93,7 +100,9 @@ export class ClusterAttachment implements LiveClusterSource {
     if (inferred !== undefined) void this.#pollWarnings(inferred.origin);
   }
 
-  /** An unreadable message causes no step, so the events cannot carry the warning about it. */
+  /**
+   * Polls a proxy for its warnings. The event stream cannot carry them, because an unreadable message causes no step.
+   */
   async #pollWarnings(origin: string): Promise<void> {
     if (this.#closed) return;
     const warnings = (await fetchNodeInfo(origin))?.warnings;
@@ -167,7 +176,7 @@ export class ClusterAttachment implements LiveClusterSource {
     this.#closed = true;
     clearInterval(this.#timer);
     for (const connection of this.#connections) connection.close();
-    // A reload must not connect again.
+    // Remove the nodes from the URL, so that a reload does not reconnect.
     const { pathname, search, hash } = window.location;
     if (hash.startsWith(ATTACH_HASH_PREFIX))
       window.history.replaceState(window.history.state, '', pathname + search);
@@ -196,7 +205,10 @@ export class ClusterAttachment implements LiveClusterSource {
     this.run.recordAction({ at: this.run.liveEdge, command });
   }
 
-  /** False for a command that these nodes never take: other programs decide for themselves when to take a snapshot. */
+  /**
+   * Returns whether these nodes support a command. Nodes behind a proxy do not support `compact`, because they decide
+   * for themselves when to take a snapshot.
+   */
   supportsCommand(command: SimulationCommand): boolean {
     return command.do !== 'compact' || !this.store.getState().nodes.some(isBehindProxy);
   }
@@ -225,7 +237,7 @@ export class ClusterAttachment implements LiveClusterSource {
     this.showNotice({ kind });
   }
 
-  /** Null closes the notice. */
+  /** Shows a notice about a failed action. Pass null to close it. */
   showNotice(notice: LiveActionError | null): void {
     this.store.setState({ notice });
   }
@@ -254,7 +266,7 @@ export class ClusterAttachment implements LiveClusterSource {
       this.showNotice(noticeForFailure(response, target.id));
   }
 
-  /** The leader knows its members' addresses, so only those of the other nodes are sent. */
+  /** Requests a membership change. Only the addresses of non-members are sent, because the leader knows the others. */
   #reconfigure({
     to = CURRENT_LEADER_ALIAS,
     voters,
@@ -316,14 +328,16 @@ export class ClusterAttachment implements LiveClusterSource {
   }
 }
 
-/** The page's own request has no exchange number in the run. */
+/** A placeholder id for the page's own request, which has no exchange number in the run. */
 const NO_EXCHANGE_ID = -1;
 
 const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
 
 const isInferred = ({ info }: LiveNode) => info?.inferred === true;
 
-/** Such a node's address outlives its process, so the page can also restart it. */
+/**
+ * Returns whether a node is reached through a proxy. Its address then outlives its process, so the page can restart it.
+ */
 const isBehindProxy = (node: LiveNode) => isEtcd(node) || isInferred(node);
 
 function noticeForFailure(

@@ -25,7 +25,10 @@ export class LiveEventRecorder {
     this.#steps.push(step);
   }
 
-  /** The saved output of `GET /events`. The state machines follow from the logs. */
+  /**
+   * Yields the recording in the format of `GET /events`. State machines are omitted, because they can be rebuilt from
+   * the logs.
+   */
   *lines(): Generator<string> {
     for (const step of [...Array.from(this.#snapshots.values(), toSnapshotStep), ...this.#steps]) {
       const { state, ...rest } = step;

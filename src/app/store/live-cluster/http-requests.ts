@@ -14,13 +14,13 @@ function timeoutSignal(permission: PermissionStatus | null): AbortSignal {
   return controller.signal;
 }
 
-/** Null if the address does not reply, undefined if it is not a node. */
+/** Fetches a node's `GET /state`. Returns null if the address does not reply, and undefined if it is not a node. */
 export async function fetchNodeInfo(
   origin: string,
   permission: PermissionStatus | null = null,
 ): Promise<LiveNodeInfo | null | undefined> {
   try {
-    // The log arrives with the events.
+    // Request no entries, because the log arrives with the event stream.
     const url = `${origin}/state?limit=0`;
     const response = await fetch(url, { signal: timeoutSignal(permission) });
     return parseLiveNodeInfo(await response.json()) ?? undefined;
@@ -29,7 +29,7 @@ export async function fetchNodeInfo(
   }
 }
 
-/** Null if the request fails. */
+/** Posts JSON to a node, and returns the response's status and body, or null if the request fails. */
 export async function postToLiveNode(
   url: string,
   body: object,

@@ -3,7 +3,10 @@
  * (https://wicg.github.io/local-network-access/). The first call waits for the answer.
  */
 
-/** From the nearest to the most distant. A page only needs permission to reach something nearer than itself. */
+/**
+ * The IP address spaces, from most to least private. A page needs permission only to reach a more private space than
+ * its own.
+ */
 const ADDRESS_SPACES = ['loopback', 'local', 'public'] as const;
 
 /** The current names of the permissions, and the common name in Chrome 142 to 144. */
@@ -16,7 +19,7 @@ const LOOPBACK_HOST = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/;
 const LOCAL_HOST =
   /^(?:10\.|192\.168\.|169\.254\.|172\.(?:1[6-9]|2\d|3[01])\.|\[f[cd]|\[fe[89ab])|\.local$/;
 
-/** The distance of an address, as far as it is known. */
+/** Returns an origin's address space, judging only by its host name. */
 export function addressSpaceOf(origin: string): (typeof ADDRESS_SPACES)[number] {
   const { hostname } = new URL(origin);
   if (LOOPBACK_HOST.test(hostname)) return 'loopback';
@@ -28,7 +31,7 @@ export async function queryLocalNetworkPermission(
   origin: string,
 ): Promise<PermissionStatus | null> {
   const space = addressSpaceOf(origin);
-  // Not the page's origin: for a file, Firefox gives "null", which is not a URL.
+  // Use `href`, because for a file, Firefox's `origin` is "null", which is not a URL.
   const pageSpace = addressSpaceOf(window.location.href);
   if (space === 'public' || ADDRESS_SPACES.indexOf(pageSpace) <= ADDRESS_SPACES.indexOf(space))
     return null;

@@ -73,7 +73,10 @@ function parseOrigin(text: string): string | null {
   }
 }
 
-/** Null if the address did not reply, undefined if it is not a node. */
+/**
+ * The result of asking an address for its state. It is null if there was no reply, and undefined if the address is not
+ * a node.
+ */
 type NodeInfoReply = LiveNodeInfo | null | undefined;
 
 /** The nodes of a cluster by name: those that replied, and the others that they know. */

@@ -24,9 +24,9 @@ export class NodeConnection {
   readonly #listener: NodeConnectionListener;
   #events: EventSource | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The boot ID and sequence number of the last step received. */
+  /** The boot ID of the process that sent the last step. */
   #boot = '';
-  /** Null if it is unknown, for example after invalid data. */
+  /** The sequence number of the last step received, or null if it is unknown, as after invalid data. */
   #seq: number | null = null;
   #closed = false;
 
@@ -61,7 +61,8 @@ export class NodeConnection {
     this.#listener.onConnected(info);
     const { boot } = info;
     if (boot !== this.#boot) this.#seq = 0;
-    // Only a step shows that a process is back, and one that is down or frozen has no new step to send.
+    // Request the whole state again. Only a step shows that a process is reachable, and a crashed or paused node has no
+    // new step to send.
     else if (info.seq === this.#seq) this.#seq = null;
     this.#boot = boot;
     this.#listen();
@@ -110,7 +111,9 @@ export class NodeConnection {
     this.#timer = setTimeout(() => void this.#connect(), RETRY_DELAY_MS);
   }
 
-  /** A paused process keeps its connections open but sends nothing. */
+  /**
+   * Restarts the timer that checks on a silent process. A paused process keeps its connections open but sends nothing.
+   */
   #restartSilenceTimer(): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#checkAlive(), MAX_SILENCE_MS);

@@ -2,13 +2,16 @@ import { isOnDetour } from './detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { lessonToolOf, predictionStateOf, type Tool } from '../app-state.js';
 
-/** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
+/**
+ * Activates a tool, or clears it if `tool` is null. A lesson is suspended while another tool is active, and resumes
+ * afterwards.
+ */
 export function setActiveTool(
   { store: { getState, setState: set } }: PlayheadController,
   tool: Tool | null,
 ): void {
   const { tool: current } = getState();
-  // A question selects what it asks about. Left selected, that would open its menu of actions.
+  // Clear the selection that a Predict question made, because it would otherwise open its action menu.
   if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
   const baseTool = lessonToolOf(current);
   if (baseTool === undefined || tool?.name === 'lesson') set({ tool });

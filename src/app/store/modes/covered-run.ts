@@ -21,11 +21,14 @@ export function simulatedPosition({
   return covered ?? { run, branch: branch.id, playhead, speed, subject };
 }
 
-/** A change of members stops following its run once that is covered. */
+/**
+ * Returns the tool to restore with a suspended run. The membership tool is dropped, because it stops tracking its run
+ * once that is suspended.
+ */
 const toolToResume = (tool: Tool | null): Tool | null =>
   tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;
 
-/** Everything needed to return to the simulated run as it is now. */
+/** Captures everything needed to return to the simulated run as it is now. */
 export function runToCover(controller: PlayheadController): CoveredRun {
   const state = controller.store.getState();
   const { modeStack, tool, playing, speed, tab, baseTab, view, logView } = state;
@@ -39,12 +42,12 @@ export function runToCover(controller: PlayheadController): CoveredRun {
   );
 }
 
-/** A run that this one covers; null if this is the user's own run. */
+/** Returns the run that was suspended to open this one, or null if this is the user's own run. */
 export const runBelow = ({ modeStack }: Pick<AppState, 'modeStack'>): CoveredRun | null =>
   modeStack.filter((entry) => entry.mode !== 'detour').find(({ returnTo }) => returnTo !== null)
     ?.returnTo ?? null;
 
-/** The user's own run, at the bottom of the covered ones, without any subject that it was given. */
+/** Returns the user's own run from the bottom of the stack of suspended runs, without any run description. */
 export function ownRunOf(covered: CoveredRun): CoveredRun {
   const { position, state } = covered;
   if (isFreePlay(state)) return covered;
@@ -57,7 +60,7 @@ export function ownRunOf(covered: CoveredRun): CoveredRun {
   };
 }
 
-/** Shows a run as it was left. */
+/** Resumes a suspended run as it was left. */
 export function uncoverRun(
   controller: PlayheadController,
   { position, state, branches }: CoveredRun,

@@ -3,7 +3,10 @@ import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../playback/playhead.js';
 import type { DetourStart, AppState } from '../app-state.js';
 
-/** Saves the base tab, not the details that were only opened to issue the command. */
+/**
+ * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the
+ * command.
+ */
 export const detourStartAt = ({ branch, baseTab }: AppState, playhead: Playhead): DetourStart => ({
   branch: branch.id,
   playhead,
@@ -12,11 +15,14 @@ export const detourStartAt = ({ branch, baseTab }: AppState, playhead: Playhead)
 
 type ModeStackField = Pick<AppState, 'modeStack'>;
 
-/** Null if there is no detour to return from. */
+/** Returns where the current detour started, or null if there is none. */
 export const detourStartOf = ({ modeStack }: ModeStackField): DetourStart | null =>
   findMode(modeStack, 'detour')?.returnTo ?? null;
 
-/** The change of the state that starts a detour. Null forgets the way back. Free play has no original to return to. */
+/**
+ * Returns the state update that starts a detour, or clears it if `returnTo` is null. Free play has no detours, because
+ * it has no script to return to.
+ */
 export const withDetourStart = (
   { modeStack }: ModeStackField,
   returnTo: DetourStart | null,
@@ -27,7 +33,7 @@ export const withDetourStart = (
       : withMode(modeStack, { mode: 'detour', returnTo }),
 });
 
-/** A detour is a branch on which the user tries something, with a way back to where it began. */
+/** Returns whether the user is on a detour: a branch for experimenting, from which Exit returns to where it began. */
 export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boolean {
   const start = detourStartOf(state);
   return start !== null && start.branch !== state.branch.id;
@@ -40,7 +46,7 @@ export function isScriptedRun(state: AppState): boolean {
   return liveSource === null && !isFreePlay(state) && (presenting || hasScript);
 }
 
-/** `events` is the number of events at the target of the step. */
+/** Returns whether stepping back to event number `events` leaves the detour of a scripted run. */
 export function stepBackEndsDetour(state: AppState, events: number): boolean {
   const detourStart = detourStartOf(state);
   return (

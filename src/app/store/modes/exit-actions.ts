@@ -11,7 +11,7 @@ type Actions = ViewActions &
   ReturnType<typeof createCommandActions> &
   ReturnType<typeof createOpenRunActions>;
 
-/** The one way out of every sheet and mode. */
+/** Creates the Exit actions, which are the only way to leave a sheet or mode. */
 export function createExitActions({ getState: get }: StoreApi<AppState>, actions: Actions) {
   const leave: Readonly<Record<PageMode, () => void>> = {
     sheet: () => actions.toggleSheet(null),

@@ -5,14 +5,17 @@ import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
 import { lessonProgressOf, type AppState } from '../app-state.js';
 import { isOnDetour } from './detour.js';
 
-/** Undefined outside a lesson, and while the learner tries something on another branch. */
+/** Returns the current lesson step, or undefined outside a lesson and while the learner is on another branch. */
 export function currentLessonStep({ subject, tool, branch }: AppState): LessonStep | undefined {
   const progress = lessonProgressOf(tool);
   if (progress?.path !== branch.id) return undefined;
   return subject?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
 }
 
-/** The lesson that teaches the names of Figure 2 puts them in the picture, but not in Help's. */
+/**
+ * Returns whether the diagram shows Figure 2's variable names. It does in the lesson on Figure 2, unless a sheet such
+ * as Help is open.
+ */
 export const showsFigure2Names = ({ subject, sheet }: AppState): boolean =>
   subject?.lesson?.name === 'figure-2' && sheet === null;
 
@@ -31,7 +34,10 @@ export function areElectionsScripted(state: AppState): boolean {
   return (areTimeoutsLong ? script : agenda).some(firesTimer);
 }
 
-/** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
+/**
+ * Returns the parts of the page that the lesson hides because it has not explained them yet. Nothing is hidden outside
+ * the Story tab, or in the lesson editor.
+ */
 export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
   const progress = lessonProgressOf(tool);
   if (subject?.lesson === undefined || progress === undefined) return [];

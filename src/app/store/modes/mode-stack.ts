@@ -14,7 +14,7 @@ export const findMode = <Name extends ModeName>(
 export const withoutModes = (stack: ModeStack, ...names: readonly ModeName[]): ModeStack =>
   stack.filter(({ mode }) => !names.includes(mode));
 
-/** A mode is on the stack at most once, so this replaces an earlier entry. */
+/** Pushes a mode onto the stack, and removes any earlier entry for the same mode. */
 export const withMode = (stack: ModeStack, entry: StackedMode): ModeStack => [
   ...withoutModes(stack, entry.mode),
   entry,

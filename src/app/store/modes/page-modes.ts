@@ -7,8 +7,8 @@ const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean 
   findMode(modeStack, name) !== undefined;
 
 /**
- * The test for each mode, in the order in which Exit leaves them. A mode with a place to return to is on the stack.
- * Each of the others only covers or changes the view, and lasts while its field is set.
+ * A predicate for each mode, in the order in which Exit leaves them. Modes with a state to return to are on the mode
+ * stack. The others only change the view, and are active while their field is set.
  */
 const IS_ACTIVE = {
   sheet: ({ sheet }) => sheet !== null,
@@ -48,15 +48,20 @@ function wasRunOpenedWhilePresenting(state: AppState): boolean {
 export const countActivePageModes = (state: AppState): number =>
   MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
 
-/** A sheet in the lecturer's window does not cover the run, except the question about logs, which is for the class. */
+/**
+ * Returns whether a sheet hides the run. If the lecturer's window is open, sheets appear there instead, except for the
+ * question about logs, which is meant for the class.
+ */
 export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boolean =>
   sheet === 'logs' || (sheet !== null && presenterWindow === null);
 
-/** A sheet holds the run, except the lesson editor, which shows the run and its controls itself. */
+/**
+ * Returns whether an open sheet pauses the run. The lesson editor does not, because it shows the run and its controls.
+ */
 export const isRunPausedBySheet = (state: AppState): boolean =>
   isRunCoveredBySheet(state) && state.sheet !== 'make';
 
-/** Predicting outlasts a detour and a new cluster, unless it only interrupts a lesson. */
+/** Returns whether Predict is active outside a lesson. It then stays active through a detour or a new cluster. */
 export function isPredicting(tool: AppState['tool']): boolean {
   return tool?.name === 'predict' && tool.suspendedLesson === undefined;
 }

@@ -10,24 +10,36 @@ import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { beatScaleAt } from './playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
-/** Real time to read what a server did through an edit, and what it would do without it. */
+/**
+ * How long playback pauses, in real ms, to explain what a server did under an edited rule and what it would have done
+ * otherwise.
+ */
 const DEVIATION_MS = 10_000;
 
-/** True if the clock of a playing run stands still for beats. Real servers do not wait. */
+/** Returns whether playback pauses for highlight animations. It does not at high speeds, or for real servers. */
 export const hasBeats = ({ speed, liveSource }: AppState): boolean =>
   liveSource === null && beatScaleAt(speed) > 0;
 
-/** False for an election in a lesson that has not introduced them. */
+/**
+ * Returns whether an event may be highlighted. Elections are not highlighted in a lesson that has not introduced them
+ * yet.
+ */
 const isExplained = (state: AppState, { fact }: MarkedEvent): boolean =>
   isNamedSubject(fact) ||
   factTrait(fact, 'topic') !== 'elections' ||
   !partsHiddenByLesson(state).includes('elections');
 
-/** True if a playing run waits to explain an event's deviation. A scenario leaves that to its stops. */
+/**
+ * Returns whether playback pauses to explain how an edited rule changed an event. A scenario explains this at its stops
+ * instead.
+ */
 export const waitsForDeviation = (state: AppState, event: MarkedEvent | undefined): boolean =>
   event?.isDecisive === true && nextStop(state) === null && state.tool?.name !== 'lesson';
 
-/** The real time in ms of an event's beat that takes `fullMs` at the default speed. Without logs, a lesson has little to draw. */
+/**
+ * Returns the real duration in ms of a highlight animation that takes `fullMs` at the default speed. It is halved if a
+ * lesson hides the logs, as there is less to draw.
+ */
 export function beatMsOnPage(state: AppState, event: MarkedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
   if (fullMs > 0 && waitsForDeviation(state, event)) return DEVIATION_MS * beatScaleAt(state.speed);
@@ -35,7 +47,10 @@ export function beatMsOnPage(state: AppState, event: MarkedEvent, fullMs: number
   return (hidesLogs ? fullMs / 2 : fullMs) * beatScaleAt(state.speed);
 }
 
-/** The beat to draw. One server's view has none, and a clock that never waits leaves time only for tallies and strikes. */
+/**
+ * Returns the highlight to draw, or null. A single server's view has none. If playback does not pause for animations,
+ * only won elections and deleted entries are highlighted.
+ */
 export function visibleBeat(state: AppState): Beat | null {
   const { beat, playing, viewpoint } = state;
   if (beat === null || viewpoint !== null || !isExplained(state, beat.latest)) return null;

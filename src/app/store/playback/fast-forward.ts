@@ -1,3 +1,8 @@
+/*
+ * Shortens the wait between two scenario stops. If this stretch would take longer than `TARGET_MS` of real time, its
+ * first part plays faster, and normal speed resumes just before the events that lead to the stop. If that is still too
+ * long, the highlight animations of routine events are skipped too.
+ */
 import { isFaultOrRepair } from '../../../core/history/fault-facts.js';
 import { STAYS_MS } from '../../../teaching/marks/beat.js';
 import { isBug } from '../../../teaching/marks/mark-event.js';
@@ -5,13 +10,13 @@ import type { MarkedEvent } from '../../../teaching/marks/mark-types.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import { DEFAULT_PLAYBACK_SPEED } from './playback-speeds.js';
 
-/** The routine first part of the stretch between two stops. */
+/** A plan for speeding up the routine first part of the stretch between two scenario stops. */
 export interface FastForward {
   /** The time in ms from which the run plays normally again. */
   readonly until: number;
   /** Multiplies the speed. */
   readonly factor: number;
-  /** The beats that are still shown, by event number, each with its real ms at the default speed. */
+  /** The highlight animations that still play, as a map from event number to real ms at the default speed. */
   readonly beats: ReadonlyMap<number, number>;
 }
 
@@ -25,17 +30,23 @@ type FactKind = MarkedEvent['fact']['kind'];
 
 /** The real time that a stretch may take at the default speed. */
 const TARGET_MS = 8000;
-/** A fast-forward first waits for the headline to be read, which would use up a smaller gain. */
+/**
+ * The least real time that a fast-forward must save. It first waits for the headline to be read, which would cancel out
+ * a smaller gain.
+ */
 const MIN_GAIN_MS = 1500;
 const MIN_FACTOR = 3;
-/** In real ms at the default speed, without the beats. */
+/** The maximum duration of the fast part, in real ms at the default speed, without highlight animations. */
 const MAX_DURATION_MS = 2500;
-/** Real time to see a change of the cluster, which takes one word. */
+/**
+ * The longest pause for a crash, a new leader or a similar change during a fast-forward, in real ms. There is only one
+ * word to read.
+ */
 const CLUSTER_CHANGE_MS = 700;
-/** Normal play starts this many simulated ms before a beat, so that its message is seen to arrive. */
+/** Normal speed resumes this many simulated ms before a highlighted event, so that the user sees its message arrive. */
 const ARRIVAL_MS = 10;
 
-/** The decisions of other servers that a count is made of. */
+/** For each decision that depends on a majority, the kind of fact that is counted towards it. */
 const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
   'became-leader': 'vote-granted',
   committed: 'append-accepted',
@@ -43,8 +54,9 @@ const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
 };
 
 /**
- * Fast-forwards from a time in ms up to the beats that lead to a stop. Beats are skipped only if the stretch would
- * otherwise stay too long. `normalMs` is its real time without fast-forward. Null if there is little to gain.
+ * Plans a fast-forward from the time `from`, in ms, to the events that lead to a stop. Animations are skipped only if
+ * the stretch would still be too long. `normalMs` is its real duration without fast-forward. Returns null if there is
+ * little to gain.
  */
 export function planFastForward(
   from: number,
@@ -63,14 +75,17 @@ export function planFastForward(
   return { until, factor, beats: new Map(shown.map(({ event, ms }) => [event.after.events, ms])) };
 }
 
-/** At a speed without beats, a long stretch just plays fast enough to fit. Times are in ms. */
+/** Plans a uniform speed-up of a long stretch, for speeds without highlight animations. Times are in ms. */
 export function evenFastForward(from: number, until: number, speed: number): FastForward | null {
   const normalMs = (until - from) / speed;
   if (normalMs <= TARGET_MS) return null;
   return { until, factor: normalMs / (TARGET_MS - MIN_GAIN_MS), beats: new Map() };
 }
 
-/** The time of the event that is still marked at the stop or, for a count, of the vote or copy that it counts. */
+/**
+ * Returns the time of the event that is still highlighted at the stop. If that event counts a majority, it returns the
+ * time of the last vote or copy counted.
+ */
 function startOfFinalBeats(stop: StoryStop, beats: readonly TimedBeat[]): number {
   const events = beats.map(({ event: { fact, after } }) => ({ kind: fact.kind, at: after.time }));
   const last = events.at(-1);
@@ -88,7 +103,7 @@ function withoutRoutine(
   until: number,
   stop: StoryStop,
 ): readonly TimedBeat[] {
-  // News of a commit makes no sense without the commit.
+  // Keep the last commit, because showing followers learn of it makes no sense without it.
   const lastDecision = beats.findLast(({ event }) => event.fact.kind !== 'commit-learned')?.event;
   const lastCommit = lastDecision?.fact.kind === 'committed' ? lastDecision : null;
   const kept: TimedBeat[] = [];
@@ -101,13 +116,19 @@ function withoutRoutine(
   return kept;
 }
 
-/** The stop's subject, an overwrite and a bug's decision are never routine. */
+/**
+ * Returns whether an event must never be skipped: the stop's highlight target, an overwrite, or a decision caused by a
+ * bug.
+ */
 function isEssential({ fact, after }: MarkedEvent, { about }: StoryStop): boolean {
   const isSubject = about !== undefined && 'event' in about && about.event === after.time;
   return isSubject || fact.kind === 'entries-deleted' || isBug(fact);
 }
 
-/** True if the event changes who runs, who leads or who is cut off. Random faults do that all the time. */
+/**
+ * Returns whether an event changes which servers are running, leading or cut off. Random faults are excluded, because
+ * they are too frequent.
+ */
 function changesCluster({ fact, after: { event }, marks }: MarkedEvent): boolean {
   if (event.kind === 'command' && event.by === 'weather') return false;
   return (

@@ -25,16 +25,19 @@ import type { BranchPast, Playhead } from './playhead.js';
 import { canBeStep } from './step-targets.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
-/** Real time to read that a crashed server's entries are still on their way, and to drop them. */
+/** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
 const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
 type Marks = Pick<AppState, 'beat' | 'strikes'>;
 
-/** The clock waits at least this long for a verdict with new words, in real ms. It then stays until the next beat. */
+/** The shortest pause for reading a new verdict, in real ms. The verdict then stays until the next highlight. */
 const NEW_VERDICT_MS = 1300;
 
-/** Verdicts that read the same in English do so in every language. */
+/**
+ * Formats a highlight's verdicts for comparison. English is enough, because verdicts that are equal in English are
+ * equal in every language.
+ */
 const verdictTextsOf = (beat: Beat | null): readonly string[] =>
   beat === null ? [] : verdictsOf(beat).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
 
@@ -61,11 +64,14 @@ function chooseBeat(
     : majorBeatAt(recent, world, time);
 }
 
-/** Finds the marks at a playhead. The result never depends on the way there; the cache only saves replaying. */
+/**
+ * Finds the annotations to show at a playhead. The result does not depend on how the playhead got there; the cache only
+ * avoids replaying events.
+ */
 export class MarkFinder {
   readonly #past: BranchPast;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
-  /** Every frame asks for the length of its moment's beat. */
+  /** Caches each moment's animation duration, which is needed on every frame. */
   readonly #beatMsCache = new WeakMap<Moment, number>();
 
   constructor(past: BranchPast) {
@@ -74,7 +80,8 @@ export class MarkFinder {
 
   addEvent(before: Moment, moment: Moment): void {
     const recent = this.#cache.get(before);
-    // A user's command can come after commands of the script that were due.
+    // Extend the cache only for consecutive events. Scripted commands that were due can run just before a user's
+    // command.
     if (recent !== undefined && moment.world.events === before.world.events + 1)
       this.#cache.set(moment, withWeighedEvent(recent, before, moment));
   }
@@ -83,7 +90,7 @@ export class MarkFinder {
     return this.#recentEvents(moment).at(-1);
   }
 
-  /** In real ms at the default speed. */
+  /** Returns the duration of a moment's highlight animation, in real ms at the default speed. */
   beatMs(moment: Moment): number {
     const ms = this.#beatMsCache.get(moment) ?? this.#computeBeatMs(moment);
     this.#beatMsCache.set(moment, ms);
@@ -97,12 +104,15 @@ export class MarkFinder {
     if (moment.deviations.current && recent.at(-1)?.isDecisive) return BEAT_MS.long;
     const marksMs = beatDurationMs(recent, moment.world);
     if (!bringsNewVerdict(recent, moment)) return marksMs;
-    // The user's own action also opens a headline, which is read first.
+    // The user's own action also changes the headline, so allow time to read that first.
     const headlineMs = isByUser(moment.world.event) ? BEAT_MS.medium : 0;
     return Math.max(marksMs, headlineMs + NEW_VERDICT_MS);
   }
 
-  /** `about` is the subject of the stop or the lesson's step at the playhead. Marks that equal those `shown` keep their identity. */
+  /**
+   * Returns the highlight and the struck-out entries at a playhead. `about` is the highlight target of the current stop
+   * or lesson step. Unchanged values are reused from `shown`, so they keep their identity.
+   */
   marksAt(playhead: Playhead, about: MarkSubject | undefined, shown: Marks & PlaybackState): Marks {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
@@ -116,7 +126,7 @@ export class MarkFinder {
 
   #beatAbout(about: MarkSubject, moment: Moment): Beat | null {
     if ('servers' in about) return beatOfServers(moment.world, about.servers, about.index);
-    // An event that is still to come would give the answer away.
+    // Do not highlight a future event, which would give the answer away.
     if ('event' in about && about.event > moment.world.time) return null;
     if ('event' in about)
       return beatOfEventAt(

@@ -1,3 +1,11 @@
+/*
+ * Plays a run in real time. On each frame, `tick` gets the speed from `PlaybackPacer`, and `advancePlayhead` converts
+ * the elapsed real time to simulated time and plays the events that are due. The simulated clock waits during highlight
+ * animations and at scenario stops. A question or a safety violation can pause playback.
+ *
+ * The playhead is kept in `PlayheadController`, outside the store. React renders only when the playhead is published to
+ * the store, which is throttled, so the store's moment can be a few events behind.
+ */
 import type { Moment } from '../../../core/history/moment.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { PlayheadController } from './playhead-controller.js';
@@ -22,7 +30,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
 
-  /** The real time in ms for which the playing run still stands at its stop. */
+  /** The remaining real time, in ms, for which playback waits at the current stop. */
   let lingerMs = 0;
 
   const isLingering = () => lingerMs > 0 && get().isAtStop;
@@ -30,7 +38,10 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
   /** For each open menu, the function that closes it. */
   const openMenus = new Set<() => void>();
 
-  /** The clock waits while the user chooses an action. Real servers cannot wait. */
+  /**
+   * Returns whether playback is waiting while the user chooses from a menu or draws a partition. It never waits for
+   * that with real servers.
+   */
   function isClockHeld(): boolean {
     const { liveSource, tool } = get();
     return liveSource === null && (openMenus.size > 0 || tool?.name === 'partition');
@@ -48,7 +59,10 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     set({ playing: true, pausedWhileHidden: false });
   }
 
-  /** A violation of a safety property interrupts the run, unless the text of the coming stop explains it. */
+  /**
+   * Plays the next event, and reports any reason to interrupt playback. A safety violation is such a reason, unless the
+   * next stop's text explains it.
+   */
   function playEvent(
     before: Moment,
     stop: StoryStop | null,
@@ -77,7 +91,10 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     else controller.publish();
   }
 
-  /** While the panels must wait for their turn, the picture stays at `drawn`. */
+  /**
+   * Publishes the playhead to the panels, if the throttle allows it. While the panels are out of date, the diagrams
+   * stay at `drawn` to match them.
+   */
   function redrawPanels(now: number, drawn: Playhead): void {
     if (differOnlyInAnimatedParts(get().moment, controller.playhead.moment)) {
       controller.holdPlayhead(null);

@@ -23,15 +23,18 @@ import { watchLineBefore } from './watch-line.js';
 
 /** The part of a scenario from one stop to the next. */
 interface Stretch {
-  /** In ms of the run. */
+  /** The simulated time at which the stretch starts, in ms. */
   readonly from: number;
   readonly stop: StoryStop;
-  /** The real ms up to its first beat, or else to its end, at the default speed. */
+  /** The real ms until the stretch's first highlight animation, or else its end, at the default speed. */
   readonly untilFirstBeatMs: number;
   readonly fastForward: FastForward | null;
 }
 
-/** A longer stretch plays normally, because looking ahead would block the page. */
+/**
+ * The most events to look ahead when planning a fast-forward. A longer stretch plays normally, because planning would
+ * block the page.
+ */
 const MAX_EVENTS_PLANNED = 3000;
 /** Real time to notice a new headline. */
 const NOTICING_MS = 300;
@@ -53,7 +56,7 @@ export class PlaybackPacer {
     this.#comingStop = comingStop;
   }
 
-  /** `time` is the playhead's, in ms. */
+  /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
   speedsAt(state: AppState, time: number): PlaybackSpeeds {
     const { speed, preferences, beat } = state;
     const beatMs = (moment: Moment) => this.#beatMs(state, moment);
@@ -62,12 +65,15 @@ export class PlaybackPacer {
       const fast = speed * fastForward.factor;
       return { speed: fast, quietSpeed: fast, beatMs };
     }
-    // A mark would be gone before it has been read.
+    // Do not skip a quiet period during a highlight, which would disappear before it has been read.
     const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(state));
     return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, beatMs };
   }
 
-  /** The playhead that sets off from a stop. It waits, so that the headline is read before anything else asks for attention. */
+  /**
+   * Returns the playhead with which playback leaves a stop. Its `readingMs` delays playback, so that the user can read
+   * the new headline first.
+   */
   leaveStop(state: AppState, playhead: Playhead): Playhead {
     const stretch = this.#stretchOf(state);
     if (stretch === null) return playhead;
@@ -84,7 +90,10 @@ export class PlaybackPacer {
     return !state.isAtStop && this.#fastForwardAt(state, time) !== null;
   }
 
-  /** True for a beat that is fast-forwarded, or that was already shown at the last stop. */
+  /**
+   * Returns whether the current highlight is skipped, because it is fast-forwarded or was already shown at the last
+   * stop.
+   */
   isBeatSkipped(state: AppState): boolean {
     const stretch = state.isAtStop || !hasBeats(state) ? null : this.#stretchOf(state);
     if (stretch === null || state.beat === null) return false;
@@ -102,7 +111,10 @@ export class PlaybackPacer {
     return event === undefined ? 0 : beatMsOnPage(state, event, this.#marks.beatMs(moment));
   }
 
-  /** A user who slows the run down, or who turns skipping off, wants to see everything. */
+  /**
+   * Returns the fast-forward that applies at a time, or null. There is none if the user has slowed playback or turned
+   * skipping off, since they want to see everything.
+   */
   #fastForwardAt(state: AppState, time: number): FastForward | null {
     const { speed, preferences } = state;
     if (speed < DEFAULT_PLAYBACK_SPEED || !preferences.skipQuiet) return null;

@@ -35,7 +35,10 @@ export function quietPeriodSpeed(speed: number): number {
   return Math.max(speed, Math.min(5 * speed, 1 / 10));
 }
 
-/** The factor by which beats get shorter as the speed rises. Above a twentieth of real time, the clock never waits. */
+/**
+ * Returns the factor by which highlight animations shorten as the speed rises. It is 0 above a twentieth of real time,
+ * where playback never pauses for them.
+ */
 export function beatScaleAt(speed: number): number {
   return speed > 1 / 20 ? 0 : Math.min(1, DEFAULT_PLAYBACK_SPEED / speed);
 }

@@ -41,7 +41,7 @@ export class PlayheadController {
   );
   readonly stopPolicy: StopPolicy;
   #unpublishedMoments: Moment[] = [];
-  /** The playhead of the visible frame while it waits for the panels; null if it does not. */
+  /** The playhead to draw instead of the real one while the panels lag or a step is animated; otherwise null. */
   #heldPlayhead: Playhead | null = null;
 
   constructor(store: StoreApi<AppState>, run: Run, stopOptions: StopOptions) {
@@ -55,8 +55,8 @@ export class PlayheadController {
   }
 
   /**
-   * The playhead for drawing a frame. Its moment looks like the one that the panels show, so it waits for them while
-   * they are redrawn less often than the run changes. While a step is animated, it moves towards the playhead.
+   * The playhead at which frames are drawn. It lags behind the real playhead while panel updates are throttled, so that
+   * diagrams and panels agree. During a step's animation, it moves towards the real playhead.
    */
   get visiblePlayhead(): Playhead {
     return this.#heldPlayhead ?? this.playhead;
@@ -114,7 +114,9 @@ export class PlayheadController {
     });
   }
 
-  /** Tells the panels at once that the playhead has left a stop or finished a beat, which happens without an event. */
+  /**
+   * Publishes at once if the playhead has left a stop or finished a highlight animation. Both happen without an event.
+   */
   publishStop(): void {
     if (this.#changesState(this.#stopPosition())) this.publish();
   }

@@ -8,13 +8,16 @@ export interface Playhead {
   readonly moment: Moment;
   /** Simulated ms, with a fraction, since the playhead moves smoothly between events. */
   readonly time: number;
-  /** From 0 to 1 while the clock stands still for the beat of the moment's event. Left out once it has finished. */
+  /**
+   * The progress of the highlight animation for the moment's event, from 0 to 1. Simulated time is paused meanwhile.
+   * The field is absent once the animation ends.
+   */
   readonly beatProgress?: number;
-  /** After leaving a stop: the real ms for which the clock still waits for the headline to be read. */
+  /** The remaining real ms for which playback waits after leaving a stop, so that the headline can be read. */
   readonly readingMs?: number;
 }
 
-/** A paused run waits for nothing, so its marks are finished. */
+/** Returns the playhead for a paused run, with its highlight animation and reading delay finished. */
 export const pausedPlayhead = (playhead: Playhead): Playhead =>
   (playhead.beatProgress ?? playhead.readingMs) === undefined
     ? playhead
@@ -46,7 +49,10 @@ export interface PlaybackSpeeds {
 /** A skipped quiet period ends this long before the next event. */
 const SLOWDOWN_BEFORE_EVENT_MS = 3;
 
-/** `time-slice` means that there are too many events for the page to keep up, so time passes more slowly. */
+/**
+ * The reason why playback stopped early in a frame. `time-slice` means that there are too many events for the page to
+ * keep up, so time passes more slowly.
+ */
 type InterruptionReason =
   | 'scenario-stop'
   | 'question'
@@ -100,7 +106,10 @@ export function advancePlayhead(
   }
 }
 
-/** `time` is in simulated ms. `shouldStop` is called after each event and can end this early. */
+/**
+ * Advances the playhead to a simulated time in ms. `shouldStop` is called after each event, and can end the advance
+ * early.
+ */
 export function advancePlayheadTo(
   from: Playhead,
   time: number,

@@ -16,7 +16,7 @@ export interface RedrawThrottle {
 }
 
 export function createRedrawThrottle(): RedrawThrottle {
-  /** Each redraw uses up one interval of the budget. */
+  /** The time up to which the redraw budget is spent. Each redraw adds one interval. */
   let budgetUsedUntil = -Infinity;
   let lastRedrawAt = -Infinity;
   return {

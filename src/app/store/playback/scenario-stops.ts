@@ -23,7 +23,10 @@ export function activeStops({ subject, branch, liveSource }: OpenRun): readonly 
   return outline.stops.filter(({ at }) => at <= until);
 }
 
-/** True while a scenario's stops lead through the run: the visitor has neither acted nor taken up a tool. */
+/**
+ * Returns whether playback follows a scenario's stops, which it does unless the user has left the script or activated a
+ * tool.
+ */
 export function followsStops({ subject, branch, liveSource, tool }: AppState): boolean {
   const outline = subject?.outline;
   if (outline === undefined || liveSource !== null || tool !== null) return false;
@@ -40,18 +43,21 @@ export function stopPositionAt(
   const hasActed =
     outline !== undefined &&
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
-  // A stop comes after all events of its millisecond, and after their beats.
+  // A stop comes after all events of its millisecond, and after their highlight animations.
   const isComplete = () => beatProgress === undefined && nextEventAt() > time;
   const isReached = ({ at }: StoryStop) => at < time || (at === time && (hasActed || isComplete()));
   const lastStop = activeStops(run).findLast(isReached) ?? null;
   return { lastStop, isAtStop: lastStop?.at === time && !hasActed && readingMs === undefined };
 }
 
-/** The stop whose text is the headline, or null. A tool, such as Predict, must not give it away. */
+/**
+ * Returns the stop whose text is the headline, or null. There is none while a tool such as Predict is active, because
+ * the text could reveal the answer.
+ */
 export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop | null =>
   isAtStop && tool === null ? lastStop : null;
 
-/** The stop after the playhead; null after the end, or if the stops do not lead through the run. */
+/** Returns the stop after the playhead, or null if the scenario has ended or playback no longer follows its stops. */
 export function nextStop(state: AppState): StoryStop | null {
   if (!followsStops(state)) return null;
   return activeStops(state).find(({ at }) => at > (state.lastStop?.at ?? -1)) ?? null;

@@ -23,7 +23,7 @@ export function createSeekActions(controller: PlayheadController) {
       controller.moveTo(advancePlayheadTo(playhead, until, moments, startTimeSlice()));
     },
 
-    /** `time` is in simulated ms. */
+    /** Seeks to a simulated time in ms, and shows the first-visit introduction. */
     showGreetingAt(time: number): void {
       this.seekBy(time - controller.playhead.time);
       set({ showsGreeting: true });

@@ -33,12 +33,12 @@ export function createStepActions(
   });
 
   function stepForward(): void {
-    // Pausing finishes the beat, so that a step back does not return into it.
+    // Pausing finishes the highlight animation, so that a step back does not return to the middle of it.
     if (get().playing) controller.pause();
     const origin = controller.playhead;
     const target = findNextStep(origin, steppedBranch());
     if (!isEarlier(origin, target)) return;
-    // Inspect would show a finished exchange above changes that it did not cause.
+    // Deselect a finished exchange, or Inspect would show it above changes that it did not cause.
     const { selection, tab } = get();
     if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
       set({ selection: null, baseTab: tab });
@@ -112,7 +112,7 @@ export function createStepActions(
   return {
     finishStepAnimation,
 
-    /** Steps are immediate until a frame loop offers to animate them. */
+    /** Enables step animations whenever `condition` holds. Until a frame loop calls this, steps are immediate. */
     animateStepsWhile(condition: () => boolean): void {
       canAnimate = condition;
     },

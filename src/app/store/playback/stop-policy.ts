@@ -26,7 +26,10 @@ export class StopPolicy {
     return this.pausesAtNextStop || this.#options.pausesAtEnd;
   }
 
-  /** The stop at which the run will pause or linger. A fast run in a frame keeps an even pace. */
+  /**
+   * Returns the next stop at which playback will pause or wait, or null. Fast playback in an iframe ignores stops, to
+   * keep an even pace.
+   */
   comingStop(state: AppState): StoryStop | null {
     const waits = this.endsAtStop || (this.#options.lingersAtStops && hasBeats(state));
     return waits ? nextStop(state) : null;

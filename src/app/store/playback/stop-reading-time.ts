@@ -2,11 +2,11 @@ import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 
-/** About 240 English words or 400 Chinese characters a minute. */
+/** The reading time per character, which equals about 240 English words or 400 Chinese characters a minute. */
 const MS_PER_CHARACTER: Readonly<Record<Language, number>> = { en: 45, zh: 150 };
 /** Time to notice the stop and to look at the picture. */
 const LOOKING_MS = 1500;
-/** For a stop that shows its event's headline. */
+/** The reading time for a stop that has no text of its own, and shows its event's headline. */
 const UNWRITTEN_STOP_MS = 3500;
 
 /** The real time in ms that it takes to read a text. */

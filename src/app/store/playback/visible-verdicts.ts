@@ -5,13 +5,19 @@ import { hasOpenLessonQuestion, isAwaitingQuizAnswer } from '../modes/is-awaitin
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { beatScaleAt } from './playback-speeds.js';
 
-/** A verdict could give away an answer, also to a lecturer's class, or use words that a lesson has not introduced. */
+/**
+ * Returns whether verdicts are hidden because they could reveal an answer, even in presenter mode, or use words that a
+ * lesson has not introduced.
+ */
 const hidesVerdicts = (state: AppState): boolean =>
   isAwaitingQuizAnswer(state) ||
   hasOpenLessonQuestion(state) ||
   partsHiddenByLesson(state).includes('commit');
 
-/** The verdicts in the logs. A playing run leaves out the compared values, and shows none if its beats are too short. */
+/**
+ * Returns the verdicts to show in the logs. During playback, the compared values are omitted, and there are no verdicts
+ * if the animations are too short for reading.
+ */
 export function visibleVerdicts(state: AppState): readonly Verdict[] {
   const beat = visibleBeat(state);
   if (beat === null || hidesVerdicts(state)) return [];

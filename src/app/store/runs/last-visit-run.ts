@@ -9,7 +9,7 @@ import { openRunDocumentWithProgress } from './run-document.js';
 
 const STORAGE_KEY = 'raftarium.last-visit';
 
-/** A longer file is not kept, because lesson drafts and answers need room in the same storage. */
+/** The longest run file that is kept. Lesson drafts and answers need room in the same storage. */
 const MAX_FILE_LENGTH = 1_000_000;
 
 /** Returns the file of the run that the user had before they opened this tab, or null if there is none. */

@@ -19,7 +19,7 @@ import { setupOf } from './setup-of.js';
 import { EMPTY_UNDO_HISTORY } from '../undo/undo-history.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
 
-/** The view that the text of scenarios, lessons and counterexamples is about. */
+/** The view in which scenarios, lessons and counterexamples open, because their text refers to it. */
 const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
 
 type RunPlace = Pick<RunPosition, 'run' | 'branch' | 'playhead'>;
@@ -29,7 +29,10 @@ function startOf(origin: Origin): RunPlace {
   return { run, branch: 0, playhead: { moment: run.at(0, 0), time: 0 } };
 }
 
-/** Actions that open another run or real nodes. A run covers the user's own until Exit, or replaces it until Undo. */
+/**
+ * Creates the actions that open another run or real nodes. The user's own run is either suspended until Exit, or
+ * replaced until Undo.
+ */
 export function createOpenRunActions(controller: PlayheadController, recorder: UndoRecorder) {
   const { getState: get, setState: set } = controller.store;
 
@@ -38,7 +41,10 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     set({ liveSource: null, followsLive: false });
   }
 
-  /** Scenarios and counterexamples can be reopened, so they are kept only if the user changed them. */
+  /**
+   * Disconnects from any real nodes, and keeps a recording or a changed run as `previousRun`. Unchanged scenarios and
+   * counterexamples are not kept, because they can be reopened.
+   */
   function leaveOpenRun(): void {
     const covered = runToCover(controller);
     const { run, subject } = covered.position;
@@ -62,12 +68,18 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     controller.open(run, branch, playhead, state);
   }
 
-  /** One subject takes the place of another, so Exit leads from each of them to free play. */
+  /**
+   * Returns the mode stack for a run that suspends the user's own. Such runs replace each other instead of nesting, so
+   * Exit always returns to free play.
+   */
   const modesOverOwnRun = (): readonly StackedMode[] => [
     { mode: 'subject', returnTo: ownRunOf(runToCover(controller)) },
   ];
 
-  /** Puts a run in the place of the open one. By default, it is the user's own run only if that one was. */
+  /**
+   * Replaces the open run, as one undoable action. By default, the new run is the user's own only if the replaced run
+   * was.
+   */
   function replaceRun(place: RunPlace, isOwn = runBelow(get()) === null): void {
     const { tool } = get();
     recorder.asOneAction('replace-run', () => {
@@ -79,7 +91,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     });
   }
 
-  /** Returns true, and tells the user, if real nodes are shown. */
+  /** Shows a notice and returns true if the page is attached to real nodes. */
   function refuseIfLive(): boolean {
     const { liveSource } = get();
     liveSource?.showUnsupportedNotice();
@@ -110,7 +122,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       });
     },
 
-    /** Opens a run, paused: as the user's own, or else over it. */
+    /** Opens a run, paused. It replaces the user's own run if `isOwn` is true, and otherwise suspends it. */
     openRun(
       run: Run,
       branch: number,
@@ -134,7 +146,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       });
     },
 
-    /** Opens the previous run over the user's own, as it was left. */
+    /** Suspends the user's own run, and reopens `previousRun` as it was left. */
     returnToPreviousRun(): void {
       const { previousRun } = get();
       if (previousRun === null) return;
@@ -142,7 +154,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
         { modeStack: modesOverOwnRun() },
         detourStartOf(previousRun.state),
       );
-      // Its history could lead back to an outdated copy of the user's own run.
+      // Clear the Undo history, which could lead back to an outdated copy of the user's own run.
       const state = {
         ...previousRun.state,
         ...modes,
@@ -158,7 +170,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       uncover(ownRunOf(runToCover(controller)));
     },
 
-    /** Leaves a counterexample for the sheet that it came from. A class stays open. */
+    /** Leaves a counterexample and reopens the Break it sheet. Any lecture stays open. */
     returnToBreakIt(): void {
       const entry = findMode(get().modeStack, 'counterexample');
       if (entry === undefined) return;
@@ -166,7 +178,10 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       set({ sheet: 'break-it' });
     },
 
-    /** Closes a sheet for the run that was just opened over `returnTo`. Exit leads back to both. */
+    /**
+     * Closes the sheet, and makes the run that was just opened a demonstration. Exit restores both `returnTo` and the
+     * sheet.
+     */
     showDemonstration(returnTo: CoveredRun, leftSheet: LeftSheet): void {
       const modeStack = withMode(get().modeStack, { mode: 'demonstration', returnTo, leftSheet });
       set({ modeStack, sheet: null });

@@ -37,7 +37,7 @@ async function replayRest(raftarium: Raftarium, run: RecordedRun): Promise<void>
   raftarium.publishNewEvents();
 }
 
-/** Yields its progress from 0 to 1. */
+/** Replays a recording up to an event, and yields its progress from 0 to 1. */
 function* replayUpTo(run: RecordedRun, event: number): Generator<number, void> {
   for (let { tip } = run.branch(0); tip.world.events < event;) {
     const after = run.next(0, tip);
@@ -83,7 +83,9 @@ export async function goToTraceCluster(
   if (first !== undefined) await goToTraceStep(raftarium, run, first);
 }
 
-/** Without a step, it opens at its worst finding. */
+/**
+ * Opens a recorded run at `chosenStep`, or else at its worst finding. Returns any problem that prevented loading it.
+ */
 function showRecordedRun(
   raftarium: Raftarium,
   run: RecordedRun | ValidationProblem | null,

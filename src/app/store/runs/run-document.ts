@@ -19,7 +19,7 @@ import type { Raftarium } from '../store.js';
 import { lessonProgressOf, type CoveredRun, type RunPosition } from '../app-state.js';
 import { findDiskProblems } from '../../../core/safety/disk-problems.js';
 
-/** The current run with the position in it, or the current lesson. */
+/** Serializes the current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const state = raftarium.store.getState();
   const { selection, tool } = state;
@@ -36,7 +36,10 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   };
 }
 
-/** A run as it was left, with the position in it; null if it can only be read from its own files. */
+/**
+ * Serializes a suspended run with the position in it. Returns null for a recording, which can only be read from its own
+ * files.
+ */
 export function coveredRunDocument({ position, branches }: CoveredRun): ScenarioDocument | null {
   const { run, subject } = position;
   if (run.isRecorded) return null;
@@ -65,7 +68,7 @@ interface ReplayedRun {
   readonly difference: ReplayEventCountMismatch | null;
 }
 
-/** Gives the subject of a document, whose run has been replayed. */
+/** Returns a document's run description, given its replayed run. */
 type SubjectReader = (document: ScenarioDocument, run: Run) => RunSubject | null;
 
 const plainSubject: SubjectReader = ({ subject }) => subject ?? null;
@@ -94,7 +97,7 @@ export async function openRunDocumentWithProgress(
   maxEvents: number = RUN_FILE_LIMITS.events,
   isOwn = document.subject === undefined,
 ): Promise<readonly ValidationProblem[] | null> {
-  // The outline needs the library, which a plain run should not wait for.
+  // Import the outline code on demand. It includes the scenario library, which a plain run should not wait for.
   const subjectOf =
     document.subject === undefined
       ? plainSubject

@@ -2,7 +2,7 @@ import type { LeaderAttempt, LessonProgress } from '../app-state.js';
 import { readStored, writeStored } from '../browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
-/** A key of `sessionStorage`. */
+/** The `sessionStorage` key under which the tab's run is saved. */
 export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
 
 /** The start of a detour, which the run's file does not contain. */
@@ -37,13 +37,13 @@ export interface SavedBrowserTab {
   /** The file of the run to which the user could return. */
   readonly previousRun: string | null;
   readonly detour: StoredDetour | null;
-  /** Earlier releases lack this, and store the user's own run as `previousRun`. */
+  /** The user's own runs. Earlier releases lack this field, and store the user's own run as `previousRun`. */
   readonly ownRuns?: StoredOwnRuns | null;
   /** The last use of Make leader, if it belongs to the open branch. */
   readonly leaderAttempt?: LeaderAttempt | null;
 }
 
-/** The form in storage, where a tab of an earlier release may have left it. */
+/** The stored format of a tab. The value may have been written by an earlier release. */
 type StoredTab = readonly [
   playing: boolean,
   run: string | StoredTraceFiles,
@@ -64,7 +64,7 @@ export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
 const isStoredTab = (value: unknown): value is StoredTab =>
   Array.isArray(value) && value[1] != null;
 
-/** Removes the saved run from storage, so that one that breaks the page is not opened twice. */
+/** Returns the saved tab and removes it from storage, so that a run that breaks the page is not opened twice. */
 export function takeSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
   writeStored('session', LAST_RUN_STORAGE_KEY, undefined);

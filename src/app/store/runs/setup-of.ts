@@ -13,7 +13,10 @@ export function setupOf(world: World): Omit<Origin, 'seed'> {
   };
 }
 
-/** A run's start with another setup; null if it had no logs, or if they do not fit that setup. */
+/**
+ * Returns `start` with the settings of `setup`, keeping its initial logs. Returns null if it has no logs, or if they do
+ * not fit that setup.
+ */
 export function withInitialLogs(setup: Origin, start: Origin): Origin | null {
   const { nodes = 3, preset, members, settings = {}, capabilities = [], seed } = setup;
   const fits =

@@ -21,7 +21,7 @@ export interface StoredTraceFiles {
   readonly noDisk?: true;
 }
 
-/** Fits into a tab's storage in any browser. */
+/** The limit for all compressed files together. It fits into a tab's storage in any browser. */
 const MAX_STORED_CHARS = 2_500_000;
 
 const packedByTrace = new WeakMap<Trace, readonly string[] | null>();
@@ -37,7 +37,7 @@ export async function precompressTraceFiles(
   // The run is still visible while an earlier one is being opened.
   if (!isRecordedRun(run) || packedByTrace.has(run.report.trace)) return;
   packedByTrace.set(run.report.trace, null);
-  // Drawing the page comes first.
+  // Let the page render before compressing.
   await yieldToBrowser();
   const maxPerFile = MAX_STORED_CHARS / files.length;
   const texts = await Promise.all(files.map(({ text }) => deflateToBase64Url(text, maxPerFile)));

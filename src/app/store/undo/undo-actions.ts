@@ -31,7 +31,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
   return {
     asOneAction: recorder.asOneAction.bind(recorder),
 
-    /** For changes that the page makes while it opens. */
+    /** Clears the Undo history, so that changes made while the page opens cannot be undone. */
     clearUndoHistory(): void {
       set({ undoHistory: EMPTY_UNDO_HISTORY });
     },

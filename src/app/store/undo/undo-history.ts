@@ -5,13 +5,16 @@ export const EMPTY_UNDO_HISTORY: UndoHistory = { done: [], undone: [] };
 /** Limits the memory for a script that sends thousands of commands. */
 const MAX_UNDOABLE_ACTIONS = 200;
 
-/** The run without its history, which would keep all earlier points in memory. */
+/** Returns a captured run without its Undo history, which would keep all earlier states in memory. */
 export const toUndoPoint = (covered: CoveredRun): CoveredRun => ({
   ...covered,
   state: { ...covered.state, undoHistory: EMPTY_UNDO_HISTORY },
 });
 
-/** A full history forgets its oldest action, unless that is the last way back to a replaced run. */
+/**
+ * Adds an action to the history, and clears Redo. A full history drops its oldest action, or the second oldest if the
+ * oldest is the last way back to a replaced run.
+ */
 export function withNewAction({ done }: UndoHistory, action: UndoableAction): UndoHistory {
   if (done.length < MAX_UNDOABLE_ACTIONS) return { done: [...done, action], undone: [] };
   const { run } = action.before.position;

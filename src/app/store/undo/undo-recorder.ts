@@ -1,3 +1,8 @@
+/*
+ * Undo works by restoring saved states. Before each action, the recorder captures the run's branches, the playhead and
+ * the view, and adds them to `undoHistory.done`. Undo restores that state, and saves the state that it leaves for Redo
+ * (`undo-actions.ts`). An action that does not edit the run supplies its own undo and redo functions.
+ */
 import type { Run } from '../../../core/history/run.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { CoveredRun } from '../app-state.js';
@@ -11,7 +16,7 @@ import { toUndoPoint, withNewAction } from './undo-history.js';
  */
 export class UndoRecorder {
   readonly #controller: PlayheadController;
-  /** Null outside `asOneAction`. */
+  /** The action that `asOneAction` is recording, or null outside such a call. */
   #action: { hasEdited: boolean } | null = null;
 
   constructor(controller: PlayheadController) {
@@ -19,22 +24,25 @@ export class UndoRecorder {
     this.watch(controller.run);
   }
 
-  /** A run reports to the first page that opens it, since the page for a picture only borrows it. */
+  /**
+   * Subscribes to a run's edits, unless another recorder already has. The page that renders an exported picture only
+   * borrows the run, and must not take over.
+   */
   watch(run: Run): void {
     run.onBeforeEdit ??= () => {
       if (run === this.#controller.run) this.noteEdit();
     };
   }
 
-  /** Must be called before the open run is edited or replaced. */
+  /** Records an edit for Undo. Call it before the open run is edited or replaced. */
   noteEdit(): void {
     if (this.#action === null) this.#record('change-run', runToCover(this.#controller));
     else this.#action.hasEdited = true;
   }
 
   /**
-   * Makes one Undo of all that `work` does, which may include advancing the run between commands. It must be
-   * synchronous. Calls can be nested, and the outermost gives the name. Work that edits nothing is not recorded.
+   * Groups everything that `work` does into one undoable action, including advancing the run between commands. `work`
+   * must be synchronous. In nested calls, the outermost name is used. Nothing is recorded if nothing is edited.
    */
   asOneAction(name: UserActionName, work: () => undefined): void {
     if (this.#action !== null) return work();

@@ -1,7 +1,7 @@
 /**
- * A browser's translator replaces text nodes with its own elements. React would go on using the old nodes: it would
- * update text that nobody sees, and throw when it removes one. It keeps no node for a string that is an element's only
- * child, so every text is made one.
+ * The props that are rewritten to keep the page working under a browser's translator, which replaces text nodes with
+ * its own elements. React would keep updating the detached nodes, and throw when it removes one. React keeps no
+ * reference to a text that is an element's only child, so every text is made an only child.
  */
 import { createContext, createElement, use, type ReactElement, type ReactNode } from 'react';
 
@@ -30,7 +30,10 @@ export function translatableProps(type: unknown, props: ElementProps): ElementPr
   };
 }
 
-/** Fragments, Suspense and contexts have no element, so even their only child can have siblings. */
+/**
+ * Returns whether a type is a fragment, Suspense or a context. These have no DOM element, so even their only child can
+ * have siblings.
+ */
 function rendersIntoParent(type: unknown): boolean {
   return typeof type === 'symbol' || (type instanceof Object && 'Provider' in type);
 }
@@ -66,7 +69,9 @@ function textRun(text: string, index: number): ReactNode {
   return text === '' ? null : createElement(TextRun, { key: `text-run ${index}`, text });
 }
 
-/** Not a span, which the style sheets would take for one of their own. */
+/**
+ * Wraps a text in an element of its own. It is a custom element, because the style sheets' rules would match a span.
+ */
 function TextRun({ text }: { readonly text: string }): ReactElement {
   if (use(IsInSvgText)) return createElement('tspan', null, text);
   return createElement('text-run', /^ +$/.test(text) ? { className: 'spaces' } : null, text);
