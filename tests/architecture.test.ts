@@ -117,7 +117,7 @@ describe('the imports in src', () => {
     expect(wrong.map(named)).toEqual([]);
   });
 
-  it('join no two features in both directions', () => {
+  it('never make two features depend on each other', () => {
     const pairs = new Set(
       imports
         .filter(({ file, target }) => featureOf(file) && !target.endsWith('/lazy.ts'))
@@ -154,7 +154,7 @@ describe('the imports in src', () => {
   });
 });
 
-it('the first download has only these catalogs, each of which brings both languages', () => {
+it('the initial bundle has only these catalogs, each with both languages', () => {
   // A set also visits what is added during the loop.
   const loaded = new Set(['src/main.tsx']);
   const staticImports = imports.filter(({ isDynamic, typesOnly }) => !isDynamic && !typesOnly);

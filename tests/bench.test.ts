@@ -16,7 +16,7 @@ it.each([
   ['link', measureLinks],
   ['traces', () => measureTraces({ lines: 200, rounds: 1 })],
   ['http', () => measureHttp({ clientCounts: [2], rounds: 1, measureMs: 20 })],
-])('The benchmark %s gives a finite value for each of its figures', async (_, measure) => {
+])('The benchmark %s reports a finite value for each metric', async (_, measure) => {
   const figures = await measure();
   expect(figures).not.toEqual([]);
   expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);

@@ -89,7 +89,7 @@ const RELEASED_ADDRESSES = [
   'docs/Recorder.java',
 ];
 
-it.each(RELEASED_ADDRESSES)('The released address %s still leads somewhere', (address) => {
+it.each(RELEASED_ADDRESSES)('The published URL %s still resolves', (address) => {
   const [file = '', heading] = address.split('#');
   expect(leadsSomewhere(file, heading)).toBe(true);
 });

@@ -110,7 +110,7 @@ test('The address bar names the open scenario, and a reload keeps the position',
   await expect(app.panel).toContainText(words.traceReport.watch['real-etcd']);
 });
 
-test('The browser’s Back leaves one level, as Exit does, and then the page', async ({
+test('The browser’s Back button exits one mode at a time, and then leaves the page', async ({
   app,
   page,
 }) => {
@@ -151,9 +151,7 @@ test('Back returns to free play after a reload in a scenario', async ({ app, pag
   expect([await app.seed(), await app.time()]).toEqual([7, 300]);
 });
 
-test('A recording that comes with the page is shared by its address, or as a picture', async ({
-  app,
-}) => {
+test('A built-in recording is shared by its URL, or as a picture', async ({ app }) => {
   await app.open('/scenario/real-etcd/?play=no');
   await expect(app.modeName).toContainText(words.page.modes.recording);
   const menu = await app.openShare();
@@ -181,7 +179,7 @@ test('A recording loses its title and its verdict while the user’s branch is s
   await expect(app.panel).toContainText(words.traceReport.verdict.title);
 });
 
-test('A comparison is shared only by its address, not as the run behind it', async ({ app }) => {
+test('Sharing a comparison gives its URL, not the suspended run', async ({ app }) => {
   await app.open('/#comparison=pre-vote');
   const menu = await app.openShare();
   await expect(menu.getByRole('textbox')).toHaveValue(/#comparison=pre-vote$/);
@@ -189,7 +187,7 @@ test('A comparison is shared only by its address, not as the run behind it', asy
   await expect(menu.getByRole('tab')).toHaveCount(1);
 });
 
-test('A misspelled scenario address opens the list, and suggests the nearest name', async ({
+test('A misspelled scenario URL opens the list, and suggests the nearest name', async ({
   app,
   page,
 }) => {
@@ -205,7 +203,7 @@ test('A misspelled scenario address opens the list, and suggests the nearest nam
   ).toBeVisible();
 });
 
-test('A misspelled lesson address suggests the nearest name, and keeps the previous lesson open', async ({
+test('A misspelled lesson URL suggests the nearest name, and keeps the previous lesson open', async ({
   page,
 }) => {
   await page.goto('/lesson/majority/');

@@ -85,7 +85,7 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   await expect(liveRegion).toContainText(words.lesson.did(''));
 });
 
-test('A sheet takes the focus, and Escape returns it to the door, as it does from a menu', async ({
+test('A sheet takes the focus, and Escape returns it to the button that opened the sheet or menu', async ({
   app,
   page,
 }) => {

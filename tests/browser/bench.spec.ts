@@ -18,22 +18,22 @@ function expectFinite(figures: readonly Measurement[]): void {
   expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
 }
 
-test('The benchmark page gives a finite value for each of its figures', async ({ bench }) => {
+test('The "page" benchmark reports a finite value for each metric', async ({ bench }) => {
   const times = { settleMs: 0, measureMs: 0, leakMs: 0 };
   expectFinite(await measurePage(bench, { rounds: 1, loads: 1, entries: 5, events: 50, ...times }));
 });
 
-test('The benchmark long gives a finite value for each of its figures', async ({ bench }) => {
+test('The "long" benchmark reports a finite value for each metric', async ({ bench }) => {
   const ms = { faults: 400, lecture: 400 };
   expectFinite(await measureLongRuns(bench, { ms, rounds: 1, frames: 1 }));
 });
 
-test('The benchmark startup sees the drawing move', async ({ bench }) => {
+test('The "startup" benchmark detects that the animation has started', async ({ bench }) => {
   // A shallow clone has no earlier release.
   expectFinite(await measureStartup(bench, bench.folder, 1));
 });
 
-test('The benchmark phone times its taps', async ({ bench }) => {
+test('The "phone" benchmark measures tap latency', async ({ bench }) => {
   expectFinite(await measurePhone(bench, bench.folder, { rounds: 1, speed: '1' }));
 });
 

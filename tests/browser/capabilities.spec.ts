@@ -96,7 +96,7 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
   ).toBeVisible();
 });
 
-test('A comparison has an address, survives a reload, and can be an item of a class', async ({
+test('A comparison has a URL, survives a reload, and can be part of a lecture', async ({
   page,
 }) => {
   const halves = page.locator('.half');

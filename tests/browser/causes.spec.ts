@@ -108,7 +108,7 @@ test.describe('Causes', () => {
     await expect(app.cluster).toBeVisible();
   });
 
-  test('of a timeline mark are shown by Why?, after a click has gone to its exact time', async ({
+  test('of a timeline marker are shown by Why?, after a click seeks to its exact time', async ({
     app,
     page,
   }) => {
@@ -150,7 +150,7 @@ test.describe('Causes', () => {
     await closeCauses(app);
   });
 
-  test('open from a log cell or a space-time mark', async ({ app, page }) => {
+  test('open from a log cell or a space-time marker', async ({ app, page }) => {
     await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
     await commitFirstEntry(app);

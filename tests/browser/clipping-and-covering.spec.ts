@@ -26,7 +26,7 @@ for (const [width, height] of [
   test.describe(`At ${width} × ${height}, also in presenter mode`, () => {
     test.use({ viewport: { width, height }, hasTouch: width < 900 });
 
-    test('a server’s menu is near it, and leaves it, the headline and Play free', async ({
+    test('a server’s menu opens nearby without covering the server, the headline or Play', async ({
       app,
       page,
     }) => {
@@ -52,7 +52,7 @@ for (const [width, height] of [
       }
     });
 
-    test('no control is clipped, and More and a hint leave the headline and Play free', async ({
+    test('no control is clipped, and neither More nor a hint covers the headline or Play', async ({
       app,
       page,
     }) => {
@@ -79,7 +79,7 @@ for (const [width, height] of [
   });
 }
 
-test.describe('On a phone on its side', () => {
+test.describe('On a phone in landscape', () => {
   test.use({ viewport: { width: 667, height: 320 }, hasTouch: true });
 
   test('the cluster has about half of the height in every state of the panel', async ({
@@ -94,7 +94,7 @@ test.describe('On a phone on its side', () => {
     }
   });
 
-  test('the menus of messages and links leave them, the headline and Play free', async ({
+  test('the menu of a message or link covers neither its target, the headline nor Play', async ({
     app,
     page,
   }) => {
@@ -108,7 +108,7 @@ test.describe('On a phone on its side', () => {
     }
   });
 
-  test('a server’s menu leaves most of Space-time free', async ({ app, page }) => {
+  test('a server’s menu leaves most of Space-time visible', async ({ app, page }) => {
     await app.openPaused();
     await page.keyboard.press('v');
     await page.locator('.lane-names button').first().tap();
@@ -117,7 +117,7 @@ test.describe('On a phone on its side', () => {
     expect((await boundingBoxOf(app.selectionMenu())).x).toBeGreaterThan(0.8 * width);
   });
 
-  test('Space-time has its room and a way back in a lesson that hides the tabs', async ({
+  test('Space-time has enough room and can be closed in a lesson that hides the tabs', async ({
     app,
     page,
   }) => {
@@ -175,7 +175,7 @@ test('On a projector, By hand shows four messages with their buttons', async ({ 
   expect(await findClipped(page, `${messages} button`)).toEqual([]);
 });
 
-test('Terms and roles leaves the logs free, and follows a change of them', async ({
+test('The Terms and roles view does not cover the logs, and adapts when they change', async ({
   app,
   page,
 }) => {

@@ -113,7 +113,7 @@ const read = (form: Locator, [selector, nth]: Field): Promise<string> =>
     .evaluate(({ value, checked }: HTMLInputElement) => `${value} ${checked}`);
 
 for (const [name, open, ...fields] of FORMS) {
-  test(`${name}: the input stays through every way out`, async ({ app }) => {
+  test(`${name}: the input is kept however the form is closed`, async ({ app }) => {
     await app.openPaused();
     const form = await open(app);
     for (const field of fields) {
@@ -132,7 +132,7 @@ for (const [name, open, ...fields] of FORMS) {
   });
 }
 
-test('A number stays if Setup closes while its field has the focus', async ({ app }) => {
+test('A typed number is kept if Setup closes while its field has the focus', async ({ app }) => {
   await app.openPaused();
   const field = (await app.openSetup()).locator('[type=number]').first();
   for (const [i, leave] of Object.values(WAYS_OUT).entries()) {
@@ -161,7 +161,7 @@ test('One click discards a draft, and the next one restores it', async ({ app })
   }
 });
 
-test('A half-written lesson outlasts Try it, a reload and a scenario', async ({ app }) => {
+test('An unfinished lesson draft survives Try it, a reload and a scenario', async ({ app }) => {
   await app.openPaused();
   const question = (await openLessonEditor(app)).getByLabel(make.ask);
   await question.fill('What now?');
@@ -177,7 +177,11 @@ test('A half-written lesson outlasts Try it, a reload and a scenario', async ({ 
   await expect(question).toHaveValue('What now?');
 });
 
-test('A student’s sentence, ticks and name outlast a reload', async ({ app, page, baseURL }) => {
+test('A student’s text answer, selections and name survive a reload', async ({
+  app,
+  page,
+  baseURL,
+}) => {
   const steps = [{ ask: 'Why?', points: ['Votes'], until: { at: 0 } }];
   await page.route(
     ({ pathname }) => pathname === '/own.json',

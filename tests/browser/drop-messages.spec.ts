@@ -24,7 +24,7 @@ for (const [place, address, viewport] of [
   });
 }
 
-test('By hand, each message shows its term, and Drop all clears the list and the cluster', async ({
+test('In By hand mode, each message shows its term, and Drop all removes all messages', async ({
   app,
   page,
 }) => {
@@ -54,7 +54,10 @@ test('Inspect says at once that a dropped request is lost', async ({ app, page }
   await expect(app.panel).toContainText(factPattern('message-lost'));
 });
 
-test('By hand, the list starts at its top, also after a long Story', async ({ app, page }) => {
+test('In By hand mode, the list starts scrolled to the top, even after a long Story', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
   const hand = page.getByRole('region', { name: words.faults.hand.title });
   // Loading the list for the first time empties the panel, which also scrolls it up.
@@ -72,7 +75,7 @@ test('By hand, the list starts at its top, also after a long Story', async ({ ap
   await expect(hand.getByText(words.faults.hand.note)).toBeInViewport({ ratio: 0.9 });
 });
 
-test('Dropping a message with a count drops only one of them', async ({ app, page }) => {
+test('Dropping a merged group of messages drops only one message', async ({ app, page }) => {
   await app.openEmptyRun();
   await page.evaluate(`
     raftarium.dispatch({ do: 'time-out', node: 'S1' });

@@ -153,7 +153,7 @@ for (const [name, address, width, height, countdowns] of [
   ['a phone', '/?play=no', 390, 664, 0],
   ['a projector', '/?play=no&present=yes', 1280, 720, 4],
 ] as const) {
-  test(`On ${name}, five servers name their roles and ${countdowns} countdowns beside a client, and keep their places`, async ({
+  test(`On ${name}, five servers show their roles and ${countdowns} countdowns beside a client without moving`, async ({
     app,
     page,
   }) => {
@@ -183,7 +183,7 @@ for (const [name, address, width, height, countdowns] of [
   });
 }
 
-test('Of seven servers, only the clicked one is labelled', async ({ app, page }) => {
+test('With seven servers, only the clicked one is labelled', async ({ app, page }) => {
   const { roles, stage } = words.page;
   await app.openPaused();
   await page.evaluate(`raftarium.dispatch({ do: 'cluster', nodes: 7, preset: 'figure-2' })`);

@@ -95,7 +95,7 @@ test('The example in docs/reference/embed.md controls a frame from another origi
   expect(await fullPage.evaluate('raftarium.world().servers[0].status')).toBe('down');
 });
 
-test('Three frames on one page run independently, each with the options in its address', async ({
+test('Three frames on one page run independently, each with the options in its URL', async ({
   page,
   serve,
 }) => {
@@ -178,7 +178,7 @@ test('A frame keeps its scenario on Escape, and shows the link if it may not ope
   await expect(frame.getByRole('textbox', { name: words.share.link })).toHaveValue(/#run=/);
 });
 
-test('An embedded lesson leaves the focus and the scroll position to the page around it', async ({
+test('An embedded lesson does not change the host page’s focus or scroll position', async ({
   page,
   serve,
 }) => {
@@ -235,7 +235,7 @@ test.describe('In a frame with sandbox="allow-scripts"', () => {
   }
 });
 
-test('A browser without popovers is told that it is too old, also in the element', async ({
+test('A browser without popovers gets an unsupported-browser notice, also in the custom element', async ({
   page,
   serve,
 }) => {
@@ -259,7 +259,7 @@ const element = (attributes: string): string =>
   `<!doctype html><body style="margin: 16px"><script src="https://raftarium.example/element.js"></script><raftarium-run ${attributes}></raftarium-run>`;
 
 for (const attributes of ['scenario="figure-8"', 'lesson="majority"']) {
-  test(`On a phone, an element with ${attributes} needs no scrolling, and its author’s height wins`, async ({
+  test(`On a phone, an element with ${attributes} needs no scrolling, and an explicit height takes precedence`, async ({
     page,
     serve,
   }) => {
@@ -303,7 +303,7 @@ for (const [address, leavingKeys] of Object.entries({
   });
 }
 
-test('Whole page opens an embedded exercise', async ({ page, serve }) => {
+test('The "Whole page" link opens an embedded exercise', async ({ page, serve }) => {
   await page.goto(await serve(element('run="#exercise=occur.elect.safe-5-1-m7q2-v2"')));
   const [fullPage] = await Promise.all([
     page.context().waitForEvent('page'),
@@ -312,7 +312,7 @@ test('Whole page opens an embedded exercise', async ({ page, serve }) => {
   await expect(fullPage.getByLabel(words.exercise.name)).toBeVisible();
 });
 
-test.describe('With a finger', () => {
+test.describe('On a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
   test('a swipe over an embed’s timeline scrolls the page, and only a tap seeks', async ({

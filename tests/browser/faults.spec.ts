@@ -121,7 +121,7 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   await expect(link(app, 'S1', 'S3')).toBeFocused();
 });
 
-test('The fixed actions keep their places, and an impossible one says why', async ({
+test('The action buttons keep their positions, and an unavailable action explains why', async ({
   app,
   page,
 }) => {
@@ -149,7 +149,7 @@ test('The fixed actions keep their places, and an impossible one says why', asyn
   expect(field!.y - above!.y - above!.height).toBeLessThan(12);
 });
 
-test('Exit leaves a planned partition without a trace', async ({ app, page }) => {
+test('Exit cancels a planned partition without changing anything', async ({ app, page }) => {
   await app.openEmptyRun();
   await app.action('partition').click();
   await expect(app.headline).toHaveText(partition.title);
@@ -406,7 +406,7 @@ test.describe('On a phone', () => {
   });
 });
 
-test('The top bar names a lossy network and random faults, of which Start over keeps the network', async ({
+test('The top bar shows message loss and random faults, and Start over keeps only the loss', async ({
   app,
   page,
 }) => {
@@ -421,7 +421,10 @@ test('The top bar names a lossy network and random faults, of which Start over k
   expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0.3);
 });
 
-test('A lossy link has gaps, unlike those of a cut link', async ({ app, page }) => {
+test('A lossy link is drawn with gaps, and looks different from a cut link', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
   await page.evaluate(`
     raftarium.dispatch({ do: 'link', from: 'S1', to: 'S2', latency: null, loss: 0.3 });

@@ -5,7 +5,7 @@ import { expect, test } from './support/fixtures.js';
 /** At this stop of Figure 8, the headline names S5 and x = 3. */
 const STOP_MS = 260;
 
-test('Names change neither the headline’s accessible name nor its height', async ({
+test('Interactive names change neither the headline’s accessible name nor its height', async ({
   app,
   page,
 }) => {
@@ -20,7 +20,7 @@ test('Names change neither the headline’s accessible name nor its height', asy
   expect((await boundingBoxOf(app.headline)).height).toBeCloseTo(height, 0);
 });
 
-test('A name spots its server while it is pointed at or focused, and until it is gone', async ({
+test('A name in the headline highlights its server on hover or focus, until the name disappears', async ({
   app,
   page,
 }) => {

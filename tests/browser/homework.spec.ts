@@ -68,7 +68,7 @@ async function writeQuestion(
   await click(step.getByRole('radio').first());
 }
 
-test('A lecturer sets two questions from a subfolder, a student answers on a phone, and the result is marked', async ({
+test('A lecturer sets two questions from a subfolder, a student answers on a phone, and the result is graded', async ({
   page,
   context,
   browser,

@@ -38,7 +38,7 @@ for (const viewport of [
   });
 }
 
-test('Inspect shows a step’s request and changes, and spots what is pointed at', async ({
+test('Inspect shows a step’s request and changes, and highlights the hovered item', async ({
   app,
   page,
 }) => {

@@ -209,7 +209,7 @@ test.describe('Rules', () => {
 });
 
 test.describe('Inspect', () => {
-  test('lasts while a server is selected, and then the earlier tab returns', async ({
+  test('stays open while a server is selected, and then the previous tab returns', async ({
     app,
     page,
   }) => {
@@ -234,7 +234,7 @@ test.describe('Inspect', () => {
   });
 });
 
-test('Votes gives the count of the win, and says that another vote came later', async ({ app }) => {
+test('Votes shows the count at the time of the win, and notes a later vote', async ({ app }) => {
   await app.openEmptyRun();
   await app.stepUntilLeader();
   await app.openTab('votes');

@@ -22,7 +22,10 @@ const CHANGES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [what, change] of Object.entries(CHANGES)) {
-  test(`A test that changes ${what} finds no trace of earlier tests`, async ({ page, context }) => {
+  test(`A test that changes ${what} sees no state from earlier tests`, async ({
+    page,
+    context,
+  }) => {
     await page.reload();
     const found = await page.evaluate(async () => ({
       stored: [localStorage.length, sessionStorage.length, document.cookie, window.name],

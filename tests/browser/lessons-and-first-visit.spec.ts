@@ -303,7 +303,7 @@ test.describe('A newcomer', () => {
     await expect(app.nodes()).toHaveCount(3);
   });
 
-  test('is neither greeted nor invited in a frame', async ({ page }) => {
+  test('sees no introduction or invitation in an iframe', async ({ page }) => {
     await page.route('**/around.html', (route) =>
       route.fulfill({
         contentType: 'text/html',

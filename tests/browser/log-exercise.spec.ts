@@ -8,7 +8,7 @@ import { expect, test } from './support/fixtures.js';
 
 const STUDENT = '=<b>Ann</b>';
 
-test('A teacher shares an exercise, a student answers it once, and the teacher’s page marks it', async ({
+test('A teacher shares an exercise, a student answers it once, and the teacher’s page grades it', async ({
   app,
   page,
 }) => {

@@ -40,7 +40,7 @@ for (const [width, height] of [
   [1366, 625],
   [390, 664],
 ] as const) {
-  test(`Marks and verdicts cover no text, and move no row, at ${width} × ${height}`, async ({
+  test(`Annotations and verdicts cover no text, and move no row, at ${width} × ${height}`, async ({
     app,
     page,
   }) => {
@@ -82,7 +82,7 @@ for (const [reducedMotion, opacity] of [
   ['no-preference', '0'],
   ['reduce', '1'],
 ] as const) {
-  test(`Early in its beat, a landing entry has opacity ${opacity} if the motion setting is ${reducedMotion}`, async ({
+  test(`Early in its animation, a new entry has opacity ${opacity} if the motion setting is ${reducedMotion}`, async ({
     app,
     page,
   }) => {
@@ -100,7 +100,10 @@ for (const [reducedMotion, opacity] of [
   });
 }
 
-test('The verdict follows the headline only where the logs are left out', async ({ app, page }) => {
+test('The verdict appears after the headline only when the logs are hidden', async ({
+  app,
+  page,
+}) => {
   const verdict = page.locator('.headline').getByText('term 1 = term 1');
   for (const [parts, visible] of [
     ['sentence,log', false],

@@ -8,7 +8,7 @@ import { expect, test } from './support/fixtures.js';
 const { logSheet } = words;
 const sentence = (key: string) => formatPhrase(logAnswerWords.en, phrase(key));
 
-test('Logs are answered while they are typed, clicked or pasted', async ({ app, page }) => {
+test('The answers update as logs are typed, clicked or pasted', async ({ app, page }) => {
   await app.open('/');
   await page.getByRole('button', { name: words.page.sheets.logs }).click();
   const sheet = app.sheet();
@@ -53,7 +53,7 @@ test('Logs are answered while they are typed, clicked or pasted', async ({ app, 
   await expect(page).toHaveURL(/#logs=1,1,2\/1,1\/1,3$/);
 });
 
-test('An address that is entered while the page is still starting replaces the first', async ({
+test('A URL entered while the page is still loading replaces the first URL', async ({
   app,
   page,
 }) => {

@@ -46,7 +46,7 @@ test('A dead server is replaced by two single-server changes, and can then be sh
   );
 });
 
-test('Add server offers the capability that it needs, and Exit leaves no trace', async ({
+test('Add server offers the capability that it needs, and Exit cancels without changes', async ({
   app,
   page,
 }) => {
@@ -75,7 +75,7 @@ test('Add server offers the capability that it needs, and Exit leaves no trace',
   await expect(app.node('S4')).toHaveAccessibleName(/Follower.*S1, S2, S3 and S4/);
 });
 
-test('A joint change keeps the ring, with one band and one count for each set', async ({
+test('A joint change keeps the ring layout, with a band and a count for each voter set', async ({
   app,
   page,
 }) => {

@@ -9,7 +9,10 @@ async function openWithLeader(app: RaftariumPage): Promise<void> {
   await app.advance(1000);
 }
 
-test('The clock waits for a menu or a partition, and then goes on', async ({ app, page }) => {
+test('Playback pauses while a menu or the partition tool is open, and then resumes', async ({
+  app,
+  page,
+}) => {
   await page.clock.install({ time: 0 });
   await openWithLeader(app);
   await app.playButton.click();
@@ -29,7 +32,10 @@ test('The clock waits for a menu or a partition, and then goes on', async ({ app
   }
 });
 
-test('A click where a vote just was selects it, although it has arrived', async ({ app, page }) => {
+test('Clicking a vote’s recent position selects it, even after it has arrived', async ({
+  app,
+  page,
+}) => {
   await page.clock.install({ time: 0 });
   await app.openPaused();
   const countVotes = () =>
@@ -97,7 +103,7 @@ test('A server’s menu sends one request, and the next goes to the leader', asy
   await expect(app.entries('S3').last()).toHaveAccessibleName(/SET z = 8/);
 });
 
-test('The keys that menus show work while they are open', async ({ app, page }) => {
+test('A menu’s keyboard shortcuts work while it is open', async ({ app, page }) => {
   await openWithLeader(app);
   for (const [name, command] of [
     ['timeOut', 'time-out'],

@@ -8,7 +8,7 @@ import { expect, test } from './support/fixtures.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
 
-test('After one visit, scenario addresses, Break it and the other language work offline', async ({
+test('After one visit, scenario URLs, Break it and the other language work offline', async ({
   app,
   page,
 }) => {

@@ -49,7 +49,7 @@ async function startAndWaitFor(pattern: RegExp, ...args: readonly string[]): Pro
   throw new Error(`raftarium ${args.join(' ')} ended without ${pattern}`);
 }
 
-test('The package is small and brings nothing else', () => {
+test('The package is small and installs no dependencies', () => {
   expect(statSync(tarball).size).toBeLessThan(2_000_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(
     ['raftarium'],
@@ -99,7 +99,7 @@ test('The package has a subcommand for every program among the npm scripts', () 
   }
 });
 
-test('The command serves the page, with an address for each scenario', async ({ page }) => {
+test('The command serves the page, with a URL for each scenario', async ({ page }) => {
   const [place] = await reserveEndpoints(1);
   const { port } = new URL(place?.url ?? '');
   const address = await startAndWaitFor(/http:\S+/, '--no-open', '--port', port);

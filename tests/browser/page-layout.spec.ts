@@ -38,7 +38,7 @@ for (const [width, height] of [
   test.describe(`At ${width} × ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test('regions and servers keep their places when anything opens', async ({ app, page }) => {
+    test('regions and servers do not move when anything opens', async ({ app, page }) => {
       await app.openPaused();
       await app.advance(652);
       const before = await placesOfRegions(page);

@@ -134,7 +134,7 @@ test('A question shows all its answers on a small phone', async ({ app, page }) 
   for (const answer of await answers.all()) await expect(answer).toBeInViewport({ ratio: 1 });
 });
 
-test('Lesson steps about logs, snapshots and members show their subject and a button to continue', async ({
+test('Lesson steps about logs, snapshots and members show the relevant view and a button to continue', async ({
   app,
   page,
 }) => {

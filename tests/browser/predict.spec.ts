@@ -149,7 +149,7 @@ test.describe('Prediction mode', () => {
     await expect(panel(page)).toHaveCount(0);
   });
 
-  test('keeps Continue in view on a low phone', async ({ app, page }) => {
+  test('keeps Continue visible on a short phone screen', async ({ app, page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await openFastRun(app);
     const questionPanel = await startPredicting(app);

@@ -95,7 +95,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   await expect(page.getByRole('button', forward)).toBeVisible();
 });
 
-test('In class, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
+test('In a lecture, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
   app,
   page,
 }) => {
@@ -115,7 +115,7 @@ test('In class, a detour from a lesson stays paused, shows its headline, and sur
   expect(await card.textContent()).not.toContain(words.lesson.skipped);
 });
 
-test('A clicker leads from one item of a class to the next, and the class’s menu skips to any', async ({
+test('A clicker advances to a lecture’s next item, and the lecture menu jumps to any item', async ({
   app,
   page,
 }) => {
@@ -193,7 +193,10 @@ for (const servers of [3, 7, 9]) {
   });
 }
 
-test('A client’s retry counts twice, and with sessions only once', async ({ app, page }) => {
+test('A client’s retry is applied twice without sessions, and once with them', async ({
+  app,
+  page,
+}) => {
   const client = page.locator('.clients');
   const retry = app.selectionMenu().getByRole('button', { name: words.clients.retry });
   async function loseReply(): Promise<void> {

@@ -77,10 +77,7 @@ test('All of the help can be read on a projector', async ({ app, page }) => {
   }
 });
 
-test('No log cell shows a part of a value, and no row of the Story is shortened', async ({
-  app,
-  page,
-}) => {
+test('No value in a log cell and no row of the Story is truncated', async ({ app, page }) => {
   await app.openEmptyRun();
   await app.advance(1000);
   for (const value of ['201', '20001', '20000000000000000001']) {
@@ -110,7 +107,7 @@ test('No log cell shows a part of a value, and no row of the Story is shortened'
   }
 });
 
-test('A client that gives up has a figure beside its bubble, at every window size', async ({
+test('A client that times out has an icon beside its bubble, at every window size', async ({
   app,
   page,
 }) => {

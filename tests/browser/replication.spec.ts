@@ -120,7 +120,7 @@ for (const [device, viewport] of Object.entries({
   laptop: { width: 1366, height: 625 },
   phone: { width: 390, height: 664 },
 })) {
-  test(`On a ${device}, nine logs of 200 entries fold instead of scrolling, and a fold opens`, async ({
+  test(`On a ${device}, nine logs of 200 entries collapse instead of scrolling, and can be expanded`, async ({
     app,
     page,
   }) => {

@@ -76,7 +76,7 @@ test.describe('In a large window', () => {
     );
   });
 
-  test('A phone says that the run is fast-forwarded', async ({ app, page }) => {
+  test('The fast-forward indicator is shown on a phone', async ({ app, page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await page.clock.install();
     await app.open('/scenario/figure-8/');
@@ -216,7 +216,7 @@ test.describe('In a large window', () => {
     await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
   });
 
-  test('The address of a half opens it, and Compare opens its comparison until Exit', async ({
+  test('A capability scenario opens from its URL, and Compare shows its comparison until Exit', async ({
     app,
     page,
   }) => {
@@ -335,7 +335,7 @@ test('At a stop of a recording, the Story shows that stop rather than the introd
   await expect(app.feed.locator('[aria-current]')).toBeInViewport({ ratio: 0.9 });
 });
 
-test('A question has an address, and leads to the stop that shows its answer', async ({
+test('A question has a URL, and links to the scenario stop that shows its answer', async ({
   app,
   page,
 }) => {
@@ -354,7 +354,7 @@ test('A question has an address, and leads to the stop that shows its answer', a
   await expect(page).toHaveURL(/scenario\/minority-leader\/$/);
 });
 
-test('A typed question gets its answer, stays above its run, and is where Exit leads', async ({
+test('A typed question is answered, stays visible above its run, and is shown again after Exit', async ({
   app,
   page,
 }) => {
@@ -389,7 +389,7 @@ for (const [language, texts, answerable, topic, offTopic, claim] of [
     /^没有完全匹配/,
   ],
 ] as const) {
-  test(`Above weak matches, the search denies only an exact match, in ${language}`, async ({
+  test(`With only weak matches, the search says that there is no exact match, in ${language}`, async ({
     app,
   }) => {
     await app.open(`/?play=no&lang=${language}`);
@@ -407,7 +407,7 @@ for (const [language, texts, answerable, topic, offTopic, claim] of [
   });
 }
 
-test('The line under the logs does not approve of a stale read', async ({ app, page }) => {
+test('The safety line under the logs reports a stale read', async ({ app, page }) => {
   await app.open('/#question=leader-read');
   await page.getByRole('button', { name: enQuestions.showMe }).click();
   await expect(page.locator('.safety-menu')).toHaveText(words.page.safety.staleRead);

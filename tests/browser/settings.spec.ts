@@ -54,7 +54,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   );
 });
 
-test('Setup is a draft: Exit leaves the run alone, and Undo takes back a new cluster', async ({
+test('Exit from Setup leaves the run unchanged, and Undo reverts a new cluster', async ({
   app,
   page,
 }) => {
@@ -129,7 +129,7 @@ test('A dot in Setup plays its run, and Exit, Escape and Back return to the draf
   await expect(five).toHaveAttribute('aria-pressed', 'true');
 });
 
-test("Setup's plot is out of use until it has caught up with the draft", async ({ app }) => {
+test('Setup’s plot is disabled until it has been recomputed for the draft', async ({ app }) => {
   await app.openEmptyRun();
   const sheet = await app.openSetup();
   const current = sheet.locator('figure:not([inert])');

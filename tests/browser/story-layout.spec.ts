@@ -14,10 +14,7 @@ const EXTREME_SIZES = [
   { width: 740, height: 340 },
 ] as const;
 
-test('A scenario opens without the panel, which comes back when asked for', async ({
-  app,
-  page,
-}) => {
+test('A scenario opens with the panel hidden, and the user can show it', async ({ app, page }) => {
   await app.open('/scenario/replication/?play=no');
   const nextStop = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
   const hide = () => page.getByRole('button', { name: tabs.hide }).click();
@@ -103,7 +100,7 @@ test('In presenter mode, Inspect opens only on request', async ({ app, page }) =
   await expect(app.panel).toContainText('S1');
 });
 
-test('The buttons of a page without its bar cover no other button', async ({ app, page }) => {
+test('With the top bar hidden, no button covers another', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?parts=stage,log');
   const bar = await boundingBoxOf(page.locator('.bar'));
   for (const button of await page.locator('.log-view > :is(button, .tabs) >> visible=true').all()) {
@@ -113,7 +110,7 @@ test('The buttons of a page without its bar cover no other button', async ({ app
   }
 });
 
-test('On an upright phone, a lesson’s three rows are high enough for a finger', async ({
+test('On a phone in portrait, a lesson’s three rows are tall enough to tap', async ({
   app,
   page,
 }) => {
@@ -124,7 +121,7 @@ test('On an upright phone, a lesson’s three rows are high enough for a finger'
     .toBeGreaterThanOrEqual(28);
 });
 
-test('On a phone on its side, a comparison shows both runs and Play, and Break it a rule', async ({
+test('On a phone in landscape, a comparison shows both runs and Play, and Break it shows a rule', async ({
   app,
   page,
 }) => {
@@ -186,7 +183,7 @@ test.describe('On a phone', () => {
   });
 });
 
-test('In class, a scenario opens with its question', async ({ app }) => {
+test('In a lecture, a scenario opens with its question', async ({ app }) => {
   await app.open('/#class=scenario/split-vote');
   await expect(app.headlineRegion).toContainText(words.scenarios.descriptions['split-vote'].watch);
 });

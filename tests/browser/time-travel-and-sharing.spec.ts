@@ -44,7 +44,7 @@ test.describe('Time travel', () => {
     await expect(app.headlineRegion).toContainText(/x ?= ?5/);
   });
 
-  test('Clicking a line of the Story or a mark on the timeline seeks to its event', async ({
+  test('Clicking a line of the Story or a timeline marker seeks to its event', async ({
     app,
     page,
   }) => {
@@ -62,7 +62,7 @@ test.describe('Time travel', () => {
     expect(await app.time()).toBe(wonAt);
   });
 
-  test('A scenario’s stops are numbered buttons, which also lead beyond the run so far', async ({
+  test('A scenario’s stops are numbered buttons, which can also seek to unplayed stops', async ({
     app,
     page,
   }) => {
@@ -247,7 +247,7 @@ test.describe('Sharing and saving', () => {
     await expect(sentenceThere).toContainText('committed</b>');
   });
 
-  test('A link leads to where the run is when it is copied, not where it was when the menu opened', async ({
+  test('A link captures the playhead when it is copied, not when the menu opened', async ({
     app,
     page,
     context,

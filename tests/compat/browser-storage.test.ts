@@ -106,7 +106,7 @@ describe('localStorage', () => {
     expect([...local]).toEqual([['raftarium.challenges', '{"two-leaders":3}']]);
   });
 
-  it('holds the lecturer’s class in its released form', () => {
+  it('holds the lecture playlist in its released form', () => {
     saveDraftPlaylist(['figure-8']);
     expect([...local]).toEqual([['raftarium.class', '["figure-8"]']]);
   });

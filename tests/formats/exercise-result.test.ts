@@ -41,7 +41,7 @@ describe('the result of an exercise', () => {
     expect(parseResultLine(formatResultLine(result))).toEqual(result);
   });
 
-  it('is marked from its logs, whatever marks it claims and whichever generator made it', () => {
+  it('is graded from its logs, regardless of its claimed score or generator version', () => {
     const tasks = [
       { ...task, ticked: ['S1', 'S2'] },
       { ...task, ticked: ['S1'] },

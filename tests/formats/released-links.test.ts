@@ -29,7 +29,7 @@ it.each(links)('the released link "%s" opens the state that it showed', async (_
   expect(raftarium.store.getState().loadNotes).toBeNull();
 });
 
-it('a link with a 40-character command opens, although the log’s form of it is longer', async () => {
+it('a link with a 40-character command opens, although its normalized form is longer', async () => {
   const command = `SET key=${'v'.repeat(32)}`;
   const timed = { at: 500, command: { do: 'request', to: 'leader', command } } as const;
   const link = await encodeRunLink({

@@ -234,7 +234,7 @@ describe('An invalid link', () => {
     ['{ "raftarium": "2", "seed": 1 }', { kind: 'quoted-version' }],
     ['```json\n{ "raftarium": 2, "seed": 1 }\n```', { kind: 'no-json', line: 1, mistake: 'fence' }],
     ['{ "raftarium": 2, "seed": 1 }\n```', { kind: 'no-json', line: 2, mistake: 'fence' }],
-  ])('is told what to remove when it is the file %j', (text, problem) => {
+  ])('gets an error that says what to remove when it contains the file %j', (text, problem) => {
     expect(parseRunFile(text, 0)).toMatchObject({ ok: false, problems: [problem] });
   });
 

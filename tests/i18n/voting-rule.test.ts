@@ -59,7 +59,7 @@ const FALSE_RULES: readonly (readonly [RegExp, ...string[]])[] = [
 ];
 
 it.for(FALSE_RULES)(
-  'No text says that a voter looks for an entry: %s',
+  'No text claims that a voter checks for a specific entry: %s',
   ([pattern, ...examples]) => {
     for (const example of examples) expect(example).toMatch(pattern);
     expect(lines.filter((line) => pattern.test(line))).toEqual([]);

@@ -101,7 +101,7 @@ it('No known bug makes the Story or a band state a miscount as a fact', () => {
   ).toEqual([]);
 });
 
-it('A band never denies a real majority', () => {
+it('A band’s label never reports a real majority as missing', () => {
   expect(
     texts.filter(({ text, hasMajority }) => hasMajority && text.endsWith('no majority')),
   ).toEqual([]);

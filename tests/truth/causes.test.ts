@@ -52,7 +52,7 @@ for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
 describe('The text about the causes of an event', () => {
   if (process.env['RUNS'] !== undefined) console.log(formatReport(checker));
 
-  it('uses only sentences that have a claim', () => {
+  it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
   });
 

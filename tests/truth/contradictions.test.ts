@@ -121,7 +121,7 @@ for (const { name, worlds } of runs()) {
   }
 }
 
-it('Every violation of the five properties has two halves', () => {
+it('Every violation of the five properties shows two conflicting actions', () => {
   expect(new Set(drawn.map(({ property }) => property))).toEqual(new Set(PAPER_SAFETY_PROPERTIES));
   expect(drawn.filter(({ rows }) => rows.length !== 2)).toEqual([]);
 });
@@ -130,7 +130,7 @@ it('Entries that a bug keeps after a conflict are not crossed out', () => {
   expect(wronglyStruck).toEqual([]);
 });
 
-it('Each half of a violation is true of the server in whose row it stands', () => {
+it('Each action shown for a violation is true of the server in that row', () => {
   expect(checker.unmatched).toEqual([]);
   expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
 });

@@ -95,7 +95,7 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
     expect(crashes).toMatchObject(crashes.map(replay));
   });
 
-  it('sums up the runs truly', () => {
+  it('summarizes the runs correctly', () => {
     const runs = trials.filter(hasCrash).map(replay);
     const wonWithin = (ms: number) =>
       runs.filter(({ successor, duration }) => successor !== null && duration <= ms).length;
@@ -144,7 +144,7 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
 });
 
 describe("Setup's plot", () => {
-  it.each([1, 2])('is right that %i servers elect no new leader', (nodes) => {
+  it.each([1, 2])('correctly reports that %i servers elect no new leader', (nodes) => {
     const successors = trialsOf({ nodes })
       .filter(hasCrash)
       .map(({ successor }) => successor);

@@ -54,7 +54,7 @@ describe.each(Object.keys(BUG_EDITS) as BugName[])('The demonstration of %s', (b
     expect(mainEventsOf(feed).items.at(-1)).toMatchObject({ event: world.events, fact: { bug } });
   });
 
-  it('waits at one faulty step, long enough to read it', () => {
+  it('pauses at one faulty step, long enough to read it', () => {
     const page = open(origin);
     const unreadMs = new Map<number, number>();
     play(page, () => {
@@ -112,7 +112,7 @@ describe('A deviation', () => {
     expect(stepTo(page, 'one vote per term', 12)).toBe(false);
   });
 
-  it('is marked in a playing Figure 8 only for the entry that is then lost', () => {
+  it('is highlighted during playback of Figure 8 only for the entry that is later lost', () => {
     const page = open({ seed: 1 });
     openScenario(page, 'figure-8-mistake');
     const times = new Set<number>();
@@ -124,7 +124,7 @@ describe('A deviation', () => {
   });
 
   // Its length depends on `RUNS`, so it has no time limit.
-  it('is true of the run, and of the same event without the edit', () => {
+  it('correctly describes the event both with and without the edit', () => {
     const untrue = new Map<string, string>();
     for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
       for (const scene of scenesOf(worlds)) {

@@ -59,7 +59,7 @@ describe.each([
 ])('The text about $name', ({ name, judge: checker }) => {
   if (process.env['RUNS'] !== undefined) console.log(`${name}: ${formatReport(checker)}`);
 
-  it('uses only sentences that have a claim', () => {
+  it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
   });
 

@@ -43,7 +43,7 @@ for (const worlds of [undisturbed, ...crashes]) {
 }
 
 describe('The greeting, with a crash of the leader after any event,', () => {
-  it('uses every sentence that has a claim, and no other', () => {
+  it('uses exactly the sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
@@ -52,7 +52,7 @@ describe('The greeting, with a crash of the leader after any event,', () => {
     expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 
-  it('always reaches its answer', () => {
+  it('always reaches its final explanation', () => {
     const ends = crashes.map((worlds) => stepIn([...scenesOf(worlds)].at(-1)!).kind);
     expect(new Set(ends)).toEqual(new Set(['answer']));
   });

@@ -56,7 +56,7 @@ describe.each([
     expect(new Set(logsOf(page))).toEqual(new Set(['11144556668']));
   });
 
-  it('a leader commits the typed entries of its own term', async () => {
+  it('a leader commits the initial entries from its own term', async () => {
     const text =
       'S1 (leader, term 5): 1 1 2 4 4 5 5\nS2: 1 1 2 4 4 5\nS3: 1 1 2\nS4: 1 1 2 3 3 3\nS5: 1 1 2 4 4';
     const { question } = parseLogs(text) as { question: LogQuestion };
@@ -72,7 +72,7 @@ describe.each([
 });
 
 describe('A run that starts with a leader', () => {
-  it('has the typed state before any message, and keeps it in a link', async () => {
+  it('has the user’s initial state before any message, and keeps it in a link', async () => {
     const three = { minLength: 3, maxLength: 3 };
     const log = fc.constantFrom(...logsFromDigits('|1|11|12|122|13|113'));
     const questions = fc

@@ -35,14 +35,14 @@ const marksOf = ({ beat }: AppState) => beat?.events.flatMap(({ marks }) => mark
 const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number }) => number);
 
 describe.each(LESSON_NAMES)('In the lesson "%s"', (name) => {
-  it('each step names its subject, and has a result if it plays', async () => {
+  it('each step has a highlight target, and a result if it plays', async () => {
     const steps = await playSteps(name);
     const withPicture = steps.filter(({ step }) => !step.points && !step.figure);
     expect(numbersOf(withPicture.filter(({ step }) => !step.about))).toEqual([]);
     expect(numbersOf(steps.filter(({ step, plays }) => plays && !step.seen))).toEqual([]);
   });
 
-  it('each named entry and event is in the picture', async () => {
+  it('each highlighted entry and event is visible', async () => {
     const missing = (await playSteps(name)).filter(({ step, before, after }) =>
       (
         [
@@ -59,7 +59,7 @@ describe.each(LESSON_NAMES)('In the lesson "%s"', (name) => {
     expect(numbersOf(missing)).toEqual([]);
   });
 
-  it('no open question has a tick or a cross', async () => {
+  it('no tick or cross is shown while a question is unanswered', async () => {
     const questions = (await playSteps(name)).filter(({ step }) => step.answers && !step.figure);
     const revealing = questions.filter(({ before }) =>
       marksOf(before).some(({ kind }) => kind === 'count' || kind === 'compare'),
@@ -68,7 +68,7 @@ describe.each(LESSON_NAMES)('In the lesson "%s"', (name) => {
   });
 });
 
-it('The question about three copies of x = 2 marks those copies, and then their overwrite', async () => {
+it('The question about three copies of x = 2 highlights those copies, and then their overwrite', async () => {
   const { before, after } = (await playSteps('own-term'))[6]!;
   expect(marksOf(before)).toEqual(
     ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),

@@ -226,7 +226,7 @@ it('Every sentence about possibility and votes is true of its question', () => {
   expect([...unseen]).toEqual([]);
 });
 
-it('A winner whose voters are in much higher terms is told to reach them', () => {
+it('The answer says which term a winner must reach if its voters have much higher terms', () => {
   const question = questionOf('1|1|1|12|12|currentTerms 30 30 18 18 18|crashed S3');
   const phrases = describeLogs.logHeadlinePhrases(question, answerLogQuestion(question));
   expect(phrases.at(-1)).toEqual({
@@ -331,7 +331,7 @@ it('The sentences about a range of entries are true of each entry in it', () => 
   expect(seen).toEqual(known);
 });
 
-it('Following the sentences about the rounds leads to the logs', () => {
+it('Replaying the described rounds produces the given logs', () => {
   for (const { question, answer } of POSSIBLE) {
     const empty = question.logs.map(() => []);
     const rounds = withLogsBefore(empty.length, answer.rounds).map(([before, round]) => {

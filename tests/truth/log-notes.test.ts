@@ -15,7 +15,7 @@ it.each([
   ['[[1,1],[1,2],[1,2]]', 'a log with two entries', '1 1 | 1 2 | 1 2'],
   ['|1|1|2', 'adding an empty log', '- | 1 | 1 | 2'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
-])('the note on %j names the reading that was taken', (text, claim, logs) => {
+])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
   const notes = 'notes' in parsed ? parsed.notes : [];
   expect(formatPhrases(enLogAnswers, notes.map(logNotePhrase))).toContain(claim);
@@ -25,7 +25,7 @@ it.each([
 it.each([
   ['index: 1 2 3\n1 2\n1', '1 2 | 1 | -'],
   ['index 1 2\n1: 3\n2: 3\n3:', '3 | 3 | -'],
-])('following a note, as in %j, gives the other reading', (text, logs) => {
+])('following a note’s advice, as in %j, gives the other interpretation', (text, logs) => {
   expect(formatLogs(questionOf(text))).toBe(logs);
 });
 
@@ -37,7 +37,7 @@ it.each([
   ["logs = {'s1': [1, 1, 2], 's2': [1, 1], 's3': [1, 3]}", 'has code', '含有代码'],
   ['S1: 1 -> 1 -> 2', '“->” was not understood', '无法理解“->”'],
   ['| Server | currentTerm | Log |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
-])('the refusal of %j names its cause', (text, english, chinese) => {
+])('the error for %j names its cause', (text, english, chinese) => {
   const parsed = parseLogs(text);
   const phrases =
     'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];

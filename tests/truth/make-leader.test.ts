@@ -173,7 +173,7 @@ describe('Make leader', () => {
     expect(commandsOf(page)).toEqual(['transfer']);
   });
 
-  it('leaves a playing run playing', () => {
+  it('does not pause playback', () => {
     const page = open(LAGGING);
     page.play();
     page.makeLeader('S3');

@@ -142,7 +142,7 @@ describe('The label of a message', () => {
     expect([...failures.values()]).toEqual([]);
   });
 
-  it('appears in at least one run, unless it takes a real server', () => {
+  it('appears in at least one run, unless it requires a real server', () => {
     expect(Object.keys(CLAIMS).filter((key) => !used.has(key))).toEqual(['unreadable']);
   });
 });

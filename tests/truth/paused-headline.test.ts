@@ -68,12 +68,12 @@ describe('The paused headline', () => {
     expect([...headlines].filter(repeatsSentence)).toEqual([]);
   });
 
-  it('does not deny progress at a new copy, which may commit its entry', () => {
+  it('does not claim a lack of progress when a new copy may commit its entry', () => {
     const pattern = situationPattern('no-majority');
     expect([...titlesWhenStoring].filter((title) => pattern.test(title))).toEqual([]);
   });
 
-  it('has a claim for each brief sentence, and uses each', () => {
+  it('has a truth check for each brief sentence, and uses each sentence', () => {
     expect(checker.unmatched).toEqual([]);
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });

@@ -80,7 +80,7 @@ const kept = outcomePattern('committed-kept');
 
 describe('The headline of a playing run', () => {
   it.each(['with-snapshots', 'leader-crash', 'partition'] as const)(
-    'agrees with the picture in every frame of the run of the scenario %s',
+    'matches the diagrams in every frame of the scenario %s',
     (name) => {
       const raftarium = createRaftarium(loadScenario(name).run.origin, returningVisitorPreferences);
       expect(watch(raftarium, 40_000).length).toBeGreaterThan(3);
@@ -110,20 +110,25 @@ describe('The headline of a playing run', () => {
   it.each([
     ['S1', 'older-write-committed'],
     ['S4', 'older-write-lost'],
-  ] as const)('gives the fate of an entry on two of five servers after %s wins', (winner, text) => {
-    const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
-    for (const commands of [
-      [timeOut('S3')],
-      [{ do: 'partition', groups: [['S1', 'S3']] }, write],
-      [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
-    ] as const) {
-      raftarium.dispatchAll(commands);
-      raftarium.seekBy(60);
-    }
-    raftarium.seekBy(200);
-    raftarium.dispatch({ ...write, command: 'SET z = 4' });
-    expect(watch(raftarium, 30_000).at(-1)).toMatch(sideEffectPattern(text, { command: 'z = 3' }));
-  });
+  ] as const)(
+    'says what happens to an entry on two of five servers after %s wins',
+    (winner, text) => {
+      const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+      for (const commands of [
+        [timeOut('S3')],
+        [{ do: 'partition', groups: [['S1', 'S3']] }, write],
+        [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
+      ] as const) {
+        raftarium.dispatchAll(commands);
+        raftarium.seekBy(60);
+      }
+      raftarium.seekBy(200);
+      raftarium.dispatch({ ...write, command: 'SET z = 4' });
+      expect(watch(raftarium, 30_000).at(-1)).toMatch(
+        sideEffectPattern(text, { command: 'z = 3' }),
+      );
+    },
+  );
 
   it('does not call an entry safe after a server that confirmed it was wiped', () => {
     const raftarium = openingRunAt(1000);
@@ -145,7 +150,7 @@ describe('The headline of a playing run', () => {
     expect(watch(raftarium, 100)[0]).toMatch(actionPattern('user-killed-leader', { nodes: 'S3' }));
   });
 
-  it('rests on the outcome of a crash, a request and a restart', () => {
+  it('keeps showing the outcome of a crash, a request and a restart', () => {
     const raftarium = openingRunAt(1000);
     expect(restAfter(raftarium, crash('S1'))).toMatch(
       outcomePattern('still-leads', { leader: 'S3' }),
@@ -187,7 +192,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it('does not say that nothing was lost after wiped disks lost it', () => {
+  it('does not claim that nothing was lost after wiped disks lost an entry', () => {
     const raftarium = openingRunAt(1000);
     raftarium.dispatch(crash('S3'));
     for (const node of ['S1', 'S2']) {

@@ -120,7 +120,7 @@ const changesBetween = (before: World, after: World) =>
 
 describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare) => {
   it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
-    'explains, highlights and retraces every press with seed %i',
+    'explains, highlights and can reverse every step with seed %i',
     (seed) => {
       const capabilities = seed % 2 === 0 ? [] : randomCapabilities(createRandom(seed));
       const page = createRaftarium(

@@ -71,7 +71,7 @@ describe('A stop that is opened directly', () => {
       /S\d[^.]* steps down|makes S\d step down/,
       (picture) => hasMark(picture, 'crown'),
     ],
-  ])('shows %s if its text tells of one', (_, pattern, isShown) => {
+  ])('shows %s if its text mentions one', (_, pattern, isShown) => {
     const telling = pictures.filter(({ text }) => pattern.test(text));
     expect(telling.length).toBeGreaterThan(0);
     expect(telling.filter((picture) => !isShown(picture)).map(({ place }) => place)).toEqual([]);

@@ -43,7 +43,7 @@ beforeAll(() => {
 }, 0);
 
 describe.each(sources)('The text about $name', ({ checker }) => {
-  it('uses only sentences that have a claim', () => {
+  it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
   });
 

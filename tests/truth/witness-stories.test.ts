@@ -248,8 +248,8 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ['different terms', { logs: logsOf('12|12|1|1|'), currentTerms: [2, 4, 2, 1, 0], leader: 0 }],
 ];
 
-describe('the story of a history', () => {
-  it('plays any rounds, with true stops', () => {
+describe('the scenario that shows how given logs can occur', () => {
+  it('plays any rounds, with correct text at each stop', () => {
     fc.assert(
       fc.property(randomHistory, ({ logs, rounds }) => {
         expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
@@ -307,7 +307,7 @@ describe.each<[string, LogQuestion]>([
     { logs: logsOf('1122224|1113|11222|1|112222'), currentTerms: 4, leader: 0 },
   ],
   ['logs in which a leader has to push others back', { logs: logsOf('1|114|114|13|222') }],
-])('the story of a future of %s', (_, question) => {
+])('the scenario that continues from %s', (_, question) => {
   const answer = answerOf(question);
 
   /** Returns the world at the end. */

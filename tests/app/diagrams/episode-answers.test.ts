@@ -107,18 +107,21 @@ function dialogueOf(page: Raftarium, kind: string): string {
   return `${question}\n${textOf(page)}`;
 }
 
-describe.each([true, false])('A question (cells show commands: %s)', (cellsShowCommands) => {
-  it.each(Object.entries(DIALOGUES))('is answered in its own terms: %s', (kind, runs) => {
-    for (const [openRun, pattern] of runs) {
-      const page = openRun();
-      page.store.setState({ cellsShowCommands });
-      expect(dialogueOf(page, kind)).toMatch(pattern);
-    }
-  });
-});
+describe.each([true, false])(
+  'A headline’s question (cells show commands: %s)',
+  (cellsShowCommands) => {
+    it.each(Object.entries(DIALOGUES))('is followed by a matching answer: %s', (kind, runs) => {
+      for (const [openRun, pattern] of runs) {
+        const page = openRun();
+        page.store.setState({ cellsShowCommands });
+        expect(dialogueOf(page, kind)).toMatch(pattern);
+      }
+    });
+  },
+);
 
 describe('A run that starts from given logs', () => {
-  it('opens on the leader when a server is down from the start', () => {
+  it('opens with a headline about the leader when a server is down from the start', () => {
     const page = continued('12|1|1', { crashed: [2] });
     page.stepEvent();
     expect(page.playhead().moment.world.servers[2]?.status).toBe('down');
@@ -150,7 +153,7 @@ describe('A client that gives up', () => {
   it.each([
     [1010, true],
     [500, false],
-  ])('is called unaware of a commit after %i ms: %s', (ms, isUnaware) => {
+  ])('is described as unaware of a commit after %i ms: %s', (ms, isUnaware) => {
     const page = stuckWrite();
     page.seekBy(ms);
     page.dispatch({ do: 'restart', node: 'S1' });
@@ -209,7 +212,7 @@ describe('The cause of elections', () => {
     expect(stepTo(page, 'election-started')).toContain('Heartbeats come every 400 ms');
   });
 
-  it('stays after the server that forced one has caught up', () => {
+  it('stays in the headline after the server that forced an election has caught up', () => {
     const page = start({
       before: [{ do: 'partition', groups: [['S1']] }, send('SET x = 5')],
       actions: [{ do: 'heal-all' }],

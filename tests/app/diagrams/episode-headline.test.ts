@@ -67,11 +67,14 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
 };
 
 describe('The headline of a playing run', () => {
-  it.each(Object.entries(EPISODE_RUNS))('follows one episode: %s', (name, run) => {
-    expect(titlesOf(run)).toEqual(matching(TITLES[name as keyof typeof TITLES]));
-  });
+  it.each(Object.entries(EPISODE_RUNS))(
+    'shows the expected sequence of titles: %s',
+    (name, run) => {
+      expect(titlesOf(run)).toEqual(matching(TITLES[name as keyof typeof TITLES]));
+    },
+  );
 
-  it('keeps its question during the beat that decides it', () => {
+  it('keeps its question until the deciding event’s animation ends', () => {
     const { reader } = startEpisode(EPISODE_RUNS.write, en);
     reader.watch(10_000, ({ beat }) => beat?.latest.fact.kind === 'committed');
     expect(reader.titles).toHaveLength(1);

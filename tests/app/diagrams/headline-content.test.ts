@@ -53,7 +53,7 @@ describe('The headline', () => {
     expect(`${title} ${why}`).toMatch(factPattern(other));
   });
 
-  it('explains a delayed message and a refused request without turning to another subject', () => {
+  it('stays on topic when it explains a delayed message or a refused request', () => {
     const cut = applyUserCommand(firstLeaderMoment(), { do: 'partition', groups: [['S1']] });
     const exchange = cut.world.exchanges.find(isInFlight)?.id ?? 0;
     const delayed = applyUserCommand(cut, { do: 'delay', exchange, by: 50 });

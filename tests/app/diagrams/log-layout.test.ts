@@ -69,7 +69,7 @@ describe('The columns of the logs', () => {
     );
   });
 
-  it('never fold a pinned entry', () => {
+  it('never collapse a pinned entry', () => {
     fc.assert(
       fc.property(cases, fc.option(fc.nat(60)), ({ outline, width, em }, opened) => {
         const columns = layOutColumns(outline, width, em, opened);
@@ -79,7 +79,7 @@ describe('The columns of the logs', () => {
     );
   });
 
-  it('fold only when the cells cannot shrink further', () => {
+  it('collapse entries only when the cells cannot shrink further', () => {
     fc.assert(
       fc.property(cases, ({ outline, width, em }) => {
         const fits = outline.length * CELL_WIDTH_EM.min * em < width;
@@ -100,7 +100,7 @@ describe('The columns of the logs', () => {
     );
   });
 
-  it('show the first entries of any fold that is opened', () => {
+  it('show the first entries of a collapsed range when it is expanded', () => {
     fc.assert(
       fc.property(cases, ({ outline, width, em }) => {
         for (const { from } of foldsOf(layOutColumns(outline, width, em))) {
@@ -193,7 +193,7 @@ it('A repair lasts from the restart of a follower that is behind until the leade
 });
 
 it.each([true, false])(
-  'A picture folds entries until the newest command fits (tall: %s)',
+  'A picture collapses entries until the newest command fits (tall: %s)',
   (isTall) => {
     const empty = withLog([]);
     const log = Log.of(repeat(1, 30).map((term, i) => ({ term, command: `SET x = ${i + 1}` })));

@@ -28,7 +28,7 @@ function bandStartsOf(current: Sides, next: Sides): readonly number[] {
   return partitionBarrierBoxes(spans, layout, x).map((band) => band.x);
 }
 
-it('Any two sides at the playhead have one band, whichever other partition is in view', () => {
+it('The current partition is drawn as exactly one band, whichever other partition is visible', () => {
   const all = range(1, 31).map((bits) => against(IDS.filter((_, i) => (bits >> i) % 2 === 1)));
   for (const starts of cross(all, all, bandStartsOf))
     expect(starts.filter((start) => start === 0)).toHaveLength(1);

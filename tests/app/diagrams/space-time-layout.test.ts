@@ -132,7 +132,7 @@ describe('Labels in the space-time diagram', () => {
     expect(labelCount).toBeGreaterThan(1000);
   });
 
-  it('of a message keep away from the glyphs of other messages', () => {
+  it('of a message avoid the glyphs of other messages', () => {
     for (const {
       picture: { flights },
       layout,
@@ -151,7 +151,7 @@ describe('Labels in the space-time diagram', () => {
     }
   });
 
-  it('stay whole while the picture slides to the left', () => {
+  it('are not clipped while the diagram scrolls left', () => {
     const layout = layOutSpaceTime(['S1', 'S2', 'S3'], { width: 700, height: 370 }, 14);
     const run = runOf(3);
     const words = { ...loadedWords('en'), spaceTime: spaceTimeWords.en };
@@ -170,7 +170,7 @@ describe('Labels in the space-time diagram', () => {
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
   });
 
-  it('of a new leader stand above its time as leader, not as candidate', () => {
+  it('of a new leader appear above its period as leader, not as candidate', () => {
     let labelCount = 0;
     for (const { picture, what } of pictures()) {
       const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
@@ -256,7 +256,7 @@ function drawFive(agenda: Agenda, time: number, reached?: number): Omit<Drawn, '
 }
 
 describe('Faults in the space-time diagram', () => {
-  it('label a partition only with words that fit into the part that the run has reached', () => {
+  it('shorten or omit a partition’s label to fit the elapsed part of its band', () => {
     const groups = [
       ['S1', 'S2'],
       ['S3', 'S4', 'S5'],

@@ -28,7 +28,7 @@ describe.each([
 ] as const)('A 2:2 vote with the fifth server %s', (_, fault) => {
   const sentence = situationPattern('split-without', { without: 'S5', term: 1 });
 
-  it('is split in the headline and the tallies of a step', () => {
+  it('is shown as split in the headline and tallies when stepping', () => {
     const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
     page.stepOver(1);
     const state = page.store.getState();
@@ -39,7 +39,7 @@ describe.each([
     ]);
   });
 
-  it('is split in the playing headline', () => {
+  it('is shown as split in the headline during playback', () => {
     const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
     page.play();
     const reader = new Reader(page, en);

@@ -39,7 +39,7 @@ const playTo = (raftarium: Raftarium, step: GreetingStep['kind']) =>
 
 const suggestionOf = ({ store }: Raftarium) => suggestedAction(store.getState());
 
-describe('The greeting', () => {
+describe('The first-visit introduction', () => {
   it('opens one or two seconds before the first timeout', () => {
     const raftarium = openAsNewcomer();
     const realMs = playUntil(raftarium, () => raftarium.playhead().moment.world.events > 0);
@@ -64,7 +64,7 @@ describe('The greeting', () => {
     expect(stepOf(raftarium)).toBe('question');
   });
 
-  it('follows the crash to its answer, and ends with the next action', () => {
+  it('explains the crash and its outcome, and ends with the next action', () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     raftarium.dispatch(CRASH_LEADER);
@@ -75,7 +75,7 @@ describe('The greeting', () => {
     expect(stepOf(raftarium)).toBeNull();
   });
 
-  it('answers an early crash too, and then asks for a write', () => {
+  it('also explains an early crash, and then asks for a write', () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'write');
     raftarium.dispatch(CRASH_LEADER);

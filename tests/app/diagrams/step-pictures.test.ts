@@ -131,7 +131,7 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
     expect(jumps).toEqual([]);
   });
 
-  it('no leaving message covers it, a disc or a text', () => {
+  it('no outgoing message covers that message, a server or any text', () => {
     const faulty = eventsWhere(({ causes, effects, obstacles }) =>
       cross(causes, effects).some(
         ([cause, { box }]) =>
@@ -142,7 +142,7 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
     expect(faulty).toEqual([]);
   });
 
-  it('no label covers a disc, a text, a message of the step or the other label', () => {
+  it('no label covers a server, any text, a message of the step or the other label', () => {
     const faulty = eventsWhere(({ causes, effects, labels, obstacles }) =>
       labels.some(
         ({ box }) =>

@@ -26,13 +26,16 @@ it.each([
 it.each([
   [5.5, 10.5],
   [4.5, 0],
-])('At nextIndex, a slot of %s em keeps the whole text, and spares %s px', (slotEm, spared) => {
-  const columns = layOutColumns(
-    { length: 6, compacted: 0, pinned: [], breaks: [] },
-    6 * slotEm * EM,
-    EM,
-  );
-  const next = strike!.index;
-  const [placed] = layOutStruckEntries(strike!, next, { columns, isTall: true, em: EM, next });
-  expect(placed).toMatchObject({ text: 'x=2 t2', spared });
-});
+])(
+  'At nextIndex, a struck-out entry in a slot of %s em keeps its text and leaves %s px free',
+  (slotEm, spared) => {
+    const columns = layOutColumns(
+      { length: 6, compacted: 0, pinned: [], breaks: [] },
+      6 * slotEm * EM,
+      EM,
+    );
+    const next = strike!.index;
+    const [placed] = layOutStruckEntries(strike!, next, { columns, isTall: true, em: EM, next });
+    expect(placed).toMatchObject({ text: 'x=2 t2', spared });
+  },
+);

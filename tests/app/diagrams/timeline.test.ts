@@ -77,7 +77,7 @@ describe('The band of terms', () => {
     expect(segments.map(({ kind }) => kind)).toEqual(['leaderless', 'election', 'led']);
   });
 
-  it('names a term once, on its election until the leader’s part has room', () => {
+  it('labels a term once, on its election segment until the leader’s segment is wide enough', () => {
     const segments = [
       { kind: 'leaderless', term: 0, isNewCluster: false, x: 0, until: 100 },
       { kind: 'election', term: 1, x: 100, until: 300 },
@@ -110,7 +110,7 @@ describe('The band of terms', () => {
     }
   });
 
-  it('shortens a label, and leaves it out if the run has not made room for it yet', () => {
+  it('shortens or omits a label while its segment is too narrow', () => {
     const segment = { kind: 'led', term: 2, leader: 'S1', x: 0, until: 500 } as const;
     expect(
       [500, 80, 30].map((end) => termSegmentLabels([segment], () => end, 12, en)[0]?.text ?? null),
@@ -243,7 +243,7 @@ function overlapping(labels: readonly PlacedText[]): readonly PlacedText[] {
 const request = (at: number) =>
   ({ at, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${at}` } }) as const;
 
-describe('The marks under the band', () => {
+describe('The timeline’s markers', () => {
   it('have labels that overlap neither each other, the times nor an edge', () => {
     fc.assert(
       fc.property(anyItems(anyEvent, 80), (items) => {
@@ -258,7 +258,7 @@ describe('The marks under the band', () => {
     );
   });
 
-  it('keep a crash and its label among thousands of requests, and word only the placed ones', () => {
+  it('keep a crash and its label among thousands of requests, and format labels only when visible', () => {
     const items = upTo(END_MS).map((at) =>
       at === 1234 ? eventAt(at, 'crash', 'S1 crashes') : eventAt(at, 'request', 'x=1 sent'),
     );

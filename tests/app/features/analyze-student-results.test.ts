@@ -85,7 +85,7 @@ it('Answers use the texts in the result line, and fall back to numbers when it h
   ]);
 });
 
-it('The spreadsheet has all answers, and then the correct answer and the mark for each choice', () => {
+it('The spreadsheet has all answers, and then the correct answer and the score for each choice', () => {
   const { check } = enLessonUi;
   const changes: Partial<LessonResult>[] = [
     { first: [1, 2], wrote: [['Why?', 'Because']] },

@@ -51,7 +51,7 @@ it('Capabilities and initial members survive a new seed', () => {
   expect({ capabilities: world.capabilities, ...initialMembersOf(world) }).toEqual(cluster);
 });
 
-it('A comparison holds the run until Exit, and ends when another run opens', () => {
+it('A comparison suspends the run until Exit, and ends when another run opens', () => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   raftarium.play();
   raftarium.setPresenting(true);

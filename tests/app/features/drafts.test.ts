@@ -48,7 +48,7 @@ it('An embed neither reads nor changes the drafts of its tab', () => {
   expect([embed, loadPage()].map(({ drafts }) => drafts.read(NOTE))).toEqual(['embed', 'page']);
 });
 
-it('The lessons of two tabs both outlast them', () => {
+it('Lesson drafts from two tabs both survive when the tabs are closed', () => {
   const shared = new Map<string, string>();
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => shared.get(key),
@@ -67,7 +67,7 @@ it('The lessons of two tabs both outlast them', () => {
   vi.unstubAllGlobals();
 });
 
-it('gives an old tab the lesson as another tab has continued it, also after a reload', () => {
+it('loads another tab’s newer lesson draft in an old tab, also after a reload', () => {
   vi.stubGlobal('localStorage', new MemoryStorage());
   const [old, oldSession] = [loadPage().drafts, sessionStorage];
   old.write(LESSON_DRAFT, 'begun');
@@ -113,7 +113,7 @@ it.each<[DraftKey<unknown>, unknown, unknown]>([
   expect(loadPage().drafts.read(key)).toBeUndefined();
 });
 
-it('A damaged lesson counts as no draft', () => {
+it('A corrupt lesson draft is ignored', () => {
   loadPage().drafts.write(LESSON_DRAFT, '{"steps":');
   expect(findClosedLessonDraft(loadPage())).toBeUndefined();
 });

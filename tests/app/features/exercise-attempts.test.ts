@@ -36,7 +36,7 @@ describe('an attempt at an exercise', () => {
     expect(finishAttempt(inOtherTab, 9)).toEqual(finished);
   });
 
-  it('keeps the ticks of another tab', () => {
+  it('keeps the answers selected in another tab', () => {
     stubStorage();
     const inBothTabs = start('Ann');
     saveTicks(inBothTabs, 0, ['S2']);

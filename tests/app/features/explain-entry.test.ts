@@ -8,7 +8,7 @@ import { createRaftarium } from '../../../src/app/store/store.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
-it.each([0, 5])('Every entry from a given disk is explained after %i events', (events) => {
+it.each([0, 5])('Every entry from an initial disk is explained after %i events', (events) => {
   const raftarium = createRaftarium(
     loadScenario('figure-7').run.origin,
     returningVisitorPreferences,

@@ -59,12 +59,15 @@ describe('The search', () => {
     expect([search(question).isAnswered, search(keywords).isAnswered]).toEqual([true, true]);
   });
 
-  it.each(['en', 'zh'] as const)('puts each question first when it is typed in %s', (language) => {
-    const { questions } = questionWords[language];
-    expect(QUESTION_NAMES.flatMap((name) => subjects(questions[name].question, 1))).toEqual(
-      QUESTION_NAMES.map((name) => `question/${name}`),
-    );
-  });
+  it.each(['en', 'zh'] as const)(
+    'ranks each question first when its text is typed in %s',
+    (language) => {
+      const { questions } = questionWords[language];
+      expect(QUESTION_NAMES.flatMap((name) => subjects(questions[name].question, 1))).toEqual(
+        QUESTION_NAMES.map((name) => `question/${name}`),
+      );
+    },
+  );
 
   it.each([
     ['what is raft', 'question/raft'],
@@ -100,13 +103,13 @@ describe('The search', () => {
     'How does multi-raft sharding work?',
     'How do I encrypt traffic between nodes?',
     'multi-raft 如何分片',
-  ])('has no answer to “%s”, but a few near topics', (query) => {
+  ])('has no answer to “%s”, but suggests related topics', (query) => {
     const { isAnswered, entries } = search(query);
     expect(isAnswered).toBe(false);
     expect([1, 2, 3]).toContain(entries.length);
   });
 
-  it('leads to the stop that has the words, and lists its scenario once', () => {
+  it('links to the scenario stop with the matching text, and lists its scenario once', () => {
     const found = search('queued messages').entries.filter(
       ({ subject }) => subject === 'scenario/frozen-leader',
     );

@@ -40,20 +40,23 @@ it('Each question opens the stop that shows its answer', () => {
   expect(lines).toMatchSnapshot();
 });
 
-it.each(SHOWN_QUESTIONS)('The question "%s" stays with its run, and Exit returns to it', (name) => {
-  const raftarium = newPage();
-  const { getState } = raftarium.store;
-  const ownRun = raftarium.run();
-  showAnswer(raftarium, 'raft');
-  raftarium.toggleSheet('scenarios');
-  showAnswer(raftarium, name);
-  expect([getState().sheet, demonstratedQuestion(getState())]).toEqual([null, name]);
-  raftarium.exit();
-  expect(coverHashOf(getState())).toBe(`#question=${name}`);
-  expect(raftarium.run()).toBe(ownRun);
-});
+it.each(SHOWN_QUESTIONS)(
+  'The question "%s" stays visible during its demonstration, and Exit returns to it',
+  (name) => {
+    const raftarium = newPage();
+    const { getState } = raftarium.store;
+    const ownRun = raftarium.run();
+    showAnswer(raftarium, 'raft');
+    raftarium.toggleSheet('scenarios');
+    showAnswer(raftarium, name);
+    expect([getState().sheet, demonstratedQuestion(getState())]).toEqual([null, name]);
+    raftarium.exit();
+    expect(coverHashOf(getState())).toBe(`#question=${name}`);
+    expect(raftarium.run()).toBe(ownRun);
+  },
+);
 
-it('A question has an address while its answer is shown', () => {
+it('A question has its own URL while its answer is shown', () => {
   const raftarium = newPage();
   expect(openQuestionByName(raftarium, 'paxos')).toBe(true);
   expect(coverHashOf(raftarium.store.getState())).toBe('#question=paxos');

@@ -212,7 +212,7 @@ describe('A lecture', () => {
     },
   );
 
-  it('ends a partition that is being chosen at the next step', async () => {
+  it('cancels the partition tool at the next step', async () => {
     const raftarium = newPage();
     await openLectureFromHash(raftarium, '#class=scenario/figure-8');
     startPartitionTool(raftarium);

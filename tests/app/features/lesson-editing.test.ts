@@ -118,7 +118,7 @@ it('A step carries out the action on its button and no other, in any run and aft
   fc.assert(property, { seed: 1, numRuns: 100 });
 });
 
-it('Removing a step of a written lesson leaves the other buttons their commands, in file version 4', () => {
+it('Removing a lesson step keeps the commands of the other buttons, in file version 4', () => {
   const agenda = ['S1', 'S2', 'S3'].map((node, i) => ({ at: 400 + i, do: 'kill', node }));
   const read = parseScenario({
     raftarium: 1,
@@ -150,7 +150,7 @@ function askAfterCrash(eventsBack: number): Raftarium {
 it.each([
   ['the newest moment', 0],
   ['a moment between two actions of one pause', 1],
-])('A question about %s begins exactly there, and plays until its outcome', (_, eventsBack) => {
+])('A question about %s starts at that moment, and plays until its outcome', (_, eventsBack) => {
   const raftarium = askAfterCrash(eventsBack);
   const part = sharedParts(raftarium)[0]!;
   expect(cachedStepRanges(part)).toMatchObject([

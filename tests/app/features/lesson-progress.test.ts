@@ -181,7 +181,7 @@ describe('A built-in lesson that was rewritten', () => {
     expect(page.loadLessonProgress(second).done).toBe(false);
   });
 
-  it('begins anew if it was unfinished, while a link to the old version resumes', async () => {
+  it('restarts if it was unfinished, while a link to the old version resumes', async () => {
     const page = await loadPageWith(storage);
     const subject = rewritten('only-once');
     const { step, done, answers } = page.loadLessonProgress(subject);
@@ -221,7 +221,7 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
     [{ 'one-two': { step: 10, began: 1, done: false, answers: { 0: 1 } } }, false],
     [{ [title]: { step: 12, began: 1, first: { 2: 1 } } }, true],
     [{ [title]: { step: 10, began: 1, first: { 2: 1 } } }, false],
-  ])('opens at its first step and keeps its tick with %j', async (storage, done) => {
+  ])('opens at its first step and stays marked as finished with %j', async (storage, done) => {
     const page = await loadPageWith(JSON.stringify(storage));
     expect(page.loadLessonProgress(subject)).toMatchObject({ step: 0, done });
   });
@@ -243,7 +243,7 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
 describe.each([
   ['leader', 'Choosing a leader', 7, 1, 'No, the waits are too similar'],
   ['leader-dies', 'The leader crashes', 2, 0, 'Ask for the value of x'],
-])('The lesson %s, in which a key was corrected', (name, title, id, key, text) => {
+])('The lesson %s, whose answer key was corrected', (name, title, id, key, text) => {
   const subject = readLesson(`lessons/${name}`);
 
   it.each([name, title])('stays finished if it was saved as “%s”', async (about) => {
@@ -251,7 +251,7 @@ describe.each([
     expect(page.loadLessonProgress(subject)).toMatchObject({ step: 0, done: true });
   });
 
-  it('shows an earlier result with the answer and the mark of its time', async () => {
+  it('shows an earlier result with its original answer and score', async () => {
     const page = await loadPageWith('{}');
     const right = Array.from({ length: id + 1 }, (_, i) => (i === id ? key : null));
     const old = { about: name, first: right, right, minutes: 5, who: 'Ada', word: '', run: null };

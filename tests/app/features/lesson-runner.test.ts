@@ -235,7 +235,7 @@ const finish = (subject: RunSubject) =>
   saveCurrentStep(subject, countLessonSteps(subject.lesson!) - 1);
 
 describe('A course test', () => {
-  it('is due only when all lessons are finished, and is then one that was not taken yet', () => {
+  it('is offered only after all lessons are finished, in a version not taken yet', () => {
     const all = ['one-two', 'majority'].map(readLesson);
     const courseTests = ['../tests/test-a', '../tests/test-b'].map(readLesson);
     for (const subject of [...all, ...courseTests]) resetLessonProgress(subject);

@@ -114,7 +114,7 @@ describe('Input that is not a log', () => {
     expect(findInputProblem(withRowText(start, 1, text))).toMatchObject({ kind: 'not-a-term' });
   });
 
-  it('keeps a dash at the end until the row is left', () => {
+  it('keeps a trailing dash until the row loses focus', () => {
     const input = withRowText(start, 1, '1 1 -');
     expect([input.drafts[1], input.question.logs[1]]).toEqual(['1 1 -', [1, 1]]);
     expect(withFinishedRow(input, 1).drafts[1]).toBeUndefined();
@@ -164,8 +164,8 @@ describe('Editing a question', () => {
   });
 });
 
-describe('The address of the sheet', () => {
-  it('opens the question that it was made from', () => {
+describe('The URL of the log questions screen', () => {
+  it('restores the question that it encodes', () => {
     const hash = '#logs=1,12/-/1&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
     const question = {
       logs: [[1, 12], [], [1]],
@@ -216,7 +216,7 @@ describe('The address of the sheet', () => {
   });
 });
 
-describe('The sheet', () => {
+describe('The log questions screen', () => {
   it('opens with an example when the run’s logs agree', () => {
     const raftarium = openPage();
     openLogSheetForRun(raftarium);
@@ -232,22 +232,19 @@ describe('The sheet', () => {
     expect(sheetOf(raftarium)?.question).toEqual(question);
   });
 
-  it.each([false, true])(
-    'comes back as it was after Show how (presenting: %s)',
-    async (presenting) => {
-      const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
-      const raftarium = openPage(sheet);
-      const freePlay = raftarium.run();
-      raftarium.setPresenting(presenting);
-      await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
-      expect(modeOf(raftarium)).toBe('demonstration');
-      raftarium.exit();
-      expect(sheetOf(raftarium)).toBe(sheet);
-      expect(raftarium.run()).toBe(freePlay);
-    },
-  );
+  it.each([false, true])('is restored after Show how (presenting: %s)', async (presenting) => {
+    const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
+    const raftarium = openPage(sheet);
+    const freePlay = raftarium.run();
+    raftarium.setPresenting(presenting);
+    await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
+    expect(modeOf(raftarium)).toBe('demonstration');
+    raftarium.exit();
+    expect(sheetOf(raftarium)).toBe(sheet);
+    expect(raftarium.run()).toBe(freePlay);
+  });
 
-  it('reveals one answer for each step of a clicker, and stays open in front of a class', () => {
+  it('reveals one answer per clicker press, and stays open in presenter mode', () => {
     const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
     raftarium.setPresenting(true);
     vi.stubGlobal('document', { querySelector: () => null });

@@ -56,7 +56,7 @@ async function finishChange(raftarium: Raftarium) {
 }
 
 describe('A membership draft', () => {
-  it('leaves no trace when it is given up', () => {
+  it('changes nothing when it is cancelled', () => {
     const raftarium = ledCluster('no-op', 'joint-consensus');
     const [run, world] = [raftarium.run(), worldOf(raftarium)];
     startAddServerDraft(raftarium);
@@ -99,7 +99,7 @@ describe('A membership draft', () => {
     },
   );
 
-  it('switches on only learners for a learner', async () => {
+  it('enables only the learners capability when adding a learner', async () => {
     const raftarium = ledCluster();
     startAddServerDraft(raftarium);
     toggleSelectedMember(raftarium, 'S4', true);
@@ -108,7 +108,7 @@ describe('A membership draft', () => {
     expect(worldOf(raftarium).capabilities).toEqual(['learners']);
   });
 
-  it('says that a change would get stuck, which it then does, with one count for each set', async () => {
+  it('correctly predicts that a change gets stuck, and shows a count for each voter set', async () => {
     const raftarium = ledCluster('no-op', 'joint-consensus');
     raftarium.dispatch({ do: 'kill', node: 'S3' });
     startRemoveServerDraft(raftarium, 'S2');

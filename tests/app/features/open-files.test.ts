@@ -86,7 +86,7 @@ it.each(['__proto__', 'constructor'])('A lesson named %s opens', async (name) =>
   expect(isOpen).toBe(true);
 });
 
-it('A lesson whose code arrives late leaves a run that was opened in the meantime', async () => {
+it('A lesson that loads late does not replace a run opened in the meantime', async () => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   const { loadLesson } = lazyLesson;
   const spy = vi.spyOn(lazyLesson, 'loadLesson').mockImplementationOnce(() => {

@@ -85,7 +85,7 @@ test('A clip’s frames run from the start to the end of its range, spaced by it
   ]);
 });
 
-test('A slow clip stands still for the beat of a commit', () => {
+test('A slow clip pauses for the highlight animation of a commit', () => {
   const frames = clipFrames(
     scenarioAt('replication', 450),
     { from: 330, to: 334, speed: 1 / 50 },

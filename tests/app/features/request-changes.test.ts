@@ -25,7 +25,7 @@ describe('The differences from the previous request', () => {
     ]);
   });
 
-  it('leave out two values that would read the same', () => {
+  it('omit two values that would be displayed identically', () => {
     expect(describeRequestChanges(append([1], 2), append([1]))).toEqual(['term 1 → 2', 'entries']);
   });
 });

@@ -20,7 +20,7 @@ const thumbnails = [
   ),
 ] as [NonChallengeScenarioName, Thumbnail][];
 
-it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, parts) => {
+it.each(thumbnails)('The thumbnail of %s matches its run', (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openScenario(raftarium, name);
   raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
@@ -46,7 +46,7 @@ it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, 
   expect(logTerms.some((terms) => terms.startsWith(entryTerms.join()))).toBe(true);
 });
 
-it('The scenarios of Start here lead to each other, and a half leads to its comparison', () => {
+it('Each Start here scenario suggests the next, and a capability scenario suggests its comparison', () => {
   expect(STARTER_SCENARIOS.map((name) => watchNextSuggestionFor(name)?.name)).toEqual([
     ...STARTER_SCENARIOS.slice(1),
     'figure-8-saved',

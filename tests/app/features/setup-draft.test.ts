@@ -55,7 +55,7 @@ describe('The headline of Setup', () => {
   });
 });
 
-it('Servers only start outside a cluster that can add them, and that has a member', () => {
+it('Servers can start as non-members only if the cluster has a member and can add more', () => {
   expect(runOriginOfDraft(withOutsiders).members).toEqual(['S1', 'S2', 'S3']);
   expect(setupDraftOf(createWorld(runOriginOfDraft(withOutsiders)))).toEqual(withOutsiders);
   expect(runOriginOfDraft({ ...withOutsiders, capabilities: [] })).not.toHaveProperty('members');
@@ -64,7 +64,7 @@ it('Servers only start outside a cluster that can add them, and that has a membe
   );
 });
 
-it('A running cluster takes the changed settings only if nothing else differs', () => {
+it('Changed settings apply to the running cluster only if nothing else differs', () => {
   const settings = { ...before.settings, loss: 0.2, latency: [10, 25] } as const;
   expect(settingsToApply(before, before)).toBeNull();
   expect(settingsToApply(before, draft({ settings }))).toEqual({ loss: 0.2 });

@@ -27,7 +27,7 @@ describe('After a reload', () => {
     expect(fileOf(tab)).toBe(own);
   });
 
-  it('Undo and Redo lead between two runs, past untouched ones and any number of actions', async () => {
+  it('Undo and Redo switch between two runs, skipping unmodified runs and individual actions', async () => {
     const [tab, first] = openUsedTab();
     tab.page.startOver();
     for (let i = 0; i < 250; i++) crash(tab, 'S2');
@@ -110,7 +110,7 @@ describe('The run of the last visit', () => {
     expect(readLastVisitRun()).toBeNull();
   });
 
-  it('outlasts an open scenario, a visit without actions, and actions in the new tab', async () => {
+  it('can be restored after an open scenario, a visit without actions, and actions in a new tab', async () => {
     const local = new MemoryStorage();
     const [first, file] = openUsedTab(local);
     openScenario(first.page, 'figure-8');

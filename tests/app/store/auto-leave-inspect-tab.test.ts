@@ -14,7 +14,7 @@ it('The user’s tab returns when the inspected server is deselected', () => {
   expect(raftarium.store.getState().tab).toBe('votes');
 });
 
-it('A tab name that an earlier release has stored leads to one of today’s tabs', () => {
+it('A tab name stored by an earlier release maps to a current tab', () => {
   const names = ['log', 'subject', 'tool', 'events', 'state', 'causes', 'votes', 'code'];
   expect(names.map(panelTabFromStored).join(' ')).toBe(
     'story story story story inspect inspect votes rules',

@@ -25,14 +25,14 @@ describe('The offer to drop a crashed leader’s messages', () => {
     expect(offerOf(raftarium)).toBeNull();
   });
 
-  it('holds the clock of a playing run for at least five seconds', () => {
+  it('pauses playback for at least five seconds', () => {
     const raftarium = sendAndCrash((one) => one.play());
     for (let now = 20; now <= 5000; now += 20) raftarium.tick(20, now);
     expect(raftarium.playhead().time).toBe(260);
     expect(offerOf(raftarium)).toBe('S3');
   });
 
-  it('is not made at a speed at which it would flash by', () => {
+  it('is not shown at speeds too high to read it', () => {
     const raftarium = sendAndCrash((one) => one.play());
     raftarium.setSpeed(1);
     expect(offerOf(raftarium)).toBeNull();

@@ -24,7 +24,7 @@ describe('URL options', () => {
     expect(parseUrlOptions(search)).toEqual({ ...NO_OPTIONS, ...options });
   });
 
-  it('with invalid values are reported with the valid ones', () => {
+  it('report an invalid value together with the allowed values', () => {
     expect(findInvalidUrlOptions('?theme=drak&parts=log,stag&utm_source=mail')).toEqual([
       ['theme=drak', ['light', 'dark']],
       ['parts=stag', ['bar', 'sentence', 'stage', 'actions', 'log']],

@@ -10,6 +10,6 @@ it.each([
   ['All have x = 2 after 1,103 ms', 'All have |x = 2| after |1,103 ms|'],
   ['150 毫秒后 x += 1', '|150 毫秒|后 |x += 1|'],
   ['S1 赢得任期 3 的选举', 'S1 赢得|任期 3| 的选举'],
-])('keeps a number on the line of its word: %s', (text, expected) => {
+])('prevents a line break between a word and its number: %s', (text, expected) => {
   expect(marked(text)).toBe(expected);
 });

@@ -10,6 +10,6 @@ it.each([
   ['key12=1', 5, 'ke…'],
   ['C1#12 x=201', 6, 'C1#12…'],
   ['C1#12 x=201', 5, '…'],
-])('Shortening %s to %i characters keeps each value whole or leaves it out', (text, max, short) => {
+])('Shortening %s to %i characters never truncates a value', (text, max, short) => {
   expect(shortenCommand(text, max)).toBe(short);
 });

@@ -84,14 +84,14 @@ describe.each([
   });
 });
 
-it('Any 48 terms in a row differ from each other and from terms 0 to 6', () => {
+it('Any 48 consecutive terms look different from each other and from terms 0 to 6', () => {
   for (const first of range(7, 200)) {
     const terms = [0, ...TERMS, ...range(first, first + 48)];
     expect(new Set(terms.map(termColorClass)).size).toBe(terms.length);
   }
 });
 
-it('Every class of a term has a style', () => {
+it('Every CSS class for a term has a style rule', () => {
   const css = DARK + readFileSync('src/app/ui/styles/log-entry.css', 'utf8');
   const names = range(100).flatMap((term) => termColorClass(term).split(' '));
   expect(names.filter((name) => !css.includes(`.${name} {`))).toEqual([]);

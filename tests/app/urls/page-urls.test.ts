@@ -16,10 +16,10 @@ function hasRunToOpenAt(hash: string): boolean {
 }
 
 it.each([...PREFIXES, ATTACH_HASH_PREFIX, '#scenario=', '#lesson='])(
-  'The page has something to open at an address with %s',
+  'A URL with %s is recognized as content to open',
   (prefix) => expect(hasRunToOpenAt(`${String(prefix)}x`)).toBe(true),
 );
 
-it('The page has nothing to open at an unknown address', () => {
+it('An unknown URL is not recognized as content to open', () => {
   expect(hasRunToOpenAt('#other=x')).toBe(false);
 });

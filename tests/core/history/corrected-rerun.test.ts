@@ -256,7 +256,7 @@ function differenceIn(name: BugName) {
   return firstRerunDifference(run, 0, rerunToEnd(run, 0, moment)!.id);
 }
 
-describe('the first difference of a rerun', () => {
+describe('the first difference between a rerun and its original', () => {
   it.each([
     ['vote-forgotten', 80, { kind: 'vote-refused', node: 'S3', reason: 'already-voted' }],
     ['no-bounds-check', 50, { kind: 'append-refused', node: 'S3', reason: 'no-entry' }],

@@ -660,7 +660,7 @@ describe('a script', () => {
     expect(commandsOf(run, id)).toEqual(asScripted);
   });
 
-  it('is skipped when a command is added instead of it', () => {
+  it('is skipped when a command replaces it', () => {
     const run = new Run(origin);
     run.addActionInsteadOfScript(0, run.at(0, 0), { at: 0, command: kill });
     expect(commandsOf(run, 0)).toEqual([['kill', 'you']]);

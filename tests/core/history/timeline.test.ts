@@ -166,7 +166,7 @@ describe('the term periods', () => {
   });
 });
 
-describe('The timeline of a cluster with as many outsiders as members', () => {
+describe('The timeline of a cluster with as many non-members as members', () => {
   it('shows the term of its leader', () => {
     const first = createFirstMoment({
       seed: 1,

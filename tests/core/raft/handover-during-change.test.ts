@@ -9,7 +9,7 @@ import { TestRun } from '../../support/test-run.js';
 const members = ['S1', 'S2', 'S3'];
 const all = [...members, 'S4'];
 
-describe('a handover 5 ms after a change of members', () => {
+describe('a leadership transfer 5 ms after a membership change', () => {
   it.each<[CapabilityName, string[], string[], string]>([
     ['single-server', members, members, 'S2'],
     ['single-server', members, all, 'S2'],
@@ -42,7 +42,7 @@ function afterChange(capability: CapabilityName, voters: readonly string[]): Tes
   return run.pass(450);
 }
 
-describe('a handover to a server that is down', () => {
+describe('a leadership transfer to a crashed server', () => {
   it('delays a joint change only until the leader gives up', () => {
     const run = afterChange('joint-consensus', members);
     expect(run.factsOfKind('transfer-given-up')).toHaveLength(1);
@@ -62,7 +62,7 @@ describe('a handover to a server that is down', () => {
   });
 });
 
-it('a deposed leader reports the catch-up and the handover that it abandons', () => {
+it('a deposed leader reports the catch-up and the transfer that it abandons', () => {
   const run = ledByS1({
     nodes: 4,
     members,

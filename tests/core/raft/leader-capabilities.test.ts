@@ -75,7 +75,7 @@ describe('leadership transfer (D§3.10)', () => {
     expect(run.factsOfKind('transfer-started')).toMatchObject([{ to: 'S4', missing: 1 }]);
   });
 
-  it('is given up after an election timeout, and the leader takes commands again', () => {
+  it('is aborted after an election timeout, and the leader accepts commands again', () => {
     const run = ledByS1(['transfer']);
     run.do({ do: 'kill', node: 'S2' });
     run.do({ do: 'transfer', to: 'S2' });

@@ -30,7 +30,7 @@ describe('the rules of Figure 2', () => {
     expect(2 * majority).toBeGreaterThan(size);
   });
 
-  it('an election takes the next term (§5.2)', () => {
+  it('an election increments the term (§5.2)', () => {
     expect(FIGURE_2_RULES.electionTerm(7)).toBe(8);
   });
 

@@ -40,7 +40,7 @@ describe('a log with a snapshot', () => {
   const fullLog = logOf(1, 1, 2, 3);
   const log = fullLog.withSnapshot(snapshotUpTo(2, 1));
 
-  it('keeps its indexes, and no longer has the entries', () => {
+  it('keeps its indexes, and drops the compacted entries', () => {
     expect([log.start, log.length, log.at(3), log.slice(1, 3), log.slice(1, 1)]).toEqual([
       2,
       4,
@@ -52,7 +52,7 @@ describe('a log with a snapshot', () => {
     expect(log.truncate(0).length).toBe(2);
   });
 
-  it('extends the log that it came from, but no other', () => {
+  it('extends only the log from which it was compacted', () => {
     expect([fullLog, logOf(1, 1, 1), logOf(1, 1, 2, 3, 3)].map((one) => log.extends(one))).toEqual([
       true,
       false,

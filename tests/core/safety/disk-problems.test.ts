@@ -44,12 +44,12 @@ describe('disks that correct Raft cannot produce', () => {
     expect(problemsIn(disks)).toMatchObject([problem]);
   });
 
-  it('counts majorities among the first members', () => {
+  it('counts majorities among the initial members', () => {
     const cluster = { capabilities: ['joint-consensus'], members: ['S1'] };
     expect(problemsIn([{ log: [1], committed: 1 }], cluster)).toEqual([]);
   });
 
-  it('open with a warning that names the place, until the cluster is replaced', () => {
+  it('open with a warning that locates the problem, until the cluster is replaced', () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
     const document = documentWith([{ currentTerm: 3 }, { log: [1, 3, 2] }]);
     expect(openRunDocument(raftarium, document)).toEqual([]);

@@ -339,7 +339,7 @@ describe('a clock', () => {
   });
 });
 
-describe('beat', () => {
+describe('the "beat" command', () => {
   it('makes a leader send its heartbeats now, and the next an interval later', () => {
     const run = clusterWithLeader();
     const { leader } = run;
@@ -374,7 +374,7 @@ function leaderAhead() {
   return { run, from, to };
 }
 
-describe('send', () => {
+describe('the "send" command', () => {
   it('makes a leader send only the entries up to an index', () => {
     const { run, from, to } = leaderAhead();
     run.do({ do: 'send', from, to, upTo: 2 });
@@ -391,7 +391,7 @@ describe('send', () => {
   });
 });
 
-describe('meet', () => {
+describe('the "meet" command', () => {
   it('makes all nodes start an election at once, which splits the vote (§5.2)', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = new TestRun({ seed }).pass(20);
@@ -431,7 +431,7 @@ describe('meet', () => {
   });
 });
 
-describe('spread', () => {
+describe('the "spread" command', () => {
   it('spaces the election timers evenly over the range of timeouts', () => {
     const run = new TestRun({ seed: 1, nodes: 4 }).pass(20);
     expect(run.do({ do: 'spread' })).toMatchObject([
@@ -464,7 +464,7 @@ describe('spread', () => {
   });
 });
 
-describe('deliver', () => {
+describe('the "deliver" command', () => {
   it('makes a message arrive now, before anything else happens', () => {
     const run = new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
     const { time } = run.world;

@@ -28,7 +28,7 @@ describe('PersistentList', () => {
   });
 
   it.each([1, 127, 128, 129, 256, 257, 299])(
-    'leaves other versions alone if it branches at %i',
+    'does not change other versions when it branches at %i',
     (at) => {
       const numbers = Array.from({ length: 300 }, (_, i) => i);
       const grown = (from: PersistentList<number>) =>

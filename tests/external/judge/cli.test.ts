@@ -105,7 +105,7 @@ describe('npm run judge', () => {
     expect(judge(text)).toMatchObject({ wrong: [], checked: false });
   });
 
-  it('excuses a restart, and its consequences, only with --no-disk', async () => {
+  it('accepts state lost in a restart, and its consequences, only with --no-disk', async () => {
     const lines = example.trim().split('\n');
     const restart = lines[2]?.replace('"t":2', '"t":183') ?? '';
     const text = lines

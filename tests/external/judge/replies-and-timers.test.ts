@@ -56,7 +56,7 @@ describe('a handler that panics', () => {
     expect(matchingBugs).toEqual(['no-bounds-check']);
   });
 
-  it('is not blamed for the part of the step that it did not reach', () => {
+  it('is not reported for the part of the step that it did not reach', () => {
     const unfinished = handles({ ...append, term: 3 }, { term: 0, success: false });
     expect(findingsOf(start(), { ...unfinished, panic: true })).toEqual(['2 panicked']);
   });
@@ -97,15 +97,18 @@ it.each([
 it.each([
   [2, ['2 snapshot-behind-applied']],
   [1, []],
-])('remarks on a snapshot up to index 1 only if more was applied (%i)', (lastApplied, expected) => {
-  const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1 };
-  const installs = handles(
-    { term: 2, leaderId: 2, ...snapshot },
-    { term: 2 },
-    { ...snapshot, log: [2] },
-  );
-  expect(findingsOf(start({ commitIndex: 2, lastApplied }), installs)).toEqual(expected);
-});
+])(
+  'adds a note about a snapshot up to index 1 only if more was applied (%i)',
+  (lastApplied, expected) => {
+    const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1 };
+    const installs = handles(
+      { term: 2, leaderId: 2, ...snapshot },
+      { term: 2 },
+      { ...snapshot, log: [2] },
+    );
+    expect(findingsOf(start({ commitIndex: 2, lastApplied }), installs)).toEqual(expected);
+  },
+);
 
 const sentenceOf = (line: object) =>
   judge(start({ commitIndex: -1 }), line).findings.map((finding) =>

@@ -29,17 +29,20 @@ describe('A healthy cluster with servers that only the page cannot reach', () =>
     return playLiveRun(arrivalsWhenAttachedLate(arrivals, 0, absences));
   };
 
-  it.each([0, 800])('is not said to lack a majority if both followers go at %i ms', (from) => {
-    const run = playWithout(followers, from);
-    const kinds = liveMoments(run).map(({ world }) => classifySituation(world).kind);
-    expect(kinds).not.toContain('no-majority');
-    const { title, why } = headlineForMoment(run.tip, en, []);
-    expect(title).toMatch(situationPattern('is-leading', { leader }));
-    expect(why).toMatch(situationPattern('state-unknown'));
-    expect(headlineForMoment(run.tip, zh, []).why).toContain(followers[0]);
-  });
+  it.each([0, 800])(
+    'is not reported as lacking a majority if both followers become unreachable at %i ms',
+    (from) => {
+      const run = playWithout(followers, from);
+      const kinds = liveMoments(run).map(({ world }) => classifySituation(world).kind);
+      expect(kinds).not.toContain('no-majority');
+      const { title, why } = headlineForMoment(run.tip, en, []);
+      expect(title).toMatch(situationPattern('is-leading', { leader }));
+      expect(why).toMatch(situationPattern('state-unknown'));
+      expect(headlineForMoment(run.tip, zh, []).why).toContain(followers[0]);
+    },
+  );
 
-  it('is not said to lack a leader if the leader goes', () => {
+  it('is not reported as leaderless if the leader becomes unreachable', () => {
     const { world } = playWithout([leader], 800).tip;
     expect(classifySituation(world)).toMatchObject({ kind: 'unseen-leader', leader });
   });
@@ -49,7 +52,7 @@ describe('A healthy cluster with servers that only the page cannot reach', () =>
     expect(classifySituation(world)).toMatchObject({ kind: 'steady', leader });
   });
 
-  it('has no voters that are said to be down', () => {
+  it('has no voters reported as down', () => {
     const { world } = playWithout(followers, 0).tip;
     expect(tallyPendingEntry(world, findLeader(world)!.node, 2).down).toEqual([]);
   });

@@ -224,7 +224,7 @@ describe('A message between processes', () => {
     expect(toS1.every(({ lost, phase }) => lost && phase === 'request')).toBe(true);
   });
 
-  it('flies for one second and then expires when its arrival is never reported', () => {
+  it('stays in flight for one second and then expires if its arrival is never reported', () => {
     const processes = new SimulatedProcesses({ seed: 1 })
       .advanceUntil((world) => findLeader(world) !== null)
       .apply({ do: 'partition', groups: [['S1'], ['S2', 'S3']] })

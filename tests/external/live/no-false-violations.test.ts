@@ -78,7 +78,7 @@ function violationsOfThreeLeaders(inferred: boolean) {
 }
 
 describe('A state that is inferred from messages', () => {
-  it('is never judged', () => {
+  it('is never checked for violations', () => {
     expect(violationsOfThreeLeaders(false)).not.toEqual([]);
     expect(violationsOfThreeLeaders(true)).toEqual([]);
   });

@@ -29,7 +29,7 @@ function simulateCrash(): SimulatedProcesses {
   return processes;
 }
 
-describe('The outcomes of a live cluster', () => {
+describe('The outcome headlines of a live cluster', () => {
   const { arrivals } = simulateCrash();
 
   it.each([0, 1500, 3500])('are true if the page attaches after %i ms', (since) => {

@@ -12,7 +12,7 @@ const { arrivals } = new SimulatedProcesses({ seed: 1, nodes: 2 }).advanceUntil(
   (world) => findLeader(world) !== null,
 );
 
-it('A reply that waited for a long time still belongs to its call', () => {
+it('A long-delayed reply is still matched to its request', () => {
   const builder = new LiveWorldBuilder(['S1', 'S2'], DEFAULT_SETTINGS, noLookahead);
   for (const arrival of arrivals)
     builder.applyEvent(arrival.heard, arrival === arrivals.at(-1) ? 5000 : arrival.now, Number);
@@ -58,7 +58,7 @@ it('Correcting a clock moves no running timer', () => {
 it.each([
   ['old', false],
   ['new', true],
-])('Processes that all return with %s disks are a new cluster: %s', (disk, isNew) => {
+])('Processes that all restart with %s disks count as a new cluster: %s', (disk, isNew) => {
   const builder = new LiveWorldBuilder(['S1'], DEFAULT_SETTINGS, noLookahead);
   const [first] = arrivals.map(({ heard }) => heard);
   const { step } = first as { step: NodeStepEvent };

@@ -94,7 +94,7 @@ describe('a simulated run that is replayed from its trace', () => {
   const shown = FIGURE_2_BUG_NAMES.filter((name) => name !== 'votes-counted-twice');
 
   it.each(shown as BugName[])(
-    'has the same facts, including the marks of wrong steps, with the bug %s',
+    'has the same facts, including the flags on wrong steps, with the bug %s',
     (bug) => {
       const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
       expect(comparedFacts(replayedMoments(worlds).map(({ world }) => world))).toEqual(

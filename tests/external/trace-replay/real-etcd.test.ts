@@ -43,7 +43,7 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
 const UNCHECKABLE =
   /^\d+ of \d+ [^,]*(timer|nextIndex|no.longer.ask|reply-too-late|keep term|accepts-heartbeat|append-entries: return)/;
 
-it('Every sentence about the recorded etcd that can be checked is true of it', async () => {
+it('Every checkable sentence about the etcd recording is true', async () => {
   const context = { heartbeats: new WeakSet(), stalls: [] };
   const { said, untrue } = findUntrueSentencesIn(await recordedWorlds(), context);
   expect(untrue.filter((line) => !UNCHECKABLE.test(line))).toEqual([]);
@@ -91,7 +91,7 @@ it('A recording states no outcomes, because it does not show which links work', 
   expect(new Set(outcomes)).toEqual(new Set([null]));
 });
 
-it('The stops of the recording make claims that hold in it', async () => {
+it('The claims at the recording’s stops hold', async () => {
   const run = await recordedRun();
   const story = RECORDING_STOPS['real-etcd'];
   const claims = expectationsOfStops(story);

@@ -37,7 +37,7 @@ const parseWithCommand = (value: string) =>
     `${lines({ node: 1, ev: 'start' })}\n{"node":1,"ev":"command","req":${value}}\n${lines({ node: 1, ev: 'other' })}`,
   );
 
-describe('our own format', () => {
+describe('Raftarium’s trace format', () => {
   it.each([
     ['[', ']'],
     ['{"a":', '}'],

@@ -67,7 +67,7 @@ const refusing = (condition: string): Edit => [
 ];
 
 describe.concurrent('a node that has understood the probes', () => {
-  it('may say no with an error status, and is not blamed for a request that it calls bad', async (test) => {
+  it('may reject with an HTTP error status, and does not fail for reporting a bad request', async (test) => {
     const { program } = await agreeWith(test, [
       ONE_ELECTION,
       refusing('body.term === 7'),
@@ -111,11 +111,14 @@ describe.concurrent('a node that has understood the probes', () => {
 });
 
 describe.concurrent('the probes', () => {
-  it.for(Object.entries(OTHER_LANGUAGES))('learn the language of %s', async ([, edits], test) => {
-    const { program, firstTerm } = await agreeWith(test, [ONE_ELECTION, ...edits]);
-    expect(firstTerm).toBe(1);
-    expect(await answersOf(program)).toEqual(RIGHT_ANSWERS);
-  });
+  it.for(Object.entries(OTHER_LANGUAGES))(
+    'detect the message format of %s',
+    async ([, edits], test) => {
+      const { program, firstTerm } = await agreeWith(test, [ONE_ELECTION, ...edits]);
+      expect(firstTerm).toBe(1);
+      expect(await answersOf(program)).toEqual(RIGHT_ANSWERS);
+    },
+  );
 
   it("use the user's route and sample entry, and add an index to it", async (test) => {
     const { program } = await agreeWith(
@@ -138,11 +141,11 @@ describe.concurrent('the probes', () => {
     ['/append_entries with status 400', refusing('body.entries?.length')],
     ['a lower term than the request’s', ['handle(body)', '{ term: 0, voteGranted: true }']],
     ['not the ones after them', ['handle(body)', 'handle({ ...body, entries: [] })']],
-  ])('give up first with "%s"', async ([cause, edit], test) => {
+  ])('stop with "%s" as the first error', async ([cause, edit], test) => {
     await expect(agreeWith(test, [edit])).rejects.toThrow(new RegExp(`^.*${cause}[^]*no verdict`));
   });
 
-  it('leave one note for each unknown route', async (test) => {
+  it('report each unknown route once', async (test) => {
     const program = programOf(test, [
       [
         'const { hostname',
@@ -157,7 +160,7 @@ describe.concurrent('the probes', () => {
     ]);
   });
 
-  it('doubt a second vote if the node has never shown a candidate’s id', async (test) => {
+  it('treat a second vote as inconclusive if the node has never sent a candidate’s id', async (test) => {
     const edits: Edit[] = [
       ['    candidateId: id,\n', ''],
       ['votedFor === null ||', 'true ||'],
@@ -165,7 +168,7 @@ describe.concurrent('the probes', () => {
     await expect(agreeWith(test, edits)).rejects.toThrow('cannot read the candidate’s id');
   });
 
-  it('doubt a refusal if the other servers’ ids cannot be derived', async (test) => {
+  it('treat a rejection as inconclusive if the other servers’ ids cannot be derived', async (test) => {
     const edits: Edit[] = [
       ['Number(RAFT_ID)', "'alpha'"],
       ['&& canVote', "&& canVote && ['beta', 'gamma'].includes(candidateId)"],
@@ -178,7 +181,7 @@ describe.concurrent('the probes', () => {
     await expect(agreeWith(test, [edit])).rejects.toThrow('a term from an earlier process');
   });
 
-  it('come before every verdict', async () => {
+  it('run before any verdict is reported', async () => {
     const reported: string[] = [];
     const check = checkNode(simulatedNodes(), {
       canSubmit: true,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { AttemptQueue } from '../../../src/node/check/attempt-queue.js';
 
-it('runs nothing beside an attempt that must be alone', async () => {
+it('runs no other attempt concurrently with an exclusive attempt', async () => {
   const queue = new AttemptQueue(2);
   let running = 0;
   const countRunning = async () => {
@@ -18,7 +18,7 @@ it('runs nothing beside an attempt that must be alone', async () => {
   expect(await Promise.all(attempts)).toEqual([2, 2, 1, 1]);
 });
 
-it('starts an attempt that must be alone before the others that wait', async () => {
+it('starts an exclusive attempt before other queued attempts', async () => {
   const queue = new AttemptQueue(2);
   const order: number[] = [];
   await Promise.all(

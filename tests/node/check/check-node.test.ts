@@ -117,7 +117,7 @@ describe('checkNode', () => {
     expect(namesOf(await check(simulatedNodes({ rules })), 'broken')).toEqual([name]);
   });
 
-  it('does not accuse a follower that remembers leaderCommit until its log matches', async () => {
+  it('does not fail a follower that remembers leaderCommit until its log matches', async () => {
     const results = await check((servers, onCall) => {
       let heard = 0;
       const followerCommit: Rules['followerCommit'] = (commitIndex, request, log) => {
@@ -152,14 +152,14 @@ describe('checkNode', () => {
       [0.3, 150],
     ] as const;
     const runs = SEEDS.flatMap((seed) => machines.map((stalls) => ({ seed, stalls })));
-    it.each(runs)('accuses no correct node (stalls $stalls, seed $seed)', async (run) => {
+    it.each(runs)('never fails a correct node (stalls $stalls, seed $seed)', async (run) => {
       const results = await check(simulatedNodes({ ...options, ...run }));
       expect(results.filter(({ verdict }) => verdict === 'broken')).toEqual([]);
       expect(namesOf(results, 'passed').length).toBeGreaterThan(CASES.length / 2);
     });
   });
 
-  it('does not accuse a node whose timeouts were measured during stalls', async () => {
+  it('does not fail a node whose timeouts were measured during stalls', async () => {
     const options = { ...CORRECT_NODES['heartbeats just in time'], seed: 15_838 };
     const results = await check(simulatedNodes({ ...options, stalls: [0.3, 150] }));
     expect(namesOf(results, 'broken')).toEqual([]);
@@ -168,13 +168,13 @@ describe('checkNode', () => {
   it.each<SimulatedNodeOptions>([
     { retryTimeout: [40, 70], electionTimeout: [150, 300] },
     { retryTimeout: [4000, 6000], electionTimeout: [150, 300] },
-  ])('does not take a candidate’s timeout for a follower’s: %o', async (options) => {
+  ])('does not mistake a candidate’s timeout for a follower’s: %o', async (options) => {
     const results = await check(simulatedNodes(options));
     expect(namesOf(results, 'broken')).toEqual([]);
     expect(namesOf(results, 'passed')).toContain('heartbeats');
   });
 
-  it('does not accuse a follower that waits forty times as long as a candidate', async () => {
+  it('does not fail a follower that waits forty times as long as a candidate', async () => {
     const start = simulatedNodes({ retryTimeout: [40, 70], electionTimeout: [1500, 3000] });
     const results = await check(start);
     expect(namesOf(results, 'broken')).toEqual([]);
@@ -195,19 +195,22 @@ describe('checkNode', () => {
     expect(namesOf(results, 'broken')).toEqual(['random-timeouts']);
   });
 
-  it.each([1, 2, 3, 4, 5])('does not take stalls for random timeouts (seed %i)', async (seed) => {
-    const outcome = await decide(
-      'random-timeouts',
-      simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }),
-      [200, 200],
-    );
-    expect(outcome).toMatchObject({
-      verdict: 'undecided',
-      reason: expect.stringContaining('noise'),
-    });
-  });
+  it.each([1, 2, 3, 4, 5])(
+    'does not mistake stalls for randomized timeouts (seed %i)',
+    async (seed) => {
+      const outcome = await decide(
+        'random-timeouts',
+        simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }),
+        [200, 200],
+      );
+      expect(outcome).toMatchObject({
+        verdict: 'undecided',
+        reason: expect.stringContaining('noise'),
+      });
+    },
+  );
 
-  it('leaves out the cases whose option is missing', async () => {
+  it('skips cases whose required option is missing', async () => {
     const start = simulatedNodes({ rules: MEMORY_ONLY_RULES });
     const results = await check(start, { canSubmit: false, isDurable: false });
     expect(namesOf(results, 'passed')).toEqual(
@@ -219,7 +222,7 @@ describe('checkNode', () => {
     });
   });
 
-  it('checks the votes of a node that has no AppendEntries yet, and accuses it of nothing', async () => {
+  it('checks the votes of a node without AppendEntries, and reports no failure', async () => {
     const startWhole = simulatedNodes();
     const results = await check(async (servers, onCall) => {
       const node = await startWhole(servers, (call) => {
@@ -296,7 +299,7 @@ describe('checkNode', () => {
     ]);
   });
 
-  it('adds the output of a node only where it is silent', async () => {
+  it('includes a node’s output only in cases where it sends nothing', async () => {
     const startWhole = simulatedNodes({
       rules: withBug(FIGURE_2_RULES, 'votes-for-anyone'),
       electionTimeout: [1e6, 2e6],
@@ -310,7 +313,7 @@ describe('checkNode', () => {
     expect(withOutput.map(({ name }) => name)).toEqual(['starts-elections']);
   });
 
-  it('says at the first attempt that a slow node waits for a peer', async () => {
+  it('reports on the first attempt that a slow node blocks on a peer', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [4000, 8000] });
     let blockedNodes = 0;
     const results = await check(async (servers, onCall) => {
@@ -330,7 +333,7 @@ describe('checkNode', () => {
     expect(blockedNodes).toBeLessThan(6);
   });
 
-  it('gives up a case after two long attempts without a verdict', async () => {
+  it('abandons a case after two long inconclusive attempts', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [3000, 4000], rpcTimeout: 500 });
     let attempts = 0;
     const outcome = await decide(
@@ -360,7 +363,7 @@ describe('checkNode', () => {
     expect(namesOf(results, 'undecided')).toContain('late-request');
   });
 
-  it('does not blame a node that gets only the votes of its tenth election in time', async () => {
+  it('does not fail a node whose votes arrive in time only in its tenth election', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [300, 400] });
     const results = await check((servers, onCall) =>
       startWhole(servers, (call) => {
@@ -371,7 +374,7 @@ describe('checkNode', () => {
     expect(namesOf(results, 'passed')).toContain('wins-election');
   });
 
-  it('keeps to the concurrency, and stops every node before it reports a failed start', async () => {
+  it('respects the concurrency limit, and stops every node before reporting a failed start', async () => {
     const startNode = simulatedNodes();
     let [started, running, most] = [0, 0, 0];
     const start: StartNode = async (servers, onCall) => {
@@ -392,7 +395,7 @@ describe('the list of cases', () => {
     expect(stages).toEqual(stages.toSorted((a, b) => a - b));
   });
 
-  it('has each case after those that it needs', () => {
+  it('lists each case after its prerequisites', () => {
     CASES.forEach(({ needs = [] }, i) => {
       expect(CASES.slice(0, i).map(({ name }) => name)).toEqual(expect.arrayContaining([...needs]));
     });

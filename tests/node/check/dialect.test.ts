@@ -99,7 +99,7 @@ describe('a dialect', () => {
     ['{"term":1,"voteGranted":"false"}', '"voteGranted" that is not true or false'],
     ['[1,true]', 'is not a JSON object'],
     ["{'term': 1}", 'is not JSON'],
-  ])('does not take %s for a refusal', (text, problem) => {
+  ])('does not interpret %s as a rejection', (text, problem) => {
     expect(() => readVoteReply(parseBody(text))).toThrow(problem);
   });
 });

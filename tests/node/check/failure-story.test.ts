@@ -43,7 +43,7 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
   return requests;
 }
 
-describe.each(CASES)('the story of $name', (testCase) => {
+describe.each(CASES)('the failure scenario for $name', (testCase) => {
   it('is a run of correct servers that delivers the requests of the check', async () => {
     const story = await storyOf(testCase, 'No expectation says this.');
     const delivered = new Map<number, Request>();

@@ -24,11 +24,11 @@ async function problemsOf(
 }
 
 describe('a node that breaks no rule', () => {
-  it('passes strictly although the options leave out cases', async () => {
+  it('passes in strict mode even if the options skip some cases', async () => {
     expect(await problemsOf([], 'no-route')).toEqual([null, null]);
   });
 
-  it('passes when it is half-written, but not strictly', async () => {
+  it('passes when partly implemented, except in strict mode', async () => {
     expect(await problemsOf(['appendEntries'], 'no-route')).toEqual([
       null,
       expect.stringContaining('--strict'),

@@ -22,7 +22,7 @@ const HEARTBEAT = {
 };
 
 describe("a user's program", () => {
-  it('is understood by its replies, also after a late first request that omits its zeros', async () => {
+  it('has its format detected from its replies, even after a late first request that omits zero fields', async () => {
     const command = editedExampleCommand(SILENT, ...OTHER_LANGUAGES['snake_case without zeros']);
     const onCall = vi.fn<() => void>();
     const node = await startSecondNode(command, onCall);
@@ -43,7 +43,7 @@ describe("a user's program", () => {
     });
   });
 
-  it('is not blamed for a route that it does not have yet', async () => {
+  it('does not fail for a route that it has not implemented yet', async () => {
     const node = await startSecondNode(editedExampleCommand(["['/append_entries'", "['/later'"]));
     await expect(node.appendEntries(HEARTBEAT)).rejects.toMatchObject({
       reason: 'no-route',

@@ -11,7 +11,7 @@ const reportOf = (results: readonly CaseResult[]) =>
 
 const failure = { ...FIRST_CASE, verdict: 'broken', correct: '', exchanges: [] } as const;
 
-it('shows the output of a later crash once, and does not blame the rule of its case', () => {
+it('shows the output of a later crash once, and does not report it as a rule violation', () => {
   const crash = { ...failure, rule: 'Leaders 9', isCrash: true } as const;
   const report = reportOf([
     { ...failure, observed: 'It voted twice.' },
@@ -28,7 +28,7 @@ it('shows the output once for cases that are undecided for the same reason', () 
   expect(report.match(/panic \d/g)).toEqual(['panic 1']);
 });
 
-it('says which case it waits for, and from then on why a case stayed undecided', () => {
+it('prints which case is pending, and afterwards why a case was inconclusive', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];

@@ -19,7 +19,7 @@ it.each([
   ['/vote-response', '{"term":1,"voteGranted":true}', 'unknown'],
   ['/install_snapshot', '{"term":1,"leaderId":0,"lastIncludedIndex":4}', 'unknown'],
   ['/submit', '{"command":"SET x = 1"}', 'unknown'],
-])('takes POST %s %s for: %s', (route, text, kind) => {
+])('classifies POST %s %s as: %s', (route, text, kind) => {
   expect(kindOfRequest('POST', route, text, { append: '/named' })).toBe(kind);
 });
 
@@ -28,7 +28,7 @@ it.each([
   ['/raft/request-vote', '/raft/append-entries'],
   ['/raft/requestvote', '/raft/appendentries'],
   ['/rpc/RequestVote', '/rpc/AppendEntries'],
-])('looks beside %s for %s first', (vote, append) => {
+])('given the route %s, tries %s first', (vote, append) => {
   expect(appendRoutesBeside(vote)[0]).toBe(append);
 });
 

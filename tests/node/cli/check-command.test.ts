@@ -34,7 +34,7 @@ async function check(...args: readonly string[]) {
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-describe.concurrent('raftarium check, which mostly waits for its node,', () => {
+describe.concurrent('raftarium check (slow tests with a real node)', () => {
   it('finds no broken rule in the example node', async () => {
     const command = [process.execPath, 'examples/node.mjs'];
     const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
@@ -42,7 +42,7 @@ describe.concurrent('raftarium check, which mostly waits for its node,', () => {
     expect(code).toBe(0);
   });
 
-  it("reports a second vote first, in the node's own spelling, with a story", async () => {
+  it('reports a double vote first, with the node’s own field names and a scenario', async () => {
     const command = editedExampleCommand(
       NO_APPEND_ROUTE,
       QUICK_RETRIES,
@@ -63,7 +63,7 @@ describe.concurrent('raftarium check, which mostly waits for its node,', () => {
     expect(code).toBe(1);
   });
 
-  it('exits with 2 for a half-written node with --strict', async () => {
+  it('exits with 2 for a partly implemented node with --strict', async () => {
     const command = editedExampleCommand(NO_APPEND_ROUTE, QUICK_RETRIES);
     const { code, out } = await check('--strict', '--json', '--', ...command);
     expect(JSON.parse(out)).toMatchObject({
@@ -74,7 +74,7 @@ describe.concurrent('raftarium check, which mostly waits for its node,', () => {
     expect(code).toBe(2);
   });
 
-  it('says so when the program calls its peers but listens elsewhere', async () => {
+  it('reports a program that calls its peers but listens on the wrong address', async () => {
     const { code, out } = await check('--', ...editedExampleCommand(['Number(port)', '0']));
     expect(out).toContain('does not listen at 127.0.0.1:');
     expect(code).toBe(2);
@@ -97,7 +97,7 @@ describe('raftarium check', () => {
     });
   });
 
-  it('says so when the program does not exist', async () => {
+  it('reports a program that does not exist', async () => {
     const { code, out } = await check('--', './no-such-node');
     expect(out).toContain('"./no-such-node" was not found');
     expect(code).toBe(2);
@@ -114,7 +114,7 @@ describe('raftarium check', () => {
     });
   });
 
-  it('refuses on Windows before it starts anything, and so does cluster', async () => {
+  it('fails on Windows before starting anything, as does raftarium cluster', async () => {
     const started = join(createTempFolder(), 'started');
     const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
     onTestFinished(() => platform.mockRestore());
@@ -123,7 +123,7 @@ describe('raftarium check', () => {
     expect(existsSync(started)).toBe(false);
   });
 
-  it('shows the exit code and the harmless end of the output when the program does not start', async () => {
+  it('shows the exit code and the sanitized end of the output when the program does not start', async () => {
     const script = String.raw`printf '\033[31mid {id}=%s\033[0m\r!\n' "$RAFT_ID"; exit 3`;
     const { code, out } = await check('--', 'sh', '-c', script);
     expect(out).toContain('exited with code 3');
@@ -138,20 +138,23 @@ describe('raftarium check', () => {
     expect(code).toBe(2);
   });
 
-  it.each(['SIGINT', 'SIGKILL'] as const)("ends a wrapper's child after %s", async (signal) => {
-    const folder = createTempFolder();
-    // The pipe stays open as long as the wrapper's child lives. Unlike a pid, it does not count zombies.
-    const pipe = join(folder, 'pipe');
-    const started = join(folder, 'started');
-    const wrapper = `(touch "${started}"; exec sleep 600) > "${pipe}" & wait`;
-    const reader = spawn('sh', ['-c', `mkfifo "${pipe}" && exec cat "${pipe}"`]);
-    onTestFinished(() => void reader.kill());
-    await expect.poll(() => existsSync(pipe)).toBe(true);
-    const cli = spawn(process.execPath, [await buildCli(), 'check', '--', 'sh', '-c', wrapper]);
-    onTestFinished(() => void cli.kill());
-    await expect.poll(() => existsSync(started)).toBe(true);
-    expect(reader.exitCode).toBeNull();
-    cli.kill(signal);
-    await expect.poll(() => reader.exitCode).toBe(0);
-  });
+  it.each(['SIGINT', 'SIGKILL'] as const)(
+    'terminates a wrapper’s child process after %s',
+    async (signal) => {
+      const folder = createTempFolder();
+      // The pipe stays open as long as the wrapper's child lives. Unlike a pid, it does not count zombies.
+      const pipe = join(folder, 'pipe');
+      const started = join(folder, 'started');
+      const wrapper = `(touch "${started}"; exec sleep 600) > "${pipe}" & wait`;
+      const reader = spawn('sh', ['-c', `mkfifo "${pipe}" && exec cat "${pipe}"`]);
+      onTestFinished(() => void reader.kill());
+      await expect.poll(() => existsSync(pipe)).toBe(true);
+      const cli = spawn(process.execPath, [await buildCli(), 'check', '--', 'sh', '-c', wrapper]);
+      onTestFinished(() => void cli.kill());
+      await expect.poll(() => existsSync(started)).toBe(true);
+      expect(reader.exitCode).toBeNull();
+      cli.kill(signal);
+      await expect.poll(() => reader.exitCode).toBe(0);
+    },
+  );
 });

@@ -16,7 +16,7 @@ function run(...args: string[]) {
 const jsonOf = (logs: string) => JSON.parse(run(logs, '--json').out) as Record<string, unknown>;
 
 describe('raftarium logs', () => {
-  it('answers the three questions in words', () => {
+  it('answers the three questions in plain text', () => {
     const { code, out } = run('1 1 2 | 1 1 | 1 3');
     expect(code).toBe(0);
     expect(out).toContain('These logs can occur.');
@@ -54,7 +54,7 @@ describe('raftarium logs', () => {
     expect(run('2 1 | 1 | 1')).toMatchObject({ code: 0, out: reason });
   });
 
-  it.each(['- | 1 | 1', '-|1|1'])('does not take %s for an option', (logs) => {
+  it.each(['- | 1 | 1', '-|1|1'])('does not parse %s as an option', (logs) => {
     expect(jsonOf(logs)).toMatchObject({ electable: ['S2', 'S3'] });
   });
 
@@ -62,12 +62,12 @@ describe('raftarium logs', () => {
     '(a) 1 1 2 | (b) 1 1 | (c) 1 3',
     '(a) 1 2 | (b) 2 2 | (c) 1',
     '(a) 1 | (b) 1 2 | (c) 1 2 | leader: a',
-  ])('uses only the written names in its answer to %s', (logs) => {
+  ])('uses only the user’s server names in its answer to %s', (logs) => {
     expect(run(logs).out).toMatch(/occur.*\(a\)/s);
     expect(run(logs).out).not.toMatch(/S\d/);
   });
 
-  it('says which written name each server of the JSON has', () => {
+  it('maps each server in the JSON to the user’s name for it', () => {
     expect(jsonOf('S0: 1 | S1: - | S2: 1')).toMatchObject({
       electable: ['S1', 'S3'],
       names: { S1: 'S0', S2: 'S1', S3: 'S2' },

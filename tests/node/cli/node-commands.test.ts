@@ -213,7 +213,7 @@ describe('raftarium cluster', () => {
   });
 
   it.each([false, true])(
-    'refuses another port only once its logs hold addresses (snapshot: %s)',
+    'rejects a port change only once its logs contain addresses (snapshot: %s)',
     async (compacts) => {
       const capabilities = 'joint-consensus,snapshots';
       const nodes = await InProcessCluster.startWithLeader(capabilities);

@@ -143,7 +143,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     expect(live.saved.join()).toContain('"kind":"pre-vote-granted"');
   });
 
-  it('has data directories that agree while it runs', async () => {
+  it('has consistent data directories while it runs', async () => {
     // After an election, logs differ until the new leader has repaired them.
     await expect
       .poll(() => compareEtcdLogs(findEtcdDataDirectories(live.dataFolder.folder), false))

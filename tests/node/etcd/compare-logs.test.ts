@@ -26,8 +26,8 @@ function compareWals(a: readonly EncodedWalRecord[], b: readonly EncodedWalRecor
 const first = putRecord(1, 1, 'one');
 const leaderRecords = [first, putRecord(2, 3, 'secret'), stateRecord(3, 2)];
 
-describe('data directories of etcd', () => {
-  it('agree when one is only behind', () => {
+describe('comparing etcd data directories', () => {
+  it('reports no conflict when one log is a prefix of another', () => {
     const { lines, isConsistent } = compareWals(leaderRecords, [first]);
     expect([isConsistent, ...lines.slice(2)]).toEqual([
       true,
@@ -36,7 +36,7 @@ describe('data directories of etcd', () => {
     ]);
   });
 
-  it('are not broken when a cut-off leader has a longer log', () => {
+  it('reports no violation when an isolated leader has a longer log', () => {
     const { lines, isConsistent } = compareWals(leaderRecords, [
       first,
       putRecord(2, 2, 'a'),
@@ -53,19 +53,19 @@ describe('data directories of etcd', () => {
   it.each([
     ['both committed', [first, putRecord(2, 2, 'a'), stateRecord(2, 2)]],
     ['from one term', [first, putRecord(2, 3, 'a')]],
-  ])('are broken if different entries are %s', (_, other) => {
+  ])('reports a violation if different entries are %s', (_, other) => {
     const { lines, isConsistent } = compareWals(leaderRecords, other);
     expect([isConsistent, lines[3]]).toEqual([false, words.broken]);
   });
 
-  it.each([false, true])('reveal no values without --values (JSON: %s)', (json) => {
+  it.each([false, true])('prints no values without --values (JSON: %s)', (json) => {
     const outputFor = (value: string, values: boolean) =>
       compareWals(leaderRecords, [first, putRecord(2, 2, value)], { json, values }).lines.join();
     expect(outputFor('a', false)).toBe(outputFor('b', false));
     expect(outputFor('a', true)).toContain('SET x = secret');
   });
 
-  it('are compared without entries that were overwritten or replaced by a snapshot', () => {
+  it('ignores entries that were overwritten or replaced by a snapshot', () => {
     const stale = [first, putRecord(2, 2, 'a'), putRecord(3, 2, 'b')];
     expect(compareWals(leaderRecords, [...stale, ...leaderRecords.slice(1)]).lines.at(-1)).toBe(
       words.agree(1, 2),
@@ -78,12 +78,12 @@ describe('data directories of etcd', () => {
     );
   });
 
-  it('can begin at any index', () => {
+  it('accepts logs that begin at any index', () => {
     const late = [putRecord(1e10, 7, 'a'), putRecord(1e10 + 1, 7, 'b')];
     expect(compareWals(late, late.slice(1)).lines.at(-1)).toBe(words.agree(1e10 + 1, 1e10 + 1));
   });
 
-  it('are rejected when they belong to different clusters', () => {
+  it('rejects directories from different clusters', () => {
     const { lines, isConsistent } = compareWals(leaderRecords, [
       identityRecord(2, 9),
       ...leaderRecords,
@@ -91,7 +91,7 @@ describe('data directories of etcd', () => {
     expect([isConsistent, lines.at(-1)]).toEqual([false, words.otherClusters]);
   });
 
-  it('are never misread if a byte is damaged', () => {
+  it('never misreads a log with a corrupt byte', () => {
     const whole = compareWals(leaderRecords, leaderRecords).lines.join();
     const file = writeWal(B, [identityRecord(2), ...leaderRecords]);
     const bytes = readFileSync(file);

@@ -6,7 +6,7 @@ import { EtcdMemberDiskReader } from '../../../src/node/etcd/member-disk-reader.
 import { EtcdRoster } from '../../../src/node/etcd/roster.js';
 import { confChangeRecord, identityRecord, writeWal } from './wal-writer.js';
 
-it('reads the return of a removed member’s ID as a refused change, as etcd does', () => {
+it('treats re-adding a removed member’s ID as a rejected change, as etcd does', () => {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeWal(folder, [

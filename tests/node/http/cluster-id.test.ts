@@ -74,7 +74,7 @@ describe('a cluster’s ID', () => {
     expect(await waitForId(nodes, 'S4')).toBe(storedId(nodes, 'S1'));
   });
 
-  it('is not taken from a leader that has committed nothing', async () => {
+  it('is not adopted from a leader that has committed nothing', async () => {
     const nodes = await InProcessCluster.startWithLeader('');
     await electLeader(nodes.client('S2'));
     await nodes.sendCommand('S2', 'SET x = 1');
@@ -108,7 +108,7 @@ describe('a cluster’s ID', () => {
   );
 });
 
-it('a node warns when its log gives it another port', async () => {
+it('a node warns when its port differs from the one in its log', async () => {
   const warnings = captureWarnings();
   const nodes = await startClusterWithId('joint-consensus');
   await nodes.client('S1').post('/members', { voters: ['S1', 'S2'] });

@@ -28,7 +28,7 @@ it('follows the example node, and commits with it as the only follower', async (
   expect(reply).toMatchObject({ result: '2' });
 });
 
-it('replies in the spelling of the request, and reads null as no entries', () =>
+it('replies with the request’s field naming, and reads null as no entries', () =>
   withNode(async (node) => {
     const pascal = { Term: 1, LeaderID: 'S2', PrevLogIndex: 0, PrevLogTerm: 0, LeaderCommit: 0 };
     const replyTo = async (path: string, body: object) => (await node.post(path, body)).body;
@@ -41,7 +41,7 @@ it('replies in the spelling of the request, and reads null as no entries', () =>
     expect(await replyTo('/request_vote', snake)).toEqual({ term: 2, vote_granted: true });
   }));
 
-it('writes requests as each peer does', () => {
+it('formats requests in each peer’s dialect', () => {
   const dialects = new PeerDialects();
   dialects.learn('0', { term: 1, leader_id: 0, prev_log_index: 0 });
   const request = { leaderId: '1', entries: [{ term: 1 }] };

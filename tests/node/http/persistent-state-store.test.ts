@@ -56,7 +56,7 @@ describe('a record file', () => {
     }
   });
 
-  it('keeps a copy of each end that it removes, and names the copy', () => {
+  it('backs up each tail that it truncates, and reports the backup’s name', () => {
     const { records, bytes, last } = writeThreeRecords();
     for (const number of [1, 2]) {
       const damaged = Buffer.from(bytes).fill(0, last + number);
@@ -172,7 +172,7 @@ describe('a driver with a disk', () => {
 
 describe('the lock of a folder', () => {
   it.each(['readdirSync', 'readFileSync'] as const)(
-    'goes to one process when a second finds it stale during the first one’s %s',
+    'is acquired by only one process when a second finds it stale during the first one’s %s',
     (call) => {
       const folder = createTempFolder();
       fs.writeFileSync(join(folder, 'lock'), '0 gone\n');

@@ -59,7 +59,7 @@ describe('The inferred state of a sender', () => {
     expect(afterReceivingReply(leader, { peer: 'S2', request: append(), reply }).node).toBe(leader);
   });
 
-  it('is not changed by messages that were overtaken', () => {
+  it('is not changed by stale, reordered messages', () => {
     expect(afterSendingRequest(leader, 'S3', vote(1), []).node).toBe(leader);
     expect(afterSendingRequest(leader, 'S3', append(), []).node.log.length).toBe(1);
     const later = afterSendingRequest(leader, 'S2', vote(2, 'S1', 1, 1), []).node;
@@ -99,7 +99,7 @@ describe('The inferred state of a receiver', () => {
     expect([rejected.log.length, rejected.currentTerm]).toEqual([0, 1]);
   });
 
-  it('shows a second vote in one term without an accusation', () => {
+  it('shows a second vote in one term without reporting a violation', () => {
     const reply = { term: 1, voteGranted: true };
     const voted = afterReplying(S2, { peer: 'S1', request: vote(1), reply }, []).node;
     const { node, facts } = afterReplying(voted, { peer: 'S3', request: vote(1, 'S3'), reply }, []);

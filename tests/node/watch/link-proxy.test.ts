@@ -43,7 +43,7 @@ async function forward(cutAfter: 'call' | 'received' | 'never') {
   return { seen, call, response, outgoing: ends[1] };
 }
 
-it('passes a call and its reply on unchanged', async () => {
+it('forwards a request and its reply unchanged', async () => {
   const { seen, response } = await forward('never');
   const reply = (await response) as IncomingMessage;
   expect([reply.statusCode, await text(reply)]).toEqual([409, 'echo']);
@@ -53,7 +53,7 @@ it('passes a call and its reply on unchanged', async () => {
 it.each([
   ['request', 'call', ['call', 'timed-out']],
   ['reply', 'received', ['call', 'received', 'replied', 'timed-out']],
-] as const)('loses a %s that meets a cut link', async (_, cutAfter, expected) => {
+] as const)('drops a %s on a cut link', async (_, cutAfter, expected) => {
   const { seen, call, outgoing } = await forward(cutAfter);
   expect(outgoing.headersSent).toBe(false);
   call.destroy();

@@ -94,19 +94,19 @@ it('warns about a call that it does not recognise', async () => {
   await expect.poll(() => lines.filter((line) => warnings.includes(line))).toHaveLength(1);
 });
 
-it('reads such a call as the RPC that an option names', async () => {
+it('parses an unrecognised call as the RPC that an option specifies', async () => {
   const { cluster } = createCluster(asksOnlyWithTerm(), { vote: '/a' });
   const node = createNodeClient((await cluster.start([]))[0] ?? '');
   await expect.poll(async () => (await node.state()).role).toBe('candidate');
 });
 
-it('says so if the program ends before it listens', async () => {
+it('reports a program that exits before it listens', async () => {
   const { cluster, lines } = createCluster(['sh', '-c', 'printf oops; exit 3']);
   await expect(cluster.start([])).rejects.toThrow(/^S\d did not listen on 127\.0\.0\.1:\d+\.$/);
   expect(lines.join('\n')).toMatch(/(S\d) \| oops\n\1 exited with code 3\./);
 });
 
-it('passes on a node’s refusal of a write, and the warnings about its messages', async () => {
+it('forwards a node’s rejection of a write, and the warnings about its messages', async () => {
   const { cluster, lines } = createCluster(
     editedExampleCommand(["['/submit', handleSubmit],", ''], ['success: true', "success: 'maybe'"]),
   );

@@ -90,7 +90,7 @@ describe('Every bug', () => {
     );
   });
 
-  it('that no metric shows causes a panic or a violation, and together they cover the properties', () => {
+  it('without a measurable symptom causes a panic or a violation, and together they cover all properties', () => {
     const symptoms = new Set(
       allRepros.map(([, { breaks }]) => breaks).filter((symptom) => !isMetric(symptom)),
     );

@@ -59,7 +59,7 @@ describe('A clicked entry', () => {
     expect(clicked(playFor(written, 100))?.risk).toEqual({ kind: 'lost' });
   });
 
-  it('may or may not be committed if a majority had it before the run', () => {
+  it('has an unknown commit status if a majority had it before the run', () => {
     const disk = { currentTerm: 2, votedFor: null, log: [{ term: 1, command: 'SET x = 1' }] };
     const moment = createFirstMoment({ seed: 1, disks: [disk, disk, disk] });
     expect(clicked(moment)).toMatchObject({ isCommitted: null, risk: { kind: 'safe' } });
@@ -80,7 +80,7 @@ describe('A clicked entry', () => {
       () =>
         withCopies(3, { nodes: 4, members: ['S1', 'S2', 'S3'], capabilities: ['joint-consensus'] }),
     ],
-  ])('gets no promise with %s', (_, play) => {
+  ])('gets no safety guarantee with %s', (_, play) => {
     expect(clicked(play())?.risk).toBeNull();
   });
 });

@@ -214,7 +214,7 @@ describe('a forwarded command', () => {
 });
 
 describe('A call that is lost or refused', () => {
-  it('has that fact as its decision', () => {
+  it('reports the loss or refusal as its deciding fact', () => {
     const ref = {
       exchange: 1,
       from: 'S2',

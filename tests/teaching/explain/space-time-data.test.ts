@@ -59,7 +59,7 @@ const sorted = (legs: Iterable<string>) => [...new Set(legs)].toSorted();
 const flightKeys = ({ flights }: SpaceTimeData) =>
   flights.map(({ exchange }) => messageKeyOf(exchange));
 
-describe('the flights of a window', () => {
+describe('the messages in a time window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
   const windows = [0, 137, 300, 455, 500, 650, 700, 1000, 1190].map(
     (from) => [from, from + 130] as const,

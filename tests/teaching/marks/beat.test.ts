@@ -13,7 +13,7 @@ const marksAt = (name: ScenarioName, time: number) =>
 
 const strikesAt = (time: number) => scenarioAt('conflicting-tail', time).store.getState().strikes;
 
-describe('An event’s marks', () => {
+describe('An event’s annotations', () => {
   it.each([
     ['a timeout', 'first-election', 168, { kind: 'ring', node: 'S3' }],
     [
@@ -92,13 +92,13 @@ describe('An event’s marks', () => {
   });
 });
 
-describe('A beat', () => {
-  it('stays for 40 ms of the run, and no longer', () => {
+describe('A highlight', () => {
+  it('expires after 40 ms of simulated time', () => {
     expect(beatAt('leader-crash', 499)?.latest.fact.kind).toBe('killed');
     expect(beatAt('leader-crash', 500)).toBeNull();
   });
 
-  it('joins the same mark about the same index, and counts copies from before the first', () => {
+  it('merges equal annotations for one index, and counts copies from before the first event', () => {
     const beat = beatAt('figure-8', 684);
     expect(beat?.subjects).toEqual(['S2', 'S3']);
     expect(beat && verdictsOf(beat)[0]?.compared).toEqual({
@@ -107,26 +107,26 @@ describe('A beat', () => {
     });
   });
 
-  it('spots nobody among more than three servers, and gives each that says no its own verdict', () => {
+  it('highlights no server if more than three act, and gives each rejecting server its own verdict', () => {
     const beat = beatAt('figure-7', 105);
     expect(beat?.events).toHaveLength(6);
     expect(beat?.subjects).toEqual([]);
     expect(beat && verdictsOf(beat).filter(({ tone }) => tone === 'refusal')).toHaveLength(4);
   });
 
-  it('has a red verdict when a bug decided', () => {
+  it('has a red verdict when a bug caused the decision', () => {
     const beat = beatAt('figure-8-mistake', 463);
     expect(beat && verdictsOf(beat)[0]?.tone).toBe('bug');
   });
 
-  it('leaves a struck entry in view for 200 ms, past later beats', () => {
+  it('keeps a struck-out entry visible for 200 ms, even during later highlights', () => {
     expect(strikesAt(356)).toMatchObject([{ node: 'S1', index: 2 }]);
     expect(strikesAt(357)).toEqual([]);
   });
 });
 
 it.each(Object.values(SCENARIOS_BY_TOPIC).flat())(
-  'Every stop of %s has its subject marked',
+  'Every stop of %s highlights its target',
   (name) => {
     const raftarium = scenarioAt(name);
     const stops = raftarium.store.getState().subject?.outline?.stops.slice(1) ?? [];
@@ -148,7 +148,7 @@ it.each([
   'wiped-voter',
   'without-joint-consensus',
   'without-single-server',
-] as const)('The end of %s shows both halves of its violation', (name) => {
+] as const)('The end of %s shows both conflicting actions of its violation', (name) => {
   const raftarium = scenarioAt(name);
   raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
   const { beat, moment } = raftarium.store.getState();
@@ -157,7 +157,7 @@ it.each([
   );
 });
 
-it('A stop about a time without an event marks nothing', () => {
+it('A stop that refers to a time without an event highlights nothing', () => {
   const { world } = scenarioAt('leader-crash', 470).playhead().moment;
   const recent = beatAt('leader-crash', 470)?.events ?? [];
   expect(beatOfEventAt(recent, 460, world)?.latest.fact.kind).toBe('killed');

@@ -191,7 +191,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('finds nothing in Figure 2, and says how far it went', () => {
+  it('finds no counterexample for Figure 2, and reports its coverage', () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,

@@ -68,7 +68,7 @@ describe('The lesson on ReadIndex', async () => {
     expect([3, 6].map((number) => lastClientAt(step(number).end)?.end)).toEqual([null, null]);
   });
 
-  it('has the indexes that it names', () => {
+  it('reaches the indexes that its text mentions', () => {
     expect(step(4).factsOf('read-taken')).toMatchObject([{ node: 'S1', readIndex: 2 }]);
     const { commitIndex, log } = step(8).start.world.servers[1]!.node;
     expect([commitIndex, log.at(2).command]).toEqual([1, 'SET x = 1']);
@@ -91,7 +91,7 @@ describe('The lesson on leases', async () => {
   });
 });
 
-describe('The lesson on handing over', async () => {
+describe('The lesson on leadership transfer', async () => {
   const step = await playLesson('handing-over');
 
   it('brings S2 up to date before TimeoutNow, and takes 50 ms', () => {
@@ -100,7 +100,7 @@ describe('The lesson on handing over', async () => {
     expect(step(7).end.world.time - step(5).end.world.time).toBe(50);
   });
 
-  it('gives up the handover to a crashed server', () => {
+  it('aborts the transfer to a crashed server', () => {
     expect(step(9).factsOf('transfer-given-up')).toHaveLength(1);
   });
 });

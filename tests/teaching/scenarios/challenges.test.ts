@@ -72,7 +72,7 @@ describe.each(names)('The challenge %s', (name) => {
   });
 });
 
-it('Joint consensus defeats the solution of change-the-members, which then lacks the new majority', () => {
+it('With joint consensus, the solution of change-the-members fails for lack of the new majority', () => {
   const raftarium = newPage();
   const { steps, by } = CHALLENGE_SOLUTIONS['change-the-members'];
   const [at, command] = steps[0]!;

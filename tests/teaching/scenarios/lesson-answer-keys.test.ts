@@ -126,10 +126,13 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
 ];
 
 describe('With other seeds', () => {
-  it.each(KEYS)('%s still has the key “%s”', (place, key, from, time, observe, values) => {
-    const runs = from(stepWithKey(place, key)).map((run) => playOn(run, reaches(time)));
-    expect(new Set(runs.map(observe))).toEqual(new Set(values));
-  });
+  it.each(KEYS)(
+    '%s still has the correct answer “%s”',
+    (place, key, from, time, observe, values) => {
+      const runs = from(stepWithKey(place, key)).map((run) => playOn(run, reaches(time)));
+      expect(new Set(runs.map(observe))).toEqual(new Set(values));
+    },
+  );
 
   const others = steps.flatMap(({ until, ...step }) => {
     const endsWithClaim = until !== undefined && !('at' in until);

@@ -53,11 +53,11 @@ describe('The questions of the optional lessons', () => {
     expect(questions.filter(({ answers }) => answers.length < 3)).toEqual([]);
   });
 
-  it.each(lessons)('give a guesser at most two thirds in $name', ({ questions }) => {
+  it.each(lessons)('let guessing score at most two thirds in $name', ({ questions }) => {
     expect(strategiesAbove(0.67, questions)).toEqual([]);
   });
 
-  it('give a guesser at most 45% in all', () => {
+  it('let guessing score at most 45% overall', () => {
     const all = lessons.flatMap(({ questions }) => questions);
     expect(strategiesAbove(0.45, all)).toEqual([]);
   });

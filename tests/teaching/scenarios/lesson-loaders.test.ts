@@ -92,7 +92,7 @@ describe('The course', () => {
     },
   );
 
-  it.each(LESSON_NAMES)('%s has no answer that stands out as the right one by its form', (name) => {
+  it.each(LESSON_NAMES)('%s does not give away a correct answer by its form', (name) => {
     const questions = lessonIn(fileOf(name)).parts.flatMap(({ steps }) =>
       steps.flatMap(({ ask, answers }) => (answers === undefined ? [] : [{ ask, answers }])),
     );

@@ -61,7 +61,7 @@ function impossible(claim: RunClaim): RunClaim {
   return { ...(on !== undefined && { on }), [name as 'panics']: 999 };
 }
 
-describe('The library', () => {
+describe('The scenario library', () => {
   it('has a file for every name, and a name for every file', () => {
     const files = ['library', 'challenges'].flatMap((folder) =>
       readdirSync(`src/teaching/scenarios/${folder}`).map((file) => file.replace(/\.json$/, '')),
@@ -143,7 +143,7 @@ describe('Figure 7', () => {
 describe('The four indexes', () => {
   const { moments } = playNamed('four-indexes');
 
-  it('have the values that the stops name', () => {
+  it('have the values that the stops’ texts mention', () => {
     const { stops = [] } = loadScenario('four-indexes').subject ?? {};
     const indexes = stops.map(({ at }) => {
       const { servers = [] } = moments.findLast(({ world }) => world.time <= at)?.world ?? {};

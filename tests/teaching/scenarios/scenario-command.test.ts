@@ -142,7 +142,7 @@ describe('npm run scenario', () => {
     expect(errors[0]).toContain('cluster.colour, agendas (did you mean "agenda"?).');
   });
 
-  it('plays impossible disks, with a warning that names the place', async () => {
+  it('plays a run with impossible disks, and warns with the problem’s location', async () => {
     const disks = [{ log: [1, 3, 2] }, { currentTerm: 3 }];
     const { code, errors } = await run(file({ raftarium: 1, seed: 1, cluster: { disks } }));
     expect(code).toBe(0);
@@ -172,7 +172,7 @@ describe('The stops in docs/reference/scenarios.md', () => {
   const plain = JSON.parse(example) as object;
   const scenario = { ...plain, ...(JSON.parse(stops) as object) };
 
-  it('hold, and leave the printed JSON as it is', async () => {
+  it('meet their expectations, and do not change the JSON output', async () => {
     const { code, lines } = await run(file(scenario));
     expect({ code, lines }).toEqual({ code: 0, lines: (await run(file(plain))).lines });
   });
@@ -206,7 +206,7 @@ describe('The check of a lesson’s buttons', () => {
     expect(code).toBe(0);
   });
 
-  it('accepts labels in the author’s own words', async () => {
+  it('accepts custom labels', async () => {
     const { errors } = await check([{ do: 'Write' }, { do: 'Crash S3' }, { do: 'Bring it back' }]);
     expect(errors.at(-1)).toContain('no problems');
   });

@@ -86,7 +86,7 @@ describe('A scenario as a file', () => {
     );
   });
 
-  it('converts commands to their form in the log', () => {
+  it('normalizes commands as they are stored in the log', () => {
     expect(parseScenario(expecting({ at: 1, stored: 'set x 5' }))).toMatchObject({
       value: { subject: { expect: [{ at: 1, stored: 'SET x = 5' }] } },
     });
@@ -120,7 +120,7 @@ describe('A scenario as a file', () => {
     expect(await decodeRunLink(link ?? '')).toMatchObject({ value: { says } });
   });
 
-  it('has no descriptive fields when the run has no subject', () => {
+  it('has no descriptive fields when the run has no description', () => {
     const { run: data, view } = loadScenario('figure-8');
     expect(Object.keys(scenarioToJson({ run: data, view }) as object)).toEqual([
       'raftarium',

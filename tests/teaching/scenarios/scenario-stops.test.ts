@@ -29,14 +29,14 @@ describe('The stops of a scenario file', () => {
     [{ end: { ...end, at: 100 } }, 'end.at: a number from 169 to 600,000 is needed here.'],
     [{ end: { at: 420 } }, 'end.title: text in quotation marks is needed here.'],
     [{ stops: Array(21).fill(stop) }, 'stops: too many items (21); the limit is 20.'],
-  ])('are refused with a sentence when they are wrong: %#', (change, sentence) => {
+  ])('are rejected with an error message when invalid: %#', (change, sentence) => {
     const parsed = parseScenario({ ...file, ...change });
     const problems = parsed.ok ? [] : parsed.problems;
     expect(problems.map((one) => formatFileProblem(one, fileProblemWords.en))).toEqual([sentence]);
   });
 });
 
-it('A file that names a scenario gets the first version whose releases all have that name', () => {
+it('A file that names a scenario is saved in the earliest version that always includes it', () => {
   const versions = SCENARIO_NAMES.map((scenario) => {
     const parsed = parseScenario({ raftarium: 3, seed: 1, scenario });
     return parsed.ok ? (scenarioToJson(parsed.value) as { raftarium: number }).raftarium : 0;

@@ -56,11 +56,11 @@ describe('The main events', () => {
     expect(formatStoryEvent(item, enStory, en.facts).detail).toContain(`2 of 3 servers ${ending}`);
   });
 
-  it('merge a run of commits, with its requests, into one line', () => {
+  it('merge consecutive commits and their requests into one line', () => {
     expect(sentences(afterWrites(elected, 30)).slice(2)).toEqual([committed(1, 30)]);
   });
 
-  it('start a new run after a crash, and leave out the messages that fail to reach the server', () => {
+  it('start a new group after a crash, and omit messages that fail to reach the server', () => {
     const crashed = applyUserCommand(afterWrites(elected, 5), { do: 'kill', node: follower });
     expect(sentences(afterWrites(crashed, 5)).slice(2)).toEqual([
       committed(1, 5),
@@ -124,13 +124,13 @@ describe('The main events', () => {
     expect(sentences(moment).at(-1)).toBe(enStory.lines.elections(term - 1));
   });
 
-  it('keep their identity while only heartbeats are sent', () => {
+  it('keep the same array while only heartbeats are sent', () => {
     const quiet = playFor(elected, 200);
     const known = mainEventsOf(quiet.feed);
     expect(mainEventsOf(playFor(quiet, 500).feed, known).items).toBe(known.items);
   });
 
-  it('start again for another branch', () => {
+  it('are recomputed for another branch', () => {
     const known = mainEventsOf(afterWrites(elected, 2).feed);
     const { feed } = playFor(applyUserCommand(elected, { do: 'kill', node: leader }), 1500);
     expect(mainEventsOf(feed, known).items).toEqual(mainEventsOf(feed).items);
@@ -167,7 +167,7 @@ describe('The main events', () => {
   });
 
   it.each(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const)(
-    'are the same event by event, and name only committed entries: %s',
+    'are the same when computed incrementally, and name only committed entries: %s',
     (name) => {
       let moment = createFirstMoment(loadScenario(name).run.origin);
       let known = NO_MAIN_EVENTS;

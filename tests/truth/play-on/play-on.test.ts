@@ -57,7 +57,7 @@ beforeAll(() => {
     );
 }, 0);
 
-describe('A headline that says safe, committed, lost, needs or will', () => {
+describe('A headline that contains "safe", "committed", "lost", "needs" or "will"', () => {
   it('has a check, or a reason why it needs none', () => {
     const unchecked = Object.keys(templates).filter(
       (key) => PROMISING_WORD.test(templates[key]!) && !(key in PROMISE_CHECKS),
@@ -65,11 +65,11 @@ describe('A headline that says safe, committed, lost, needs or will', () => {
     expect(unchecked.toSorted()).toEqual(Object.values(NON_PROMISES).flat().toSorted());
   });
 
-  it('is tried in at least one run', () => {
+  it('is checked in at least one run', () => {
     expect(promises.filter(({ tries }) => tries === 0).map(({ key }) => key)).toEqual([]);
   });
 
-  it('holds when the run is played on', () => {
+  it('remains true when the run continues', () => {
     expect(
       promises.flatMap(({ key, failures }) =>
         failures.slice(0, 3).map((text) => `${key}, ${text}`),

@@ -44,7 +44,7 @@ it.each([true, false])('A cut link in a partial mesh has slashes (both ways: %s)
   });
 });
 
-it('Links between two sides are left out', () => {
+it('Links across a partition are not drawn', () => {
   expect(visibleAfter(5, { do: 'partition', groups: [['S1', 'S2']] })).toEqual({
     links: 4,
     slashes: 0,

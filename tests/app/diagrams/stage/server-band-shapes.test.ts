@@ -40,7 +40,7 @@ describe.each([
     });
   });
 
-  it('is in one piece', () => {
+  it('is one connected shape', () => {
     expect(bands.filter((band) => !isInOnePiece(band)).map(({ name }) => name)).toEqual([]);
   });
 

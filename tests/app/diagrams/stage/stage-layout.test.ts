@@ -93,7 +93,7 @@ describe('The stage’s layout', () => {
     },
   );
 
-  it('keeps clear of the tabs', () => {
+  it('does not cover the tabs', () => {
     for (const [nodes, [width, height, em]] of cross(NODES, PAGE_STAGES.slice(0, -1))) {
       const tabs = { x: 0, y: 0, width: 11.4 * em, height: 2.3 * em };
       const geometry = layOutStage(idsOf(nodes), { width, height }, em, tabs);

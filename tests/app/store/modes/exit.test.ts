@@ -82,14 +82,14 @@ describe('Exit', () => {
     },
   );
 
-  it('is repeated by the page’s name until free play is reached', () => {
+  it('is repeated until free play when the logo is clicked', () => {
     const raftarium = openFiveModes();
     raftarium.exitAll();
     expect(modeOf(raftarium)).toBeNull();
     expect(raftarium.playhead().time).toBe(500);
   });
 
-  it('is repeated by the page’s name when the run behind a counterexample is on a detour', () => {
+  it('leaves every mode on a logo click, even if a counterexample has suspended a detour', () => {
     const raftarium = openFreePlay();
     openScenario(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
@@ -100,7 +100,7 @@ describe('Exit', () => {
 });
 
 describe('A counterexample', () => {
-  it('is left for Break it, with the user’s own run', () => {
+  it('exits to Break it, and restores the user’s own run', () => {
     const raftarium = openFreePlay();
     const run = raftarium.run();
     for (const seed of [1, 2]) {
@@ -115,7 +115,7 @@ describe('A counterexample', () => {
     expect(modeOf(raftarium)).toBeNull();
   });
 
-  it('is left by the page’s name without opening Break it', () => {
+  it('exits without opening Break it when the logo is clicked', () => {
     const raftarium = openFreePlay();
     raftarium.setPresenting(true);
     raftarium.showCounterexample(DEFAULT_RUN_ORIGIN);
@@ -142,7 +142,7 @@ describe('Escape', () => {
     expect(modes).toEqual(['tool', 'detour', ...Array<string>(4).fill('presenting')]);
   });
 
-  it('leaves a demonstration for its sheet, also in presenter mode', () => {
+  it('returns from a demonstration to its sheet, also in presenter mode', () => {
     const raftarium = openFreePlay();
     raftarium.setPresenting(true);
     const covered = raftarium.runToCover();
@@ -154,7 +154,7 @@ describe('Escape', () => {
 });
 
 describe('A sheet', () => {
-  it('holds a playing run, which continues once the sheet is left', () => {
+  it('pauses a playing run, and resumes it on closing', () => {
     const raftarium = openFreePlay();
     raftarium.play();
     raftarium.toggleSheet('setup');
@@ -165,7 +165,7 @@ describe('A sheet', () => {
     expect(raftarium.playhead().time).toBeGreaterThan(500);
   });
 
-  it.each([' ', 'ArrowRight', 'r', '1', 'h'])('keeps the key "%s" from the run', (key) => {
+  it.each([' ', 'ArrowRight', 'r', '1', 'h'])('disables the run’s shortcut "%s"', (key) => {
     const raftarium = openFreePlay();
     expect(shortcutActionFor(raftarium, { key, shiftKey: false })).not.toBeNull();
     raftarium.toggleSheet('help');

@@ -134,7 +134,7 @@ describe('Entering and leaving a mode', () => {
   });
 
   it.each(['subject', 'counterexample', 'demonstration'] as const)(
-    'puts the user’s view and Predict aside until %s is left',
+    'suspends the user’s view and Predict until %s is left',
     (mode) => {
       const page = openFreePlay();
       page.showLogView('values');
@@ -148,7 +148,7 @@ describe('Entering and leaving a mode', () => {
     },
   );
 
-  it.each(REPLACING_RUN)('carries nothing of the covered run into %s', (mode) => {
+  it.each(REPLACING_RUN)('leaks no state of the suspended run into %s', (mode) => {
     const page = openFreePlay();
     for (const change of [...Object.values(CHANGES), crash]) change(page);
     ENTER[mode](page);

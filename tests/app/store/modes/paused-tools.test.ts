@@ -5,7 +5,7 @@ import { returningVisitorPreferences } from '../../../support/preferences.js';
 
 const openPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
-it('Make leader goes straight to its result while the user chooses each event by hand', () => {
+it('Make leader completes immediately in By hand mode', () => {
   const page = openPage();
   page.setTool({ name: 'by-hand' });
   page.makeLeader('S2');

@@ -45,20 +45,20 @@ const marksOf = ({ store }: Raftarium) => {
   return { strikes, events: beat?.events.map(({ fact, marks }) => ({ fact, marks })) };
 };
 
-describe('The clock', () => {
+describe('Playback', () => {
   it.each([
     [1 / 200, 2000],
     [1 / 50, 2000],
     [1 / 20, 800],
     [1 / 10, 0],
-  ])('stands still for a commit at speed %d for %i ms', (speed, ms) => {
+  ])('pauses for a commit at speed %d for %i ms', (speed, ms) => {
     const raftarium = scenarioAt('replication', 330);
     raftarium.setSpeed(speed);
     expect(Math.abs(waitingMs(raftarium, 333) - ms)).toBeLessThanOrEqual(FRAME_MS);
   });
 
   it.each([3, 5, 9])(
-    'waits for the request, one copy and the commit of a write on %i servers',
+    'pauses for the request, one copy and the commit of a write on %i servers',
     (size) => {
       const raftarium = createRaftarium(
         { ...DEFAULT_RUN_ORIGIN, nodes: size },
@@ -80,29 +80,29 @@ describe('The clock', () => {
     },
   );
 
-  it('waits 1.6 s for the user’s own request', () => {
+  it('pauses 1.6 s for the user’s own request', () => {
     const raftarium = freePlayAt(1100);
     raftarium.play();
     raftarium.sendClientRequest('SET x = 5');
     expect(Math.abs(waitingMs(raftarium, 1101) - 1600)).toBeLessThanOrEqual(FRAME_MS);
   });
 
-  it('waits until a new verdict can be read, even if its mark is quickly drawn', () => {
+  it('pauses long enough to read a new verdict, even if its animation is short', () => {
     expect(waitingMs(scenarioAt('catch-up', 1156), 1158)).toBeGreaterThan(1200);
   });
 
-  it('does not wait for heartbeats', () => {
+  it('does not pause for heartbeats', () => {
     expect(waitingMs(freePlayAt(1100), 2000)).toBe(0);
   });
 
-  it('does not wait for automatic requests', () => {
+  it('does not pause for automatic requests', () => {
     const raftarium = freePlayAt(1100);
     raftarium.dispatch({ do: 'stream', to: 'leader', every: 50 });
     expect(waitingMs(raftarium, 1500)).toBe(0);
     expect(raftarium.playhead().moment.world.servers[0]?.node.commitIndex).toBeGreaterThan(5);
   });
 
-  it('waits only for the first election of a server that is cut off', () => {
+  it('pauses only for the first election of an isolated server', () => {
     const raftarium = freePlayAt(1100);
     raftarium.dispatch({ do: 'partition', groups: [['S1'], ['S2', 'S3']] });
     expect(waitingMs(raftarium, 1500)).toBeGreaterThan(0);
@@ -129,7 +129,7 @@ function inCommitBeat(): Raftarium {
   return raftarium;
 }
 
-describe('A running beat', () => {
+describe('A running highlight animation', () => {
   it('is finished when the run is paused', () => {
     const raftarium = inCommitBeat();
     const { moment, time } = raftarium.playhead();
@@ -148,7 +148,7 @@ describe('A running beat', () => {
     expect(isInBeat(raftarium)).toBe(false);
   });
 
-  it('gives way to that of the user’s action', () => {
+  it('is replaced by the animation of the user’s action', () => {
     const raftarium = inCommitBeat();
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     expect(raftarium.playhead().beatProgress).toBe(0);
@@ -167,7 +167,7 @@ describe('A running beat', () => {
 });
 
 it.each(['figure-8', 'figure-7', 'storm'] as const)(
-  'The marks of %s are the same after playing as after seeking',
+  'The annotations of %s are the same after playing as after seeking',
   (name) => {
     const [played, sought] = [scenarioAt(name), scenarioAt(name)];
     let beats = 0;
@@ -194,7 +194,7 @@ const isDrawnAt = (time: number) => {
   return [paused, visibleBeat(raftarium.store.getState()) !== null];
 };
 
-it('At high speed, only a winning tally and a strike are drawn, until the run is paused', () => {
+it('At high speed, only winning tallies and struck-out entries are drawn until the run is paused', () => {
   expect([isDrawnAt(624), isDrawnAt(641), isDrawnAt(685)]).toEqual([
     [true, false],
     [true, true],
@@ -210,7 +210,7 @@ it('One server’s view shows no entry that another has deleted', () => {
   expect(struckNodes()).toEqual([]);
 });
 
-it('A lesson that has not introduced elections marks one only while another tab shows the whole page', async () => {
+it('A lesson that has not introduced elections highlights them only while another panel tab is open', async () => {
   const raftarium = freePlayAt(0);
   await openLessonByName(raftarium, 'one-two');
   raftarium.seekEvent(1);

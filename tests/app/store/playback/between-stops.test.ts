@@ -55,7 +55,7 @@ const shownKinds = (frames: readonly AppState[]) => [
 ];
 
 it.each(['en', 'zh'] as const)(
-  'In %s, the next stop comes after its line is read, usually within 8 s and always within 12 s',
+  'In %s, the next stop comes after enough reading time, usually within 8 s and always within 12 s',
   (language) => {
     const stretches = SCENARIO_NAMES.flatMap((name) =>
       playStretches(open(name, { language })).map(({ stop, ms }) => ({
@@ -105,7 +105,7 @@ describe('Fast-forward', () => {
     expect(play(page).some((state) => state.isFastForwarding)).toBe(isOn);
   });
 
-  it('ends with a pause, which shows the skipped beat', () => {
+  it('ends when the user pauses, and shows the skipped highlight', () => {
     const page = open('figure-8');
     page.playToNextStop();
     play(page, (state) => state.isFastForwarding && state.isBeatSkipped);
@@ -116,7 +116,7 @@ describe('Fast-forward', () => {
   });
 });
 
-it('The copy of a playing run, from which a picture is drawn, has finished marks', () => {
+it('A playing run that is copied for picture export has no animation in progress', () => {
   const [page, copy] = [open('replication'), open('replication')];
   page.play();
   play(page, (state) => state.isInBeat);
@@ -125,7 +125,7 @@ it('The copy of a playing run, from which a picture is drawn, has finished marks
   expect([page, copy].map((one) => 'beatProgress' in one.playhead())).toEqual([true, false]);
 });
 
-it('An embed with a headline lingers at each stop, and plays on after the end', () => {
+it('An embed with a headline pauses briefly at each stop, and keeps playing after the end', () => {
   const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences, true, false);
   openScenario(page, 'stale-candidate');
   page.play();
@@ -135,7 +135,7 @@ it('An embed with a headline lingers at each stop, and plays on after the end', 
   expect(page.store.getState().playing).toBe(true);
 });
 
-it('A scenario’s clip reaches each stop when the page does, and lingers at its end', () => {
+it('A scenario’s clip reaches each stop when the page does, and pauses briefly at its end', () => {
   const page = open('figure-8');
   page.play();
   const played = play(page);

@@ -83,7 +83,7 @@ describe('Seeking from the console', () => {
   });
 });
 
-describe('A scenario of the library', () => {
+describe('A built-in scenario', () => {
   it.each(['first-election', 'replication', 'split-vote'] as const)(
     'fills the timeline, before and after playing: %s',
     (name) => {
@@ -115,7 +115,7 @@ describe('A scenario of the library', () => {
     },
   );
 
-  it('lingers at each stop after Play, pauses at the end, and can play on', () => {
+  it('waits briefly at each stop after Play, pauses at the end, and can continue', () => {
     const page = openNamed('first-election');
     page.play();
     const spent = playOn(page);
@@ -197,7 +197,7 @@ describe('A file without written stops', () => {
     expect(stopTimes(await openJson(savedJson(page)))).toEqual(stopTimes(page));
   });
 
-  it('has its marks as stops', async () => {
+  it('uses its `marks` field as lettered stops', async () => {
     const page = await openJson({ ...file, marks: { b: 700, a: 450 } });
     const names = activeStops(page.store.getState()).map(({ name, place }) => name ?? place);
     expect(names).toEqual(['start', '(a)', '(b)', 'end']);

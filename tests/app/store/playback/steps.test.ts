@@ -98,7 +98,7 @@ it('A step stops at a vote that arrives after the win', () => {
   expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
 });
 
-it('A step passes over no change of a variable', () => {
+it('Stepping never skips a change to a variable', () => {
   const property = fc.property(arbitraryStart, (start) => {
     const page = open(start);
     page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 1' });
@@ -159,7 +159,7 @@ it.each(['split-vote', 'leader-crash', 'figure-8'] as const)(
 );
 
 describe('An animated step', () => {
-  it('draws the times in between, and shows its result at the end', () => {
+  it('draws intermediate frames, and shows its result at the end', () => {
     const page = createRaftarium({ seed: 1 }, preferences);
     page.animateStepsWhile(() => true);
     page.stepOver(1);
@@ -173,7 +173,7 @@ describe('An animated step', () => {
     expect(page.visiblePlayhead()).toBe(page.playhead());
   });
 
-  it('ends like an immediate one, whichever call interrupts it', () => {
+  it('ends in the same state as an instant step, however it is interrupted', () => {
     const calls = fc.constantFrom<(page: Raftarium) => unknown>(
       (page) => page.stepOver(1),
       (page) => page.stepOver(1),

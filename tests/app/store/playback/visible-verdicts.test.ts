@@ -53,7 +53,7 @@ it.each([false, true])(
   },
 );
 
-it('An overwrite also counts the copies that earlier beats have struck', async () => {
+it('An overwrite’s verdict also counts the copies deleted in earlier highlights', async () => {
   const raftarium = await atQuestionOnOverwrite();
   answerLessonQuestion(raftarium, 0);
   performLessonAction(raftarium);

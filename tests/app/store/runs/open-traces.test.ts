@@ -44,7 +44,7 @@ const SAMPLES = readdirSync('tests/external/judge/samples').flatMap(
 );
 
 describe('A trace of another Raft implementation', () => {
-  it('shows both halves of a violation, although it keeps no state of the safety check', async () => {
+  it('shows both conflicting actions of a violation, even without safety checker state', async () => {
     const halves = new Set<string>();
     for (const name of SAMPLES) {
       const { raftarium, run } = await openTexts(sample(name));

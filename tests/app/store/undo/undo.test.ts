@@ -87,7 +87,7 @@ describe('Undo', () => {
     expect(stateOf(page)).toEqual(stateOf(untouched));
   });
 
-  it('takes back several commands over simulated time as one action', () => {
+  it('reverts a timed sequence of commands as one action', () => {
     const page = openFreePlay();
     const before = stateOf(page);
     page.asOneAction('change-run', () => {
@@ -99,7 +99,7 @@ describe('Undo', () => {
     expect(stateOf(page)).toEqual(before);
   });
 
-  it('takes back an edit that a feature made directly in the run', () => {
+  it('reverts an edit that a feature made directly in the run', () => {
     const page = openFreePlay();
     const before = stateOf(page);
     page.run().fork(0, 0);
@@ -107,7 +107,7 @@ describe('Undo', () => {
     expect(stateOf(page)).toEqual(before);
   });
 
-  it('shares a branch’s lists between its points', () => {
+  it('shares a branch’s arrays between history entries instead of copying them', () => {
     const page = openFreePlay();
     for (const node of ['S1', 'S2', 'S3']) page.dispatch(crash(node));
     const saved = page.store.getState().undoHistory.done.flatMap(({ before }) => before.branches);
@@ -123,7 +123,7 @@ describe('Undo', () => {
     expect(page.branch().actions.map(({ timed }) => timed.command)).toEqual([crash('S2')]);
   });
 
-  it('takes back what the action did to a goal', () => {
+  it('reverts the action’s effect on a goal', () => {
     const page = openFreePlay();
     page.startNewRun(loadScenario('replication').run.origin);
     const goals = expectationsFromMetadata({
@@ -189,7 +189,7 @@ describe('Start over', () => {
   });
 });
 
-it('Expectations are the same as fresh ones at any playhead, whenever their tracking began', () => {
+it('Tracked expectations match a fresh computation at any playhead, whenever tracking began', () => {
   const expectations = loadScenario('lost-write').subject!.expect!;
   const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
     const page = openFreePlay();

@@ -148,7 +148,7 @@ describe('the causes of a commit', () => {
     ]);
   });
 
-  it('are traced from a log entry: its commit if the node knows of it, or else its storing', () => {
+  it('can be traced from a log entry, starting at its commit if known, or else at its append', () => {
     const run = runTo(460, { seed: 3, nodes: 5, settings }, [420, request('SET x = 1')]);
     const { tip } = run.branch(0);
     const leader = findLeader(tip.world)!.id;

@@ -269,7 +269,7 @@ describe('A leader’s contact with a quorum', () => {
   );
 
   it.each([10, 500, 900])(
-    'has the remaining lease that a read finds after %i ms in a minority',
+    'shows the same remaining lease as a read sees after %i ms in a minority',
     (ms) => {
       const read = after(alone, ms, { do: 'request', to: 'S1', command: 'GET x' });
       const fact = read.world.event.facts.find((one) => one.kind === 'read-by-lease');

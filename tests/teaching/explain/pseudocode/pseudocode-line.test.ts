@@ -53,7 +53,7 @@ function disagreements({ event: { facts } }: World): readonly string[] {
 }
 
 describe('the pseudocode', () => {
-  it('marks a line for every fact that cites a rule, and no line without one, in runs of all kinds', () => {
+  it('highlights a line exactly when a fact cites a rule, in runs of all kinds', () => {
     fc.assert(
       fc.property(arbitraryDocument, ({ run: data }) => {
         const run = SavedRunReplayer.of(data).run;
@@ -67,7 +67,7 @@ describe('the pseudocode', () => {
     );
   });
 
-  it('marks a line for every fact that cites a rule, and no other, in long runs with losses', () => {
+  it('highlights a line exactly when a fact cites a rule, in long runs with message loss', () => {
     fc.assert(
       fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
         const agenda = [500, 600, 700].map((at) => ({
@@ -84,7 +84,7 @@ describe('the pseudocode', () => {
     );
   });
 
-  it('does not present a fast backup as a departure from the code', () => {
+  it('does not show fast backup as a deviation from the pseudocode', () => {
     const fact = {
       kind: 'next-index-lowered',
       rule: 'leaders-3',

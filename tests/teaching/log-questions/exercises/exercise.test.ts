@@ -53,7 +53,7 @@ describe.each(SERVER_COUNTS)('exercises for %i servers', (servers) => {
     expect(new Set(answers)).toEqual(new Set(['yes', 'no']));
   });
 
-  it('always have something to tick', () => {
+  it('always have at least one correct option', () => {
     for (const task of tasks) {
       expect(correctOptions(task)).not.toEqual([]);
       expect(taskOptions(task)).toEqual(expect.arrayContaining(correctOptions(task) ?? ['']));
@@ -106,12 +106,12 @@ describe('the seed', () => {
 });
 
 describe('an assignment’s code', () => {
-  it('is read back', () => {
+  it('round-trips through formatting and parsing', () => {
     expect(formatAssignment(ASSIGNMENT)).toBe('occur.elect.safe-5-2-k3f9-v2');
     expect(parseAssignment('occur.elect.safe-5-2-k3f9-v2')).toEqual(ASSIGNMENT);
   });
 
-  it('means the first generator if it names none', () => {
+  it('defaults to generator 1 if it has no version', () => {
     expect(parseAssignment('occur.elect.safe-5-2-k3f9')).toEqual({ ...ASSIGNMENT, generator: 1 });
   });
 
@@ -151,7 +151,7 @@ describe('the rule of thumb behind an answer', () => {
   });
 });
 
-describe('marking', () => {
+describe('grading', () => {
   const logs = [
     [1, 2, 4],
     [1, 2],
@@ -167,7 +167,7 @@ describe('marking', () => {
     ['elect', ['S1', 'S2', 'S3'], false],
     ['safe', ['1:1'], true],
     ['safe', ['1:1', '2:2'], false],
-  ] as const)('marks %s with %j as %s', (kind, ticked, isRight) => {
+  ] as const)('grades %s with %j as %s', (kind, ticked, isRight) => {
     expect(isTaskSolved({ kind, logs, term: 4, ticked })).toBe(isRight);
   });
 });

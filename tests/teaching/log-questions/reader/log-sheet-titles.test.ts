@@ -42,9 +42,12 @@ describe.each([',', ';'])('a CSV file with "%s" between its cells', (separator) 
     });
   });
 
-  it.each(['', 'Report,,,\n,,,\n'])('asks about a word that may be a name after %j', (top) => {
-    expect(read(`${top}Dave,,,\n${NAMED}`)).toMatchObject({
-      problem: { kind: 'unclear-empty-log' },
-    });
-  });
+  it.each(['', 'Report,,,\n,,,\n'])(
+    'reports an ambiguous word that may be a name after %j',
+    (top) => {
+      expect(read(`${top}Dave,,,\n${NAMED}`)).toMatchObject({
+        problem: { kind: 'unclear-empty-log' },
+      });
+    },
+  );
 });

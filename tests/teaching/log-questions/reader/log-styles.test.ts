@@ -98,7 +98,7 @@ function meaningOf({ logs, leader, nameOf, firstIndex }: Paste) {
 
 const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
 
-it('reads logs in every style as they were meant', () => {
+it('parses logs correctly in every style', () => {
   fc.assert(
     fc.property(pastes, (paste) => {
       expect(parseLogs(linesOf(paste).join(paste.lineBreak))).toEqual(meaningOf(paste));
@@ -107,7 +107,7 @@ it('reads logs in every style as they were meant', () => {
   );
 });
 
-it('reads logs with stray lines and characters as they were meant, or refuses them', () => {
+it('parses logs with stray lines and characters correctly, or rejects them', () => {
   const strayLines = fc.array(fc.tuple(fc.nat(10), fc.constantFrom(...NOISE)), { maxLength: 2 });
   const strayEnds = fc.array(
     fc.tuple(

@@ -221,7 +221,7 @@ describe('parseLogs', () => {
     ['1 2\n[1][1][2]', '1 2 | 1 1 2 | -', 'completed'],
     ['1 2\n[\n[\n2\n],\n[],\n[]\n]', '2 | - | -', 'header-skipped'],
     ['    10 11 12 13\nS1:  3\nS2:  3  3  4\nS3:  3  3  5', '3 | 3 3 4 | 3 3 5', 'indexes-shifted'],
-  ])('reads %j as %s, and says so', (text, ...expected) => {
+  ])('reads %j as %s, and adds a note', (text, ...expected) => {
     expect(read(text)).toEqual(expected);
   });
 
@@ -368,12 +368,12 @@ describe('parseLogs', () => {
     ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
     ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
     ['1 2 3 <- leader\n1 2', 'after-terms', 1],
-  ])('refuses bad text number %#', (text, kind, line) => {
+  ])('rejects invalid input %#', (text, kind, line) => {
     expect(read(text)).toMatchObject({ kind, ...(line && { line }) });
   });
 
   it.each(Object.entries(logAnswerWords))(
-    'reads the examples in its refusals (%s)',
+    'parses the examples in its own error messages (%s)',
     (_, { texts }) => {
       const examples = Object.values(texts).flatMap(
         (text) => /(?:as in |例如)“(.*?\d.*?)”/.exec(text)?.[1] ?? [],
@@ -386,7 +386,7 @@ describe('parseLogs', () => {
     },
   );
 
-  it('reads what a script writes for any three short logs', () => {
+  it('parses any three short logs as a script would print them', () => {
     const all = [[], [1], [1, 1], [1, 2], [2, 3], [1, 2, 3]];
     for (const logs of all.flatMap((a) => all.flatMap((b) => all.map((c) => [a, b, c])))) {
       const lines = [' ', '\t', ','].map((gap) =>

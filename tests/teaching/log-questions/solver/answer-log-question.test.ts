@@ -19,7 +19,7 @@ const safeTermsOf = (text: string) =>
     .entries.flatMap(({ safety, term }) => (safety === 'safe' ? [term] : []))
     .join('');
 
-describe('The brute force', { timeout: 60_000 }, () => {
+describe('A brute-force search, compared with the solver,', { timeout: 60_000 }, () => {
   it.each([
     { servers: 3, terms: 5, entries: 2 },
     { servers: 4, terms: 4, entries: 2 },
@@ -89,11 +89,11 @@ describe('A tempting rule fails:', () => {
     });
   });
 
-  it('a leader need not leave an entry', () => {
+  it('a past leader may have left no entry in any log', () => {
     expect(possibleAnswer('112|11|13').rounds.at(-1)).toMatchObject({ term: 4, appended: 0 });
   });
 
-  it('an entry that is in no log can be needed', () => {
+  it('a history can require an entry that is no longer in any log', () => {
     const { rounds } = possibleAnswer('1|1|2|44|45|45|term 7');
     expect(rounds.find(({ term }) => term === 3)?.appended).toBe(1);
   });

@@ -41,7 +41,7 @@ describe('A client’s label', () => {
     ]);
   });
 
-  it('says that a write is done, and never shows a part of its value', () => {
+  it('says that a write is done, and never truncates its value', () => {
     const end = { at: 150, answer: 'done' } as const;
     expect(clientBubbleTexts({ ...waitingClient, command: 'SET x = 201', end }, words)).toEqual([
       words.doneCommand('x=201'),

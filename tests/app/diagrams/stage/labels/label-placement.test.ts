@@ -189,7 +189,7 @@ describe.each([
     'on %s',
     (_name, stage) => {
       it.each([3, 5])(
-        'show both sides of %i servers, every bubble, and all roles but one at most',
+        'show both sides of a partition of %i servers and every bubble, and omit at most one role',
         (nodes) => {
           const [ids, geometry] = [idsOf(nodes), geometryOf(nodes, stage)];
           const incomplete = cross(ids, ids)
@@ -233,7 +233,7 @@ describe.each([
     expect(boxesCollide(boxOf('tally S2'), boxOf('caption S1'), PHONE.em)).toBe(false);
   });
 
-  it('tell apart two slow links that cross or share a server', () => {
+  it('distinguish two slow links that cross or share a server', () => {
     const world = worldAfter(4, slowLink('S1', 'S2'), slowLink('S1', 'S3'), slowLink('S2', 'S4'));
     const labels = placedLabelsOf(world, geometryOf(4, LAPTOP), {}, words);
     expect(labels.filter(({ kind }) => kind === 'link')).toHaveLength(3);
@@ -241,7 +241,7 @@ describe.each([
 });
 
 it.each(cross(range(1, 6), [LAPTOP, PROJECTOR]))(
-  'Each of %i servers has its countdown in words, in %o',
+  'Each of %i servers has a countdown caption, in %o',
   (nodes, stage) => {
     const labels = placedLabelsOf(worldAfter(nodes), geometryOf(nodes, stage), {
       serversWithClients: stage === LAPTOP ? idsOf(nodes) : [],
@@ -255,7 +255,7 @@ it.each(cross(range(1, 6), [LAPTOP, PROJECTOR]))(
 );
 
 it.each(idsOf(9))(
-  'Of nine servers on a laptop, the candidate %s has its role and its tally',
+  'With nine servers on a laptop, the candidate %s shows its role and tally',
   (node) => {
     const labels = placedLabelsOf(worldAfter(9, { do: 'time-out', node }), geometryOf(9, LAPTOP));
     expect(labels.map(nameOf)).toEqual([`tally ${node}`, `caption ${node}`]);

@@ -17,7 +17,7 @@ const sidesAfter = (...commands: SimulationCommand[]) =>
     isMajority,
   ]);
 
-describe('The sides of a network', () => {
+describe('The sides of a network partition', () => {
   const split: SimulationCommand = { do: 'partition', groups: [['S1', 'S2']] };
   it('do not exist without a cut', () => {
     expect(sidesAfter({ do: 'kill', node: 'S1' })).toEqual([]);
@@ -41,7 +41,7 @@ describe('The sides of a network', () => {
   });
 });
 
-it('A scenario leaves out only countdowns that were made very long', () => {
+it('A scenario hides only the countdowns of very long timers that outlast it', () => {
   const slow = createWorld({ seed: 1, nodes: 3, settings: { electionTimeout: [2500, 4500] } });
   expect(findTimersOutlastingScenario(slow, 700)).toEqual(['S1', 'S2', 'S3']);
   expect(findTimersOutlastingScenario(slow, 3000)).toEqual([]);

@@ -33,7 +33,7 @@ describe('A message with entries', () => {
     [90, ['x=1', 'y=2', '+1']],
     [50, ['x=1', '+2']],
     [10, ['3']],
-  ])('accounts for all of them in %d px', (room, texts) => {
+  ])('represents all of its entries within %d px', (room, texts) => {
     expect(textsOf(THREE, room)).toEqual(texts);
   });
 
@@ -41,7 +41,7 @@ describe('A message with entries', () => {
     expect(textsOf(['SET x = 201'], 0)).toEqual(['x=201']);
   });
 
-  it('leaves out a long value instead of showing a part of it', () => {
+  it('omits a long value instead of truncating it', () => {
     expect(textsOf(['SET x = 1234567890'], 100)).toEqual(['x=…']);
   });
 

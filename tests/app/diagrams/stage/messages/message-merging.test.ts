@@ -66,7 +66,7 @@ describe('In random runs on slow networks', () => {
     );
   });
 
-  it('a crowd is drawn as its first message to arrive', () => {
+  it('merged messages are drawn as the one that arrives first', () => {
     fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages } = trafficOf(...parameters);
@@ -102,7 +102,7 @@ describe('Repeated requests for votes', () => {
     expect(mergeAlikeMessages(messages, null).length).toBeLessThan(0.75 * messages.length);
   });
 
-  it('stay apart where there is room', () => {
+  it('are drawn separately when there is room', () => {
     const roomy = trafficOf(1026, 3, 180, 80, { width: 1600, height: 1000 }).messages;
     expect(mergeAlikeMessages(roomy, null)).toEqual(roomy);
   });

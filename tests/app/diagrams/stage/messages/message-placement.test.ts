@@ -95,14 +95,14 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
     expect(faulty).toEqual([]);
   });
 
-  it('no message covers a disc or a text', () => {
+  it('no message covers a server or any text', () => {
     const faulty = namesWhere(({ placed, obstacles }) =>
       placed.some(({ box }) => gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1),
     );
     expect(faulty).toEqual([]);
   });
 
-  it('one message has a label, in most stills that have a message', () => {
+  it('most frames with messages have room for one message label', () => {
     const withMessages = namesWhere(({ placed }) => placed.length > 0);
     const labelled = namesWhere(({ world, placed, obstacles }) => {
       const messages = placed.map(({ message }) => message);
@@ -132,7 +132,7 @@ describe.each(['split-vote', 'replication', 'figure-7'])('While %s plays', (name
     ),
   );
 
-  it('messages move aside', () => {
+  it('messages move sideways to avoid collisions', () => {
     const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
     expect(max(shifts)).toBeGreaterThan(laptop.em);
   });

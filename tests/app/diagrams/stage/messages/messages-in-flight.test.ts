@@ -31,7 +31,7 @@ describe('The messages on the stage', () => {
     ]);
   });
 
-  it('end at a crashed server, from which nothing comes back', () => {
+  it('end at a crashed server, which sends no reply', () => {
     const crashed = applyUserCommand(start, { do: 'kill', node: frozen });
     const routes = range(0, 250, 5).flatMap((ms) => routesIn(playFor(crashed, ms)));
     expect(routes).toContain(`${leader}>${frozen}`);
