@@ -1,3 +1,9 @@
+/*
+ * Tests a user's Raft node from the outside. Each test case starts a fresh node as S1, and plays its peers with correct
+ * simulated servers. The first case runs alone and measures the node's election timeouts. The others run concurrently,
+ * each after its prerequisites, and are skipped if one of those fails. `CaseDecider` retries cases that a slow machine
+ * could have disturbed. Each case ends as passed, broken or undecided.
+ */
 import { CaseDecider } from './case-decider.js';
 import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
 import { CASES } from './cases.js';

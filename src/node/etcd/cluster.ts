@@ -1,3 +1,9 @@
+/*
+ * Runs unmodified etcd processes so that the page can display them. All their peer traffic passes through
+ * `EtcdPeerProxy`, which delays or drops it. `EtcdClusterObserver` combines these messages with the members'
+ * write-ahead logs to infer each member's Raft steps. Each `EtcdMember` serves those steps to the page through the same
+ * HTTP interface as our own nodes.
+ */
 import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -14,7 +14,7 @@ export type RaftHttpStreamKind = 'message' | 'msgapp';
 /** Limit in bytes for one frame, as in etcd. */
 const MAX_FRAME_BYTES = 512 * 1024 * 1024;
 
-/** Frames of `msgapp`, by their first byte. */
+/** The frame types of a `msgapp` stream, identified by their first byte. */
 const FRAME_KEEP_ALIVE = 0;
 const FRAME_ENTRIES = 1;
 
@@ -24,8 +24,8 @@ interface Ends {
 }
 
 /**
- * Splits a stream of etcd's `rafthttp` into frames. Most messages with entries leave out the term and the index before
- * them, which follow from the frame before.
+ * Splits a stream of etcd's `rafthttp` into frames. Most append messages omit the term and the previous index, so the
+ * reader derives them from the preceding frame.
  */
 export class RaftHttpFrameReader {
   readonly #kind: RaftHttpStreamKind;
@@ -41,7 +41,7 @@ export class RaftHttpFrameReader {
     this.#names = names;
   }
 
-  /** All frames that are complete with this data. */
+  /** Buffers `data` and yields every frame that is now complete. */
   *push(data: Buffer): Generator<RaftHttpFrame> {
     this.#rest = this.#rest.length === 0 ? data : Buffer.concat([this.#rest, data]);
     for (;;) {
@@ -54,7 +54,10 @@ export class RaftHttpFrameReader {
     }
   }
 
-  /** Undefined if the frame is incomplete. */
+  /**
+   * Reads a length-prefixed message. Returns undefined if the frame is incomplete, and null if it holds no Raft message
+   * from the stream's sender.
+   */
   #readMessage(cursor: Cursor): EtcdMessage | null | undefined {
     const bytes = cursor.block();
     if (bytes === undefined) return undefined;
@@ -98,7 +101,7 @@ export class RaftHttpFrameReader {
   }
 }
 
-/** Reads from a buffer that may end too early; then the result is undefined. */
+/** Reads values from a buffer in sequence. Each method returns undefined if the buffer ends too early. */
 class Cursor {
   at = 0;
   readonly #data: Buffer;
@@ -111,7 +114,7 @@ class Cursor {
     return this.#data[this.at++];
   }
 
-  /** 8 bytes, big-endian. */
+  /** Reads an 8-byte big-endian integer. */
   number(): number | undefined {
     this.at += 8;
     return this.at > this.#data.length
@@ -119,7 +122,7 @@ class Cursor {
       : Number(this.#data.readBigUInt64BE(this.at - 8));
   }
 
-  /** A length and this number of bytes. */
+  /** Reads a length-prefixed block of bytes. */
   block(): Buffer | undefined {
     const length = this.number();
     if (length === undefined) return undefined;

@@ -5,13 +5,13 @@ import { lastIndexOfEtcdMessage, type EtcdMessage } from './decode-messages.js';
 
 /** A request that awaits its reply. */
 export interface PendingEtcdRpc {
-  /** Its name in the events of both members. */
+  /** The ID that identifies this RPC in the events of both members. */
   readonly exchange: string;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: EtcdMessage;
   readonly request: TraceRpcRequest;
-  /** When the receiver got it; Infinity until then. */
+  /** The time at which the request arrived, or Infinity while it is in flight. */
   arrivedAt: number;
   /** The reply, once it is known. */
   reply: TraceRpcReply | null;
@@ -20,12 +20,12 @@ export interface PendingEtcdRpc {
 /** Time in ms after which a request without a reply is forgotten. */
 const MAX_CALL_AGE_MS = 10_000;
 
-/** A reply belongs to none of several equal requests that arrived this many ms before the latest. */
+/** If several requests match a reply, those that arrived at least this many ms before the latest are ruled out. */
 const BATCH_WINDOW_MS = 50;
 
 /**
- * Finds the request of each reply. The messages of etcd do not name it, and under load, one reply can confirm several
- * requests.
+ * Matches replies to their requests. etcd's replies do not identify a request, and under load, one reply can confirm
+ * several requests.
  */
 export class EtcdReplyMatcher {
   #open: PendingEtcdRpc[] = [];
@@ -36,14 +36,15 @@ export class EtcdReplyMatcher {
     this.#open = [...this.#open.filter(({ arrivedAt }) => arrivedAt > since), call];
   }
 
-  /** The requests that a reply covers, in their order. It belongs to the last one. */
+  /** Removes and returns the requests that a reply covers, in order. The reply is attributed to the last of them. */
   matchReply(reply: EtcdMessage): readonly PendingEtcdRpc[] {
     const between = this.#open.filter(
       ({ from, to, arrivedAt }) => arrivedAt < Infinity && from === reply.to && to === reply.from,
     );
     const matching = between.filter((call) => matchesReply(call, reply));
     const latest = matching.at(-1);
-    // One reply confirms all earlier requests with entries. Any other has one request, but etcd ignores some.
+    // A successful append reply confirms all earlier appends. Any other reply answers a single request, but etcd leaves
+    // some requests unanswered.
     const confirms = reply.type === 'AppResp' && !reply.reject && reply.index > 0;
     const covered = confirms
       ? matching.filter(({ message }) => message.term === reply.term)
@@ -57,7 +58,7 @@ export class EtcdReplyMatcher {
     return covered;
   }
 
-  /** The request of a reply that has arrived or is lost. */
+  /** Returns and forgets the request that was matched to a reply. Call it when the reply arrives or is lost. */
   takeCallOfReply(reply: EtcdMessage): PendingEtcdRpc | undefined {
     const call = this.#byReply.get(reply);
     this.#byReply.delete(reply);
@@ -96,7 +97,7 @@ function matchesReply({ message: request }: PendingEtcdRpc, reply: EtcdMessage):
     case 'HeartbeatResp':
       return request.type === 'Heartbeat' && request.term === reply.term;
     case 'AppResp':
-      // The reply to any message from a leader whose term is over.
+      // etcd answers both appends and heartbeats from an outdated leader with an AppResp of index 0.
       if (reply.term !== request.term) {
         const isFromLeader = request.type === 'App' || request.type === 'Heartbeat';
         return isFromLeader && reply.term > request.term && reply.index === 0;

@@ -13,7 +13,7 @@ import type { EtcdMemberTracker } from './member-tracker.js';
 
 /* The steps that a member takes without receiving a message. */
 
-/** A leader has added entries to its log, up to this index. */
+/** Reports the entries that a leader has appended to its log, up to index `last`. */
 export function reportStoredEntries(tracker: EtcdMemberTracker, last: number): void {
   const { disk, node } = tracker;
   if (node.leadership === null || !logHasTermAt(disk.log, node.log.length, lastLogTerm(node.log)))
@@ -27,7 +27,10 @@ export function reportStoredEntries(tracker: EtcdMemberTracker, last: number): v
   }
 }
 
-/** A leader commits without a reply if it is the only voter, or if fewer voters are left. */
+/**
+ * Returns the commit index that a leader reaches without a new reply. It can advance if the leader is the only voter,
+ * or if voters were removed.
+ */
 function commitIndexWithoutReply(node: RaftNode): number {
   const { commitIndex, leadership, log, currentTerm } = node;
   if (leadership === null) return commitIndex;
@@ -41,7 +44,7 @@ function commitIndexWithoutReply(node: RaftNode): number {
   );
 }
 
-/** Applied entries can change the members, and make a snapshot due. */
+/** Reports the effects of newly applied entries: a membership change or a snapshot. */
 export function reportAppliedEntries(tracker: EtcdMemberTracker): void {
   reportConfigurationChange(tracker);
   const { disk, node } = tracker;
@@ -50,7 +53,10 @@ export function reportAppliedEntries(tracker: EtcdMemberTracker): void {
   tracker.recordStep({ event: 'snapshot', state }, { kind: 'compact', index: disk.start });
 }
 
-/** Unlike the paper, etcd uses a configuration only once it has applied its entry. */
+/**
+ * Reports a change of the member's configuration. Unlike the paper, etcd uses a configuration only once it has applied
+ * its entry.
+ */
 function reportConfigurationChange(tracker: EtcdMemberTracker): void {
   const { id, disk, node } = tracker;
   const { configured } = disk.log.truncate(node.lastApplied);
@@ -67,7 +73,7 @@ function reportConfigurationChange(tracker: EtcdMemberTracker): void {
     tracker.recordStep({ event: 'other', state: { commitIndex } });
 }
 
-/** D§6.2: a leader that hears from no majority becomes a follower in its own term. */
+/** Reports that a leader became a follower in its own term, because it heard from no majority (D§6.2). */
 export function reportStepDown(tracker: EtcdMemberTracker): void {
   const { id, node, timers } = tracker;
   if (node.leadership === null) return;
@@ -75,7 +81,7 @@ export function reportStepDown(tracker: EtcdMemberTracker): void {
   const { count: heard, needed, size } = tallyQuorum(node, [id, ...tracker.heardWithin(within)]);
   const common = { kind: 'stepped-down', rule: 'check-quorum', node: id } as const;
   const fact = { ...common, term: node.currentTerm, heard, clusterSize: size, within };
-  // A reply may have arrived since it decided.
+  // Omit the reason if we count a majority, because a reply may have arrived after etcd made its decision.
   tracker.recordStep({
     event: 'other',
     state: { role: 'follower' },
@@ -83,7 +89,7 @@ export function reportStepDown(tracker: EtcdMemberTracker): void {
   });
 }
 
-/** Unlike the paper, etcd gives up a candidacy as soon as it can no longer win. */
+/** Reports that a candidate became a follower if it can no longer win. etcd does this at once, unlike the paper. */
 export function reportLostElection(tracker: EtcdMemberTracker): void {
   const { node } = tracker;
   if (node.candidacy === null) return;

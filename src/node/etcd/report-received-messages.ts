@@ -12,7 +12,10 @@ import type { UnpublishedMemberStep } from '../observed/step-buffer.js';
 import type { EtcdMessage } from './decode-messages.js';
 import { reportAppliedEntries, reportLostElection } from './report-local-steps.js';
 
-/** Several requests can share one reply, so `arrives` is given only for the last of them. */
+/**
+ * Reports that a member handled a request and replied with `message`. `arrives` is the reply's arrival time. If several
+ * requests share one reply, it is given only for the last.
+ */
 export function reportHandledRequest(
   tracker: EtcdMemberTracker,
   call: PendingEtcdRpc,
@@ -25,7 +28,7 @@ export function reportHandledRequest(
   if (reply.term < tracker.node.currentTerm) return;
   const isConsistent = () =>
     !isSuccessOrVoteGranted(reply) || matchesLog(tracker.node.log, request);
-  // Its rejection was replaced by the reply to a later request.
+  // Skip a request that must have been rejected, since only the reply to a later request was seen.
   if (arrives === null && !isConsistent()) return;
   const requestTerm = request.path === '/pre_vote' ? 0 : request.body.term;
   if (!isConsistent() || reply.term > Math.max(requestTerm, tracker.node.currentTerm))
@@ -60,7 +63,9 @@ const matchesLog = (log: Log, { path, body }: RaftRequest) =>
   body.prevLogIndex < log.start ||
   logHasTermAt(log, body.prevLogIndex, body.prevLogTerm);
 
-/** etcd installs a snapshot only if its log lacks the last entry. */
+/**
+ * Returns the log after an InstallSnapshot. etcd installs a snapshot only if its log lacks the snapshot's last entry.
+ */
 function stateAfterSnapshot(
   { log, commitIndex }: RaftNode,
   { path, body }: RaftRequest,
@@ -92,7 +97,10 @@ export function reportReceivedReply(
   reportAppliedEntries(tracker);
 }
 
-/** A leader's indexes after a reply. It goes back only while it searches for the point at which the logs match. */
+/**
+ * Returns a leader's nextIndex after a rejected append. The leader lowers it only while probing for the point at which
+ * the logs match.
+ */
 export function indexesAfterRejection(
   { node, disk }: EtcdMemberTracker,
   reply: EtcdMessage,

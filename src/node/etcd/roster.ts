@@ -5,7 +5,10 @@ import { EtcdMemberNameResolver } from './member-name-resolver.js';
 export interface RosterEntry {
   /** The address that it announces to its peers. */
   readonly url: string;
-  /** Its ID, if it was added later. The entries of the first members contain their names. */
+  /**
+   * The etcd ID of a member that was added later. Founding members need none, because their log entries contain their
+   * names.
+   */
   readonly member?: string;
 }
 
@@ -37,7 +40,10 @@ export class EtcdRoster {
     return this.servers[id]?.url ?? '';
   }
 
-  /** The name of an added member. `etcdctl member add` does not pass one on, so it gets the next number. */
+  /**
+   * Registers an added member and returns its name. `etcdctl member add` does not transmit a name, so the member gets
+   * the next number.
+   */
   admit(member: string, url: string): NodeId {
     if (this.names.has(member)) return this.names.nameOf(member);
     const id = `S${this.ids.length + 1}`;

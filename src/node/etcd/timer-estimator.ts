@@ -14,9 +14,9 @@ export class EtcdTimerEstimator {
   readonly timing: EtcdTimerSettings;
   resetAt = epochNowMs();
   #heartbeatAt = 0;
-  /** After its start, etcd may skip most of the timeout. */
+  /** True during the first election timeout after a start, most of which etcd may skip. */
   #isFirst = true;
-  /** Time since the reset in which it was paused, and so counted no ticks. */
+  /** How long the member has been paused since the last reset. It counts no ticks while paused. */
   #pausedMs = 0;
   #pausedAt: number | null = null;
 
@@ -30,7 +30,10 @@ export class EtcdTimerEstimator {
     this.#pausedMs = 0;
   }
 
-  /** Heartbeats well before the end of the interval confirm a read, and do not restart the timer. */
+  /**
+   * Restarts the estimated heartbeat timer. A heartbeat well before the end of the interval only confirms a read, so it
+   * is ignored.
+   */
   recordHeartbeat(at: number): void {
     if (at - this.#heartbeatAt > 0.8 * this.timing.heartbeatInterval) this.#heartbeatAt = at;
   }
@@ -41,8 +44,8 @@ export class EtcdTimerEstimator {
   }
 
   /**
-   * False if a fact needs a longer silence than was seen. Replies travel in their own stream, so on a busy machine they
-   * can be seen before a pre-vote that really came first.
+   * Returns whether a fact fits the observed timing, which it does not if it needs a longer silence than was seen.
+   * Replies travel in their own stream, so on a busy machine they can be seen before a pre-vote that really came first.
    */
   isPlausible(fact: RaftFact, { leaderHeardAt }: RaftNode, at: number): boolean {
     const shortest = this.timing.electionTimeout - this.timing.heartbeatInterval;
@@ -50,7 +53,10 @@ export class EtcdTimerEstimator {
     return fact.kind !== 'pre-vote-granted' || at - (leaderHeardAt ?? 0) >= shortest;
   }
 
-  /** etcd counts in ticks of one heartbeat interval: between one and two election timeouts, less the first tick. */
+  /**
+   * Returns a copy of the node with estimated timers. etcd counts in ticks of one heartbeat interval, and times out
+   * after one to two election timeouts, minus the first tick.
+   */
   applyTo(source: RaftNode): RaftNode {
     const { heartbeatInterval: tick, electionTimeout } = this.timing;
     const duration = 2 * electionTimeout - tick + this.#pausedMs;
@@ -60,7 +66,7 @@ export class EtcdTimerEstimator {
     const node = mutableCopyOfNode(source);
     node.electionTimer = node.leadership === null && canLead(node) ? electionTimer : null;
     node.leadership &&= { ...node.leadership, heartbeatTimer };
-    // It never repeats its requests: a new election follows instead.
+    // An etcd candidate never repeats its requests, but starts a new election instead.
     node.candidacy &&= { ...node.candidacy, retryTimer: electionTimer };
     return node;
   }

@@ -31,7 +31,7 @@ export function toRaftRequest(
     case 'App':
       return append(index, logTerm);
     case 'Heartbeat':
-      // Its commit index is at most what the follower is known to have.
+      // Use the heartbeat's commit index as prevLogIndex, because the follower is known to have that entry.
       return append(commit, termAt(disk.log, commit));
     case 'Snap':
       return { path: '/install_snapshot', body: { ...leaderFields, ...disk.snapshotAt(index) } };
@@ -55,7 +55,10 @@ export function toRaftReply(
   return { term, success, matchIndex: success ? body.prevLogIndex + body.entries.length : 0 };
 }
 
-/** A leader's next try after a rejection. Since 3.5, it skips its entries from later terms than the follower's. */
+/**
+ * Returns a leader's nextIndex after a rejection. Since etcd 3.5, the leader skips its entries from later terms than
+ * the follower's.
+ */
 export function nextIndexAfterRejection(
   { index, rejectHint, logTerm }: EtcdMessage,
   { log }: EtcdMemberDiskReader,

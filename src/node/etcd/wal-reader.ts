@@ -41,12 +41,12 @@ const CHECKSUM_RECORD = 4;
 
 const WAL_FILE_NAME = /^[\da-f]{16}-[\da-f]{16}\.wal$/;
 
-/** Each record starts with its length. */
+/** The size of the length field at the start of each record. */
 const HEADER_BYTES = 8;
 
 /**
- * Reads a member's write-ahead log, also while the member writes it. Files are filled with zeros first, and a record
- * may be incomplete, so each one is only used if its checksum is right; otherwise it is read again later.
+ * Reads a member's write-ahead log, even while the member writes it. Files are preallocated with zeros and a record may
+ * be incomplete, so a record with a wrong checksum is read again later.
  */
 export class WalReader {
   /** True if the last reading ended at a record that is damaged or incomplete. */
@@ -64,7 +64,8 @@ export class WalReader {
   /** All records since the last call. */
   *read(): Generator<WalRecord> {
     for (;;) {
-      // A file is complete once the next one exists, so that must be known before its end is read.
+      // Look for the next file before reading this one to its end, because a file is complete only once the next
+      // exists.
       const name = listWalFiles(this.#folder).find(
         (fileName) => fileName > (this.#file?.name ?? ''),
       );
@@ -86,7 +87,7 @@ export class WalReader {
       const length = readBytes(file, this.#offset, HEADER_BYTES).readBigUInt64LE();
       this.isStuck = length !== 0n;
       if (length === 0n) return;
-      // The top byte has its first bit set if padding follows, whose length is in the last three.
+      // If the highest bit is set, padding follows. Its length is in the low three bits of the top byte.
       const size = Number(BigInt.asUintN(56, length));
       const padding = length >> 63n === 1n ? Number((length >> 56n) & 7n) : 0;
       if (this.#offset + HEADER_BYTES + size > fstatSync(file).size) return;
@@ -97,7 +98,10 @@ export class WalReader {
     }
   }
 
-  /** The record in these bytes, unless it only holds a checksum; null if they are wrong. */
+  /**
+   * Decodes a record and verifies its checksum. Returns an empty list for a checksum-only record, and null for invalid
+   * bytes.
+   */
   #decodeAndVerify(bytes: Uint8Array): readonly WalRecord[] | null {
     try {
       const fields = new ProtobufFields(bytes);
@@ -116,7 +120,7 @@ export class WalReader {
   }
 }
 
-/** A part of a file, with zeros after its end. */
+/** Reads part of a file, padded with zeros past the end of the file. */
 function readBytes(file: number, from: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   readSync(file, bytes, 0, length, from);
@@ -125,7 +129,7 @@ function readBytes(file: number, from: number, length: number): Buffer {
 
 const walFolderOf = (folder: string) => join(folder, 'member', 'wal');
 
-/** The names of the files in a member's data directory, in their order; none if it does not exist yet. */
+/** Returns the sorted names of the WAL files in a member's data directory, or none if it does not exist yet. */
 export function listWalFiles(folder: string): readonly string[] {
   try {
     return readdirSync(walFolderOf(folder))

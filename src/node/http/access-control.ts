@@ -22,9 +22,9 @@ export interface AllowedOriginsAndHosts {
 }
 
 /**
- * Blocks pages from other origins, even if they don't need the reply. A page could avoid this by pointing its own name
- * at this address (DNS rebinding), so unknown host names are blocked too. Peers may use any name: a page could pretend
- * to be one, but its POST requests state their origin.
+ * Rejects requests from web pages of other origins, even requests that need no response. Unknown host names are
+ * rejected too, to prevent DNS rebinding. Peers may use any host name: a page could pose as a peer, but its POST
+ * requests still carry an Origin header.
  */
 export function originAndHostGuard(
   { origins, hostnames }: AllowedOriginsAndHosts,
@@ -45,10 +45,10 @@ export function originAndHostGuard(
   };
 }
 
-/** `node.test:7001` without its port, in lower case. */
+/** Strips the port from a host such as `node.test:7001`, and converts it to lower case. */
 const hostnameOf = (host: string) => host.replace(/:\d+$/, '').toLowerCase();
 
-/** `127.0.0.1:7001`, `[::1]:7001`: DNS rebinding cannot produce these. */
+/** Returns true for a host such as `127.0.0.1:7001` or `[::1]:7001`, which DNS rebinding cannot produce. */
 const isIpAddress = (host: string) => isIP(hostnameOf(host).replace(/^\[(.*)\]$/, '$1')) !== 0;
 
 const rejectTooLarge = (c: Context) => c.json({ error: httpNodeTexts.tooLarge }, 413);

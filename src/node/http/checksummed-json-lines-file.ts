@@ -29,7 +29,10 @@ export class ChecksummedJsonLinesFile {
     this.path = path;
   }
 
-  /** Changes nothing. Returns no records if there is no file, and throws for damage other than a torn last line. */
+  /**
+   * Reads all records and any partially written last line (`torn`), without modifying the file. Returns no records if
+   * there is no file, and throws for any other damage.
+   */
   read(): { readonly records: readonly unknown[]; readonly torn: Buffer } {
     const records: unknown[] = [];
     if (!existsSync(this.path)) return { records, torn: Buffer.alloc(0) };
@@ -40,7 +43,7 @@ export class ChecksummedJsonLinesFile {
       const line = bytes.toString('utf8', start, end);
       const json = line.slice(CHECKSUM_DIGITS + 1, -1);
       if (json === '' || line !== formatRecordLine(json)) {
-        // The first line is never torn, because `replace` has written it.
+        // The first line is never torn, because `replace` writes it atomically.
         const mayBeTorn = start > 0 && end === bytes.length;
         if (mayBeTorn && !continuesAfterRecord(line)) break;
         throw new UsageError(httpNodeTexts.disk.damaged(this.path, records.length + 1));
@@ -96,7 +99,10 @@ export class ChecksummedJsonLinesFile {
     return this.#appendFd;
   }
 
-  /** Writes to an open file still succeed after it has been deleted, but a restart would not find them. */
+  /**
+   * Throws if the open file was deleted or replaced. Writes to it would still succeed, but a restart would not find
+   * them.
+   */
   #checkStillAtPath(): void {
     if (this.#appendFd === null) return;
     const atPath = statSync(this.path, { throwIfNoEntry: false });
@@ -110,7 +116,10 @@ const CHECKSUM_DIGITS = 8;
 const formatRecordLine = (json: string): string =>
   `${crc32(json).toString(16).padStart(CHECKSUM_DIGITS, '0')} ${json}\n`;
 
-/** True if a line starts with a whole record, and has more than a line break's place after it. One write cannot leave that. */
+/**
+ * Returns true if a line starts with a complete record and continues past the position of its line break. A single
+ * interrupted write cannot cause that.
+ */
 function continuesAfterRecord(line: string): boolean {
   const expected = Number.parseInt(line.slice(0, CHECKSUM_DIGITS), 16);
   let checksum = 0;

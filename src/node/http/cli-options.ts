@@ -51,7 +51,7 @@ export function parseCommandLine<Config extends ParseArgsConfig>(
   try {
     return parseArgs(config);
   } catch (error) {
-    // Node's first sentence, without its advice about arguments that start with a dash.
+    // Keep only the first sentence of Node's message, without its advice about arguments that start with a dash.
     const [message = ''] = (error as Error).message.split('. ');
     return throwUsageError(`${message.replace(/\.$/, '')}. ${httpNodeTexts.seeHelp}`);
   }
@@ -81,10 +81,12 @@ export const RAFT_FLAGS = {
   data: { type: 'string' },
 } as const;
 
-/** As in the simulation: often enough to watch it. */
+/**
+ * The default number of entries between snapshots. As in the simulation, it is low so that snapshots can be watched.
+ */
 const DEFAULT_SNAPSHOT_AFTER = '20';
 
-/** Adds the capabilities that the listed ones depend on. */
+/** Parses `--capabilities` and `--snapshot-after`, and adds the capabilities that the listed ones depend on. */
 export function parseRaftFlags(values: {
   readonly capabilities: string;
   readonly 'snapshot-after'?: string | undefined;
@@ -118,7 +120,7 @@ const NODE_FLAGS = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** Returns null for `--help`. */
+/** Parses the command line of `raftarium node`. Returns null for `--help`. */
 export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
   const { values } = parseCommandLine({ args: [...args], options: NODE_FLAGS });
   if (values.help) return null;
@@ -145,7 +147,7 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
   };
 }
 
-/** Returns an absolute path, or null without the flag. */
+/** Resolves `--data` to an absolute path. Returns null if the flag was not given. */
 export function parseDataFlag(text: string | undefined): string | null {
   if (text === '') throwUsageError(httpNodeTexts.disk.noName);
   return text === undefined ? null : resolveUserPath(text);
@@ -175,8 +177,8 @@ function parsePeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
 }
 
 /**
- * Looks up the peers' addresses. An unknown name is probably mistyped, not a node that starts later. A node that its
- * peers cannot reach is rejected too: it would start one election after another and keep them from having a leader.
+ * Throws if a peer's host name does not resolve, which is probably a typo. Also throws if this node listens only on
+ * loopback but has a remote peer: it would start endless elections and keep the cluster from having a leader.
  */
 async function checkPeersReachable(
   peers: ReadonlyMap<NodeId, URL>,
@@ -199,7 +201,7 @@ async function resolveHost(host: string): Promise<string> {
   return isIP(host) === 0 ? (await lookup(host)).address : host;
 }
 
-/** `127.0.0.1:7001`, `[::1]:7001`, `localhost:7001` */
+/** Parses an address such as `127.0.0.1:7001`, `[::1]:7001` or `localhost:7001`. */
 function parseListenAddress(text: string): ListenAddress {
   const [, v6, name = '', digits = ''] = /^(?:\[(.+)\]|([^:]+)):(\d{1,5})$/.exec(text) ?? [];
   const host = v6 ?? name;

@@ -50,7 +50,7 @@ export class ClientResponseQueue {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Returns the number that identifies the client's call. */
+  /** Registers a waiting client, and returns the ID of its call. */
   add(exchange: string, respond: Respond, onTimeout: (call: number) => void): number {
     const call = ++this.#lastCallId;
     const timer = setTimeout(() => onTimeout(call), this.timeoutMs);
@@ -58,7 +58,10 @@ export class ClientResponseQueue {
     return call;
   }
 
-  /** Returns null if the client is no longer waiting. */
+  /**
+   * Queues a response for the next flush, and returns it in the form used in events. Returns null if the client is no
+   * longer waiting.
+   */
   queueResponse(call: number, { status, body }: ClientResponse): NodeStepEventReply | null {
     const client = this.#waiting.get(call);
     if (client === undefined) return null;

@@ -13,7 +13,7 @@ import { httpNodeTexts } from './user-facing-texts.js';
 
 const optionsFileIn = (folder: string): string => join(folder, 'options.json');
 
-/** The saved command line; empty for a new cluster. */
+/** Returns the cluster's saved command-line arguments, or none for a new cluster. */
 export function loadClusterOptions(folder: string | null): readonly string[] {
   if (folder === null || !existsSync(optionsFileIn(folder))) return [];
   try {
@@ -41,8 +41,9 @@ export function createClusterFolder(folder: string | null): string {
 }
 
 /**
- * After a change of members, nodes call the addresses in their logs. Throws if the cluster has moved away from these,
- * because another cluster may listen there. Single members may have been moved with `POST /members`.
+ * Throws if all members now use other ports than those stored in a node's log. After a membership change, nodes call
+ * the stored addresses, where another cluster may listen. Individual differences are allowed, because `POST /members`
+ * can move a member.
  */
 export function checkStoredPorts(folder: string, endpoints: readonly NodeEndpoint[]): void {
   for (const owner of endpoints) {

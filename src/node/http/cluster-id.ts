@@ -17,12 +17,15 @@ export class ClusterId {
     this.#proposal = proposal;
   }
 
-  /** The node rejects calls with any other ID. */
+  /** The cluster's ID, once it is final. The node then rejects calls with any other ID. */
   get final(): string | undefined {
     return this.#final;
   }
 
-  /** A proposal is sent too, so that a new cluster's first entry cannot overwrite another cluster's log. */
+  /**
+   * Returns the ID to send with the node's calls. The first leader sends its proposed ID, so that a new cluster's first
+   * entry cannot overwrite another cluster's log.
+   */
   forCallsOf(node: RaftNode): string | undefined {
     return this.#final ?? (isFirstLeader(node) ? this.#proposal : undefined);
   }

@@ -28,8 +28,9 @@ export function lockDataFolder(folder: string, address: string): () => void {
 }
 
 /**
- * File systems cannot replace a file only if it is unchanged. So each process creates a claim file and then looks for
- * other claims. Of two processes, at least one sees the other, withdraws, and tries again after a random delay.
+ * Runs `action` while no other process does so for this folder. File systems have no compare-and-swap, so each process
+ * creates a claim file and then looks for other claims. Of two processes, at least one sees the other, withdraws, and
+ * retries after a random delay.
  */
 function runExclusively(folder: string, action: () => void): void {
   const ownClaim = join(folder, `claim-${process.pid}-${randomUUID()}`);
@@ -54,7 +55,7 @@ function listLiveClaims(folder: string): readonly { file: string; pid: number }[
     .filter(({ pid }) => isProcessAlive(pid));
 }
 
-/** Empty if there is no lock. */
+/** Returns the contents of the lock file, or an empty string if there is none. */
 function readLock(file: string): string {
   try {
     return readFileSync(file, 'utf8').trim();

@@ -12,7 +12,7 @@ export function createFolderDurably(path: string): void {
   fsyncFolder(parent);
 }
 
-/** The file's name is durable only after `fsyncFolder`. */
+/** Writes a file and syncs its contents. Its directory entry is durable only after `fsyncFolder`. */
 export function writeAndSyncFile(path: string, contents: string | Buffer): void {
   writeFileSync(path, contents);
   fsyncPath(path, 'r+');

@@ -1,7 +1,7 @@
 import type { NodeStepEvent } from '../../core/server/node-step-event.js';
 import type { ReplicatedState } from '../../core/server/state-machine-state.js';
 
-/** Events are kept for readers that reconnect. */
+/** The upper limit for the buffer's capacity. Events are kept for readers that reconnect. */
 const MAX_EVENTS = 1000;
 
 /** Limit for the keys in all kept events together, because each event is sent with the whole state machine. */
@@ -20,7 +20,7 @@ export class NodeEventBuffer {
     return this.#lastSeq;
   }
 
-  /** `state` is the one after these events. */
+  /** Appends events to the buffer. `state` is the state after them, and its size limits how many are kept. */
   add(events: readonly NodeStepEvent[], state: ReplicatedState): void {
     const latest = events.at(-1);
     if (latest === undefined) return;
@@ -37,7 +37,7 @@ export class NodeEventBuffer {
     for (const wake of waiting) wake();
   }
 
-  /** Up to `limit` events after `seq`; null if they are no longer kept or have not happened yet. */
+  /** Returns up to `limit` events after `seq`, or null if they were discarded or `seq` is in the future. */
   eventsAfter(seq: number, limit: number): readonly NodeStepEvent[] | null {
     const from = this.#events.length - (this.#lastSeq - seq);
     return from < 0 || seq > this.#lastSeq ? null : this.#events.slice(from, from + limit);

@@ -50,7 +50,10 @@ export function encodeFullStateEvent(
   return { seq, boot, node: server.id, at, input, sends: [], answers: [], facts: [], state };
 }
 
-/** Includes the log entries from index `from` on, and the snapshot unless it is `previousSnapshot`. */
+/**
+ * Encodes a node's state for an event. It includes the log entries from index `from` on, and the snapshot unless that
+ * is `previousSnapshot`.
+ */
 export function encodeNodeState(
   { node, machine, sessions }: RaftServer,
   from: number,
@@ -76,7 +79,7 @@ export function encodeNodeState(
     candidacy: node.candidacy,
     leadership: node.leadership && encodeLeadership(node.leadership),
     ...(node.leaderHeardAt !== null && { leaderHeardAt: node.leaderHeardAt }),
-    // Copied only when they are read, because most events are never sent.
+    // These getters copy the data only on demand, because most events are never sent.
     get machine() {
       return machine.toRecord();
     },
@@ -91,7 +94,10 @@ function encodeLeadership({ nextIndex, matchIndex, heartbeatTimer, beyond }: Lea
   return { nextIndex, matchIndex, heartbeatTimer, ...(beyond !== null && { beyond }) };
 }
 
-/** By Log Matching (§5.3), two logs are equal up to any index at which their terms are equal. */
+/**
+ * Returns the length of two logs' common prefix. By Log Matching (§5.3), they are equal up to any index at which their
+ * terms are equal.
+ */
 export function commonLogPrefixLength(before: Log, after: Log): number {
   if (before.start > after.start) return 0;
   let length = Math.min(before.length, after.length);

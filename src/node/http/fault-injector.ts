@@ -7,7 +7,7 @@ export type NodeFaultKind = Extract<NodeStepEventInput, { kind: 'fault' }>['faul
 export interface ActiveFaults {
   readonly paused: boolean;
   readonly cut: readonly NodeId[];
-  /** True if the process has exited, and another one responds for it. */
+  /** True if the node's process has exited, and a supervising process responds on its behalf. */
   readonly down?: boolean;
 }
 
@@ -41,7 +41,7 @@ export class FaultInjector {
     return this.#faults;
   }
 
-  /** Null unless the process is paused. */
+  /** A promise that resolves when the process resumes, or null if it is not paused. */
   get resumed(): Promise<void> | null {
     return this.#resumed;
   }
@@ -50,7 +50,10 @@ export class FaultInjector {
     return this.#faults.cut.includes(peer);
   }
 
-  /** False for messages from a peer that is cut off. Waits while the process is paused. */
+  /**
+   * Resolves with whether a message may be handled, after waiting while the process is paused. It is dropped if its
+   * sender is cut off or too many messages are waiting.
+   */
   async admits(from: NodeId): Promise<boolean> {
     if (this.#faults.paused) {
       if (this.#heldCount >= MAX_HELD_MESSAGES) return false;

@@ -28,7 +28,10 @@ export type NodeIdSchema = v.GenericSchema<unknown, NodeId>;
 export const knownNodeIdSchema = (ids: readonly NodeId[]): NodeIdSchema =>
   v.picklist(ids, httpNodeTexts.oneOf(ids));
 
-/** Names are keys of objects, and `client` stands for callers that are not nodes. */
+/**
+ * Returns true for a valid node name. Names are used as object keys, so inherited property names are excluded. `client`
+ * is reserved for callers that are not nodes.
+ */
 export const isValidNodeId = (name: unknown): name is NodeId =>
   typeof name === 'string' && /^\w{1,16}$/.test(name) && !(name in {}) && name !== 'client';
 

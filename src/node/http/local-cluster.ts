@@ -43,7 +43,7 @@ export class LocalCluster {
     this.#extraArgs = extraArgs;
   }
 
-  /** Returns true if all nodes are running. A node that failed has printed the reason. */
+  /** Starts all nodes, and returns true if they are all running. A node that fails prints the reason itself. */
   async startAll(): Promise<boolean> {
     const started = await Promise.all(this.endpoints.map(({ id }) => this.startNode(id)));
     return !started.includes(false);
@@ -65,7 +65,7 @@ export class LocalCluster {
     return child !== undefined && child.exitCode === null && child.signalCode === null;
   }
 
-  /** Resolves when the process has exited. */
+  /** Sends the signal to a node, and resolves when its process has exited. */
   async stopNode(id: NodeId, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     const child = this.#processes.get(id);
     if (child === undefined || !this.isRunning(id)) return;
@@ -82,7 +82,7 @@ export class LocalCluster {
     return findUrl(this.endpoints, id);
   }
 
-  /** Leaves out nodes that cannot be reached. */
+  /** Fetches the state of every reachable node. */
   async fetchStates(): Promise<readonly NodeStateResponse[]> {
     const states = await Promise.all(this.endpoints.map(({ url }) => fetchState(url)));
     return states.filter((state) => state !== null);
@@ -149,7 +149,7 @@ export async function pollUntil<T>(
   throw new Error(`timed out after a minute, waiting for ${description}`);
 }
 
-/** S1, S2 and so on, on loopback. */
+/** Returns endpoints for S1, S2 and so on, with consecutive loopback ports. */
 export function consecutiveEndpoints(port: number, count: number): readonly NodeEndpoint[] {
   return Array.from({ length: count }, (_, i) => ({
     id: `S${i + 1}`,
@@ -157,7 +157,7 @@ export function consecutiveEndpoints(port: number, count: number): readonly Node
   }));
 }
 
-/** Stays below the ports that operating systems use for outgoing connections, and those of the tests. */
+/** Finds consecutive free ports, below the operating systems' ephemeral ranges and the ports that the tests use. */
 export async function findFreeEndpoints(count: number): Promise<readonly NodeEndpoint[]> {
   const endpoints = consecutiveEndpoints(randomInt(15_000, 15_990), count);
   return (await areEndpointsFree(endpoints)) ? endpoints : findFreeEndpoints(count);

@@ -34,11 +34,11 @@ import { encodeFullStateEvent, encodeStepEvent, type UnflushedStep } from './eve
 
 /** The services that a driver needs from its process. */
 export interface NodeDriverServices {
-  /** Null if everything stays in memory. */
+  /** The store for persistent state, or null if everything stays in memory. */
   readonly disk: Pick<PersistentStateStore, 'name' | 'clusterId' | 'saved' | 'save'> | null;
   /** The URL at which peers reach the node; missing if it listens on several addresses. */
   readonly address?: string | undefined;
-  /** In ms; `CLIENT_TIMEOUT_MS` if missing. */
+  /** How long a client waits for a result, in ms. The default is `CLIENT_TIMEOUT_MS`. */
   readonly clientTimeout?: number;
   readonly warn: (message: string) => void;
   /** Called if the disk has failed. The driver has stopped by then. */
@@ -63,7 +63,7 @@ export class NodeDriver implements NodeRoutesBackend {
   readonly #rules: Rules;
   readonly #faultInjector = new FaultInjector();
   readonly #peers: PeerClient;
-  /** Null without a disk: nodes that forget entry 1 could choose a second ID. */
+  /** Tracks the cluster's ID. It is null without a disk, because nodes that forget entry 1 could choose a second ID. */
   readonly #clusterId: ClusterId | null;
   readonly #outboxes = new Map<NodeId, PeerOutbox>();
   readonly #clients: ClientResponseQueue;
@@ -112,7 +112,10 @@ export class NodeDriver implements NodeRoutesBackend {
     return encodeFullStateEvent(this, this.#initialInput('snapshot'));
   }
 
-  /** Resolves with null if the peer is cut off and must not get a reply. */
+  /**
+   * Handles a peer's RPC, and resolves with the reply once the state is saved. Resolves with null if the peer is cut
+   * off and must not get a reply.
+   */
   async handleRpc(
     from: NodeId,
     request: RaftRequest,
@@ -153,7 +156,7 @@ export class NodeDriver implements NodeRoutesBackend {
     return this.#faultInjector.isCut(from) ? null : response;
   }
 
-  /** A follower forwards an admin request like a command. Resolves when its outcome is known. */
+  /** Handles an admin request, and resolves when its outcome is known. A follower forwards it like a command. */
   async handleAdminRequest(from: NodeId, adminRequest: AdminInput): Promise<JsonResponse | null> {
     if (!(await this.#faultInjector.admits(from))) return null;
     const { node } = this.#server;
@@ -177,7 +180,7 @@ export class NodeDriver implements NodeRoutesBackend {
     return 'failure' in reply ? forwardingFailureResponse(plan.to, reply) : reply;
   }
 
-  /** Without a peer, the fault applies to all peers. */
+  /** Injects a fault. If `peer` is null, a cut or heal applies to all peers. */
   applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
     this.#faultInjector.apply(fault, peer === null ? [...this.settings.peers.keys()] : [peer]);
     this.#recordStep({ kind: 'fault', fault, peer });
@@ -237,7 +240,9 @@ export class NodeDriver implements NodeRoutesBackend {
       this.#runStep({ kind: 'deadline' }, { kind: 'deadline' });
   }
 
-  /** Readers get the event at the next flush, when it is known which of `sends` were sent. */
+  /**
+   * Records a step and schedules a flush. Readers get its event at that flush, when it is known which RPCs were sent.
+   */
   #recordStep(
     input: NodeStepEventInput,
     before = this.#server,
@@ -292,7 +297,10 @@ export class NodeDriver implements NodeRoutesBackend {
 
   // Calls to peers
 
-  /** The RPC is reported with the step that caused it. If that was in an earlier flush, it goes with the latest step. */
+  /**
+   * Sends an RPC and handles its result. The RPC is reported with the step that caused it, or with the latest step if
+   * that step was already flushed.
+   */
   async #send(
     message: OutgoingRpc,
     outbox: PeerOutbox,

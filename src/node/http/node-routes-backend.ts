@@ -22,7 +22,7 @@ export interface EventPublisher {
 }
 
 /**
- * A node behind the routes of docs/reference/http.md: one of ours, or another program's that is shown like one. A
+ * The node that serves the routes of docs/reference/http.md: either our own, or an adapter for another program. A
  * handler resolves with null if the caller must get no response.
  */
 export interface NodeRoutesBackend extends EventPublisher {
@@ -33,13 +33,13 @@ export interface NodeRoutesBackend extends EventPublisher {
     'id' | 'peers' | 'heartbeatInterval' | 'electionTimeout'
   > &
     Partial<HttpNodeSettings>;
-  /** Missing if the node accepts calls from any cluster. */
+  /** The ID of the node's cluster, or undefined if it accepts calls from any cluster. */
   readonly clusterId?: string | undefined;
   /** Further fields of `GET /state`. */
   readonly extraStateFields?: object;
-  /** Missing if its peers do not call these routes. */
+  /** The client that the node uses to call its peers. It is absent if the peers do not call these routes. */
   readonly peerClient?: Pick<PeerClient, 'dialects' | 'warnOnce'>;
-  /** Missing if its peers do not call these routes. */
+  /** Handles a peer's RPC. It is absent if the peers do not call these routes. */
   handleRpc?(
     from: NodeId,
     rpc: RaftRequest,
@@ -52,7 +52,7 @@ export interface NodeRoutesBackend extends EventPublisher {
     exchange: string,
     requestOptions?: ClientRequestOptions,
   ): Promise<JsonResponse | null>;
-  /** Missing if it accepts no admin requests. */
+  /** Handles an admin request. It is absent if the node accepts none. */
   handleAdminRequest?(from: NodeId, request: AdminInput): Promise<JsonResponse | null>;
   applyFault(fault: NodeFaultKind, peer: NodeId | null): void;
   newExchangeId(): string;

@@ -24,11 +24,11 @@ export interface HttpNodeSettings {
 export const isMembershipCapability = (name: CapabilityName): boolean =>
   name === 'learners' || name === 'joint-consensus' || name === 'single-server';
 
-/** Null if the node joins an existing cluster. */
+/** Returns the sorted IDs of the other initial members, or null if the node joins an existing cluster. */
 export const initialPeerIds = ({ peers, joins }: HttpNodeSettings): readonly NodeId[] | null =>
   joins ? null : [...peers.keys()].toSorted();
 
-/** The server has not been started yet. */
+/** Creates a server from its settings and disk contents, without starting it. */
 export function initialRaftServerState(
   settings: HttpNodeSettings,
   peers = initialPeerIds(settings),

@@ -25,7 +25,10 @@ export interface PeerRequest {
 
 /** Sends requests to the other nodes, and warns about those that it cannot work with. */
 export class PeerClient {
-  /** From the command line and from configurations. Removed members stay, because they may still lead. */
+  /**
+   * The peers' URLs, from the command line and from configurations. Removed members are kept, because they may still be
+   * leader.
+   */
   readonly addresses: Map<NodeId, URL>;
   readonly dialects = new PeerDialects();
   #lastConfigured: ConfigurationWithIndex | null = null;
@@ -59,7 +62,7 @@ export class PeerClient {
     }
   }
 
-  /** Returns the reply as input for the node. */
+  /** Sends an RPC, and returns its reply as input for the node, or the failure. */
   async sendRpc(
     exchange: string,
     send: OutgoingRequest,

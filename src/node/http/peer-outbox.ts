@@ -19,13 +19,14 @@ export class PeerOutbox {
 
   enqueue(message: OutgoingRpc): void {
     const kind = kindOf(message);
-    // A large snapshot takes longer than the leader waits, and a second one would interrupt it.
+    // Skip a snapshot while another is in flight. A large snapshot outlasts the leader's retry interval, and a second
+    // would interrupt it.
     if (kind === '/install_snapshot' && [...this.#inFlight].some((other) => kindOf(other) === kind))
       return;
     this.#queue = [...this.#queue.filter((other) => kindOf(other) !== kind), message];
   }
 
-  /** Each counts as in flight until `markFinished`. */
+  /** Dequeues the RPCs that may be sent now. Each counts as in flight until `markFinished`. */
   takeSendable(): readonly OutgoingRpc[] {
     const messages = this.#queue.splice(0, MAX_IN_FLIGHT - this.#inFlight.size);
     for (const message of messages) this.#inFlight.add(message);

@@ -20,16 +20,19 @@ const FORMAT_VERSION = 1;
 /** The fields of the first record that identify the folder. */
 interface FolderIdentity {
   readonly format: number;
-  /** Random, so that observers can tell a restart from a new cluster. */
+  /** A random name for the folder, which lets observers distinguish a restart from a new cluster. */
   readonly name: string;
   readonly id: NodeId;
   /** The other initial members; null if the node joined later. */
   readonly peers: readonly NodeId[] | null;
-  /** Missing until the node has learned it (cluster-id.ts). */
+  /** The cluster's ID, once the node has learned it (cluster-id.ts). */
   readonly clusterId?: string | undefined;
 }
 
-/** Term and vote, and the entries that replace those from index `from` on. Only the first has a snapshot. */
+/**
+ * A record in the state file: the term, the vote, and the entries that replace those from index `from` on. Only the
+ * first record can have a snapshot.
+ */
 type StateRecord = DiskContents & {
   readonly from: number;
   /** The record's line number, which reveals a missing line. Optional in format 1. */
@@ -86,7 +89,7 @@ export class PersistentStateStore {
     return this.#saved;
   }
 
-  /** Returns when all changes since the last call are on the disk. They share one sync. */
+  /** Writes all changes since the last call to disk, with a single sync, and returns when they are durable. */
   save(server: RaftServer, clusterId: string | undefined): void {
     const [before, after] = [this.#saved.node, server.node];
     if (before.log.snapshot !== after.log.snapshot || clusterId !== this.clusterId) {
@@ -99,7 +102,10 @@ export class PersistentStateStore {
     this.#saved = server;
   }
 
-  /** A snapshot and the entries after it replace the file in one step, so that they are always consistent. */
+  /**
+   * Atomically replaces the file with the current state, so that the snapshot and the entries after it are always
+   * consistent.
+   */
   #rewrite(node: PersistentState): void {
     const { start, snapshot } = node.log;
     this.#records.replace({
@@ -121,7 +127,10 @@ function createIdentity(settings: HttpNodeSettings): FolderIdentity {
   return { format: FORMAT_VERSION, name, id: settings.id, peers: initialPeerIds(settings) };
 }
 
-/** Votes and entries only mean something for the node and the cluster that they were stored for. */
+/**
+ * Throws if the folder belongs to another node or other peers. Votes and entries are valid only for the node and
+ * cluster that stored them.
+ */
 function checkIdentity(
   path: string,
   found: FolderIdentity,
@@ -140,7 +149,7 @@ function toStateRecord({ currentTerm, votedFor, log }: PersistentState, from: nu
   return { currentTerm, votedFor, from, log: log.slice(from) };
 }
 
-/** Null if there are no records. */
+/** Rebuilds the persistent state from the file's records. Returns null if there are none. */
 function replayRecords(
   file: string,
   parsed: readonly unknown[],
@@ -166,7 +175,9 @@ function replayRecords(
   };
 }
 
-/** The members' addresses in a folder's latest configuration. Changes nothing, so the folder may be in use. */
+/**
+ * Reads the members' addresses from a folder's latest configuration. It writes nothing, so the folder may be in use.
+ */
 export function readStoredAddresses(folder: string): Readonly<Record<NodeId, string>> {
   const file = logFileIn(folder);
   const contents = replayRecords(file.path, file.read().records)?.contents;

@@ -21,7 +21,10 @@ interface AdminContext {
   readonly addressOf: (id: NodeId) => string | undefined;
 }
 
-/** An immediate response, a request to forward to the leader, or a step to run. `findResponse` is null until that step's result is known. */
+/**
+ * How to handle an admin request: respond at once, forward it to the leader, or run a step. `findResponse` returns null
+ * until that step's result is known.
+ */
 type AdminPlan =
   | JsonResponse
   | PeerRequest
@@ -130,7 +133,7 @@ function planMembershipChange(
     const address = members.addresses?.[id] ?? addressOf(id);
     if (address === undefined) return badRequestResponse(httpNodeTexts.noAddress(id));
     const { origin } = new URL(address);
-    // One process would count as two voters.
+    // Reject a duplicate address, because one process would count as two voters.
     if (Object.values(addresses).includes(origin))
       return badRequestResponse(httpNodeTexts.sharedAddress(origin));
     addresses[id] = origin;

@@ -81,7 +81,8 @@ export function createNodeRoutes(
     hasQuery = false,
   ) =>
     route('POST', path, async (c) => {
-      // A process that is listed under two names would count twice in a majority.
+      // Reject a request meant for another node, because a process listed under two names would count twice in a
+      // majority.
       const { 'x-to': to = id } = c.env.incoming.headers;
       if (to !== id) return c.json({ error: httpNodeTexts.misdirected(id) }, 421);
       const [own, callers] = [servedNode.clusterId, nameInHeader(c, CLUSTER_ID_HEADER)];
@@ -106,7 +107,7 @@ export function createNodeRoutes(
   ) => {
     const from = rpcSchemas[path].senderOf(body);
     const dialects = servedNode.peerClient?.dialects;
-    // Our own nodes send this header.
+    // Our own nodes send `x-from`, so a peer without it is another implementation.
     const isForeign = !('x-from' in c.env.incoming.headers) && servedNode.settings.peers.has(from);
     if (isForeign) dialects?.learn(from, JSON.parse(await c.req.text()) as JsonObject);
     const response = await servedNode.handleRpc?.(
@@ -196,7 +197,7 @@ function exchangeIdOf(c: Context<HonoEnv>, servedNode: NodeRoutesBackend): strin
   return nameInHeader(c, 'x-exchange') ?? servedNode.newExchangeId();
 }
 
-/** Undefined if the header is missing or is not a name. */
+/** Returns the identifier in a header, or undefined if it is missing or malformed. */
 function nameInHeader(c: Context<HonoEnv>, header: string): string | undefined {
   const name = c.env.incoming.headers[header];
   return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name) ? name : undefined;
