@@ -47,11 +47,16 @@ const STRICT_FIELDS: RpcFieldSchemas = {
 
 const replies = rpcReplySchemas(STRICT_FIELDS);
 
-/** For the RPCs of Figure 2, which other implementations also send. */
+/**
+ * Wraps a schema to accept any field naming convention, because other implementations also send the RPCs of Figure 2.
+ */
 const inAnySpelling = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
   v.pipe(v.unknown(), v.transform(toOwnSpelling), schema);
 
-/** Figure 2 has no `matchIndex` in this reply. Without one, hints may mean something else too, and are dropped. */
+/**
+ * The schema of an AppendEntries reply. If the reply lacks `matchIndex`, as in Figure 2, it is derived from the
+ * request. Any hints are then dropped, because they may have another meaning.
+ */
 const appendReplySchema = ({ prevLogIndex, entries }: AppendEntries) =>
   v.lazy((body) =>
     isJsonObject(body) && 'matchIndex' in body
@@ -67,7 +72,7 @@ const appendReplySchema = ({ prevLogIndex, entries }: AppendEntries) =>
 
 const snapshotFields = (peer: NodeIdSchema) => ({
   ...termAndLeaderIdSchema(STRICT_FIELDS, peer).entries,
-  // Leaves room for the entries after it.
+  // The limit leaves room for the indexes of later entries.
   lastIncludedIndex: v.pipe(integerSchema(1), v.maxValue(2 ** 52, httpNodeTexts.plausibleIndex)),
   lastIncludedTerm: termSchema(1),
   lastConfig: v.optional(v.nullable(configurationSchema), null),
@@ -152,7 +157,7 @@ const sessionCommandSchema = v.object({
   sequence: integerSchema(0),
 });
 
-/** Without sessions, `client` and `sequence` are ignored like any unknown field. */
+/** The schema of a client's request. Without sessions, `client` and `sequence` are ignored like any unknown field. */
 export const clientRequestSchema = (hasSessions: boolean) =>
   v.lazy((body) =>
     hasSessions && isJsonObject(body) && ('client' in body || 'sequence' in body)
@@ -173,7 +178,7 @@ export function transferRequestSchema(node: NodeIdSchema) {
   return v.object({ to: node });
 }
 
-/** The peer that a fault affects; all peers if there is none. */
+/** The schema of a fault request. If `peer` is omitted, the fault affects all peers. */
 export function faultRequestSchema(peer: NodeIdSchema) {
   return v.object({ peer: v.optional(peer) });
 }
@@ -200,7 +205,7 @@ const clientReplySchema = v.union([
   v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
 ]);
 
-/** A peer's reply as input for the node, or a sentence that says what is wrong with it. */
+/** Parses a peer's reply into input for the node, or returns a sentence that says what is wrong with it. */
 export function parseRpcReply(
   { to: from, path, body: request }: OutgoingRequest,
   sentAt: number,
@@ -240,8 +245,8 @@ export type ParsedJsonBody<T> =
   | { readonly ok: false; readonly error: string };
 
 /**
- * Checks a JSON text; returns its value, or a sentence that names the wrong field. With a `query`, its fields replace
- * missing ones in the body, which may then be empty.
+ * Parses and validates a JSON body. Returns its value, or a sentence that names the invalid field. The fields of
+ * `query`, if given, are defaults for the body, which may then be empty.
  */
 export function parseJsonBody<T>(
   schema: v.GenericSchema<unknown, T>,
@@ -267,7 +272,7 @@ export function parseJsonBody<T>(
   return { ok: false, error };
 }
 
-/** `entries[0].term` */
+/** Formats the path of an invalid field, such as `entries[0].term`. */
 function formatIssuePath({ path }: v.BaseIssue<unknown>): string {
   return (path ?? []).reduce((text, { key }) => {
     if (typeof key === 'number') return `${text}[${key}]`;

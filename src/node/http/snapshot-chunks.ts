@@ -3,7 +3,7 @@ import { snapshotDataSchema } from './field-schemas.js';
 import { parseJsonBody, type ParsedJsonBody } from './schemas.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
-/** A chunk fits into a request body even if each character takes six bytes in JSON. */
+/** The chunk size, which fits into a request body even if each character takes six bytes in JSON. */
 const CHUNK_CHARS = 128 * 1024;
 
 const MAX_SNAPSHOT_CHARS = 512 * CHUNK_CHARS;
@@ -15,7 +15,7 @@ export interface SnapshotChunk extends InstallSnapshot {
   readonly done: boolean;
 }
 
-/** A small snapshot is sent unchanged. */
+/** Splits an InstallSnapshot request into chunks. A small snapshot is returned unchanged. */
 export function splitSnapshotIntoChunks(request: InstallSnapshot): readonly InstallSnapshot[] {
   const text = JSON.stringify(request.data);
   if (text.length <= CHUNK_CHARS) return [request];
@@ -30,7 +30,7 @@ export class SnapshotAssembler {
   #header = '';
   #text = '';
 
-  /** Returns the whole request after its last chunk, and null before. */
+  /** Adds a chunk. The result holds the complete request after the last chunk, and null before that. */
   add({ offset, data, done, ...rest }: SnapshotChunk): ParsedJsonBody<InstallSnapshot | null> {
     const header = JSON.stringify(rest);
     if (offset === 0) [this.#header, this.#text] = [header, ''];

@@ -27,7 +27,7 @@ const ALL_FAULTS: readonly NodeFaultKind[] = ['pause', 'resume', 'cut', 'heal', 
 
 /** Limits for untrusted callers. */
 const DEFAULT_LIMITS = {
-  /** In ms. Unfinished requests are dropped after this time, because their data is kept in memory. */
+  /** The time in ms after which an incomplete request is dropped, because its data is kept in memory. */
   requestTimeout: 5000,
   connections: 500,
   clientTimeout: CLIENT_TIMEOUT_MS,
@@ -63,7 +63,7 @@ export async function startHttpNode(
   const urls = reachableUrls({ host: listen.host, port });
   const address = isWildcardAddress(listen.host) ? undefined : urls[0];
   const storedAddress = disk?.saved.node.log.configured?.configuration.addresses?.[settings.id];
-  // Host names are not compared, because a machine has many.
+  // Compare only the ports, because a machine has many host names.
   if (storedAddress !== undefined && portOf(storedAddress) !== port)
     printError(httpNodeTexts.otherAddressInLog(settings.id, storedAddress, port));
   const driver = new NodeDriver(settings, {
@@ -125,7 +125,9 @@ function listenAt(server: Server, { host, port }: ListenAddress): Promise<Listen
   });
 }
 
-/** This machine's names, also with `.local`, and those on the command line. */
+/**
+ * Returns the accepted host names: this machine's names, including the `.local` form, and those on the command line.
+ */
 function allowedHostnames({ settings, listen, origins }: NodeCliOptions): readonly string[] {
   const machineName = hostname();
   const configuredUrls = [...settings.peers.values(), ...origins.map((origin) => new URL(origin))];

@@ -13,8 +13,8 @@ interface EventSink {
 }
 
 /**
- * Sends a reader every event after the `seq` in `after`. Nothing is queued for a slow reader: if its next event has left
- * the buffer, it gets the whole state instead. So does a reader that names another `boot`, or no position.
+ * Streams every event after sequence number `after` to a reader. Nothing is queued for a slow reader: if its next event
+ * has left the buffer, it gets the full state instead. So does a reader that gives a different `boot` or no position.
  */
 export async function streamNodeEvents(
   publisher: EventPublisher,
@@ -44,8 +44,8 @@ function formatServerSentEvent(event: NodeStepEvent): string {
 }
 
 /**
- * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
- * do other work between them.
+ * Writes a full-state event and returns its `seq`. A long log is split over several `data:` lines, which the reader
+ * joins, so that the node can do other work in between.
  */
 async function writeFullState(
   { state, ...event }: NodeStepEvent,

@@ -53,7 +53,7 @@ export const httpNodeTexts = {
     extra: 'one with a single key and value without spaces, like SET x = 5',
   } satisfies Record<KvCommandError, string>,
 
-  // 400 and others
+  // HTTP error responses
   notJson: 'The body must be JSON.',
   invalidField(path: string, expected: string, isMissing: boolean) {
     if (path === '') return `The body must be ${expected}.`;

@@ -11,7 +11,7 @@ import {
   type TraceNodeState,
 } from '../../external/traces/trace.js';
 
-/** The known parts of a member's step. Everything that is left out is as in the paper. */
+/** The observed parts of a member's step. Anything omitted is assumed to follow the paper. */
 export interface ObservedMemberStep {
   readonly event: TraceEventName;
   readonly peer?: NodeId;
@@ -24,8 +24,9 @@ export interface ObservedMemberStep {
 }
 
 /**
- * The state of a member after a step, and the facts to report. Our own node replays the step with the member's
- * decisions, so that the same code explains both. `waitedMs` is how long its election timer has run.
+ * Returns a member's state after a step, and the facts to report. Our own Raft node replays the step with the member's
+ * decisions, so that the same code explains real and simulated servers. `waitedMs` is how long the election timer has
+ * run.
  */
 export function replayMemberStep(
   before: RaftNode,
@@ -51,7 +52,10 @@ export function replayMemberStep(
   return { node: withFollowerIndexes(node), facts: ownFacts ?? replayedFacts };
 }
 
-/** A leader has indexes for exactly its followers. nextIndex is the paper's: it rises when entries are confirmed. */
+/**
+ * Gives a leader a nextIndex and matchIndex for exactly its current followers. As in the paper, nextIndex rises when
+ * entries are confirmed.
+ */
 function withFollowerIndexes(node: RaftNode): RaftNode {
   const { leadership, log } = node;
   if (leadership === null) return node;

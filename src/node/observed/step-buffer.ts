@@ -6,9 +6,9 @@ import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 import type { NodeStepEventRequest } from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 
-/** A step whose messages may still be leaving. `after` is missing for the latest one, which is not over yet. */
+/** A step that may still send messages. `after` is null for the latest step until it is finished. */
 export interface UnpublishedMemberStep extends Omit<UnflushedStep, 'after'> {
-  /** The node's commitIndex after it. */
+  /** The node's commitIndex after the step. */
   readonly commitIndex: number;
   /** Followers to which the leader sends every new entry at once. */
   readonly followers: readonly NodeId[];
@@ -31,11 +31,11 @@ export class MemberStepBuffer {
     this.#boot = boot;
   }
 
-  /** Adds a step. The one before must be over. */
+  /** Adds a step. The previous step must be finished. */
   begin(step: Omit<UnpublishedMemberStep, 'sends' | 'answers' | 'after'>): UnpublishedMemberStep {
     const open = { ...step, sends: [], answers: [], after: null };
     this.#open.push(open);
-    // If this program was held up, its timers fire before it reads the messages that have left meanwhile.
+    // After a stall, timers fire before pending messages are read. `setImmediate` delays the flush until they are.
     setTimeout(() => setImmediate(() => this.#flushUpTo(open)), STEP_WINDOW_MS);
     return open;
   }
@@ -77,7 +77,7 @@ export class MemberStepBuffer {
   }
 }
 
-/** An entry that the leader has stored, with the number of followers to which it leaves at once. */
+/** Completes an `entry-stored` fact with the number of followers to which the entry is sent immediately. */
 function withSentCount(
   fact: RaftFact,
   sends: readonly NodeStepEventRequest[],
@@ -89,12 +89,13 @@ function withSentCount(
     .filter((request) => lastSentEntryIndex(request) >= index)
     .map(({ to }) => to);
   const sent = Math.min(fact.others, new Set([...receivers, ...followers]).size);
-  // etcd also stores an empty entry in place of a change of members that comes too early.
+  // Only a term's first empty entry is the no-op. etcd also stores an empty entry in place of a premature membership
+  // change.
   const isFirst = command === NO_OP_COMMAND && lastLogTerm(before.log) < fact.term;
   return { ...fact, rule: isFirst ? 'no-op' : fact.rule, sent };
 }
 
-/** The last entry that a message contains; 0 if it contains none. */
+/** Returns the index of the last entry in a message, or 0 if it has no entries. */
 export function lastSentEntryIndex({ path, body }: NodeStepEventRequest): number {
   return path === '/append_entries' && body.entries.length > 0
     ? body.prevLogIndex + body.entries.length

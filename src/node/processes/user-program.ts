@@ -9,9 +9,9 @@ import { resolveUserPath } from '../terminal/user-path.js';
 
 /* Starts a Raft node that the user wrote, and makes sure that it ends with this program. */
 
-/** One server's place in its cluster. */
+/** The id, addresses and data folder with which one server is started. */
 export interface ProgramPlace {
-  /** From 0. */
+  /** The server's zero-based id. */
   readonly id: number;
   /** `127.0.0.1:PORT` by id: where this server listens, and where it reaches each of the others. */
   readonly addresses: readonly string[];
@@ -38,7 +38,7 @@ function placeholdersOf({ id, addresses, data }: ProgramPlace): ReadonlyMap<stri
 
 export const portOfAddress = (address: string): number => Number(address.split(':').at(-1));
 
-/** Call it before anything is started. Windows has neither process groups nor /bin/sh. */
+/** Throws on Windows, which has neither process groups nor /bin/sh. Call it before starting any process. */
 export function requireUnix(): void {
   if (process.platform === 'win32')
     throw new UsageError('This command needs Linux or macOS. On Windows, run it in WSL.');
@@ -73,7 +73,7 @@ export class UserProgram {
       word.replaceAll(/\{(\w+)\}/g, (whole, name: string) => values.get(name) ?? whole),
     );
     this.#port = Number(values.get('port'));
-    // Its own process group includes the children of wrappers such as `go run`.
+    // A separate process group lets signals reach the children of wrappers such as `go run`.
     this.#child = spawn(program, args, {
       cwd: resolveUserPath('.'),
       detached: true,
@@ -93,7 +93,10 @@ export class UserProgram {
     return this.#isRunning;
   }
 
-  /** For a program that has ended before it listened: a sentence after a space, or nothing. */
+  /**
+   * A hint to append to the error when the program exited with code 0 before listening. It starts with a space, and is
+   * empty in other cases.
+   */
   get startAdvice(): string {
     return this.#child.exitCode === 0
       ? ' If it is a script that starts your node in the background, use "exec", or end it with "wait".'
@@ -111,7 +114,9 @@ export class UserProgram {
     return shown.map((line) => escapeControlCharacters(line.slice(0, SHOWN_LINE_CHARS)));
   }
 
-  /** Resolves with false if the program ends, or `shouldGiveUp` returns true, before it accepts connections. */
+  /**
+   * Waits until the program accepts connections. Resolves with false if it exits or `shouldGiveUp` returns true first.
+   */
   async waitUntilListening(shouldGiveUp: () => boolean): Promise<boolean> {
     while (this.#isRunning) {
       const isLastTry = shouldGiveUp();
@@ -207,13 +212,15 @@ function acceptsConnections(port: number): Promise<boolean> {
   });
 }
 
-/** Below the ports that the system hands out, one of which any program could get before the node listens. */
+/**
+ * The start of our port range. It is below the ephemeral ports, which any program could get before the node listens.
+ */
 const FIRST_PORT = 21_000;
 const PORT_COUNT = 5000;
 const MAX_PORT_ATTEMPTS = 100;
 
 export interface ReservedAddress {
-  /** `127.0.0.1:PORT` */
+  /** The address in the form `127.0.0.1:PORT`. */
   readonly address: string;
   readonly release: () => void;
 }

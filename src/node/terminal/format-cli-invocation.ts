@@ -1,6 +1,9 @@
 import { env } from 'node:process';
 
-/** For help texts: `npm run -s judge --` in a checkout, otherwise `raftarium judge`. */
+/**
+ * Returns the command to show in help texts, such as `npm run -s judge --` in a checkout and `raftarium judge`
+ * otherwise.
+ */
 export function formatCliInvocation(scriptName: string): string {
   return env['npm_lifecycle_event'] === scriptName
     ? `npm run -s ${scriptName} --`

@@ -1,9 +1,8 @@
 import { stderr, stdout } from 'node:process';
 
 /**
- * Text that is safe to print in a terminal. Control characters and characters that change the direction of text are
- * escaped, since names in a file could otherwise change colours or the window title. They are escaped as in JSON, so
- * JSON stays valid.
+ * Escapes control and text-direction characters for printing in a terminal, since names in a file could otherwise
+ * change colours or the window title. It uses JSON escapes, so JSON stays valid.
  */
 export const escapeControlCharacters = (text: string): string =>
   text.replaceAll(
@@ -13,7 +12,7 @@ export const escapeControlCharacters = (text: string): string =>
 
 const CONTROL_CHARACTERS = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
-/** All subcommands print with these two functions. */
+/** Prints a line with control characters escaped. All subcommands print with this function and `printError`. */
 export const printLine = (text: string): boolean =>
   stdout.write(`${escapeControlCharacters(text)}\n`);
 export const printError = (text: string): boolean =>

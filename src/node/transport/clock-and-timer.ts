@@ -27,7 +27,8 @@ export class DeadlineTimer {
 
   set(deadline: number): void {
     this.#deadline = deadline;
-    // An early timer starts another one when it expires, which costs less than a new timer after every step.
+    // Restart only for an earlier deadline. A timer that fires too early reschedules itself, which is cheaper than a
+    // new timer after every step.
     if (deadline < this.#timerDeadline) this.#restartTimer();
   }
 

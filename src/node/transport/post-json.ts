@@ -8,7 +8,7 @@ export type HttpResponseOrFailure =
 
 export type HttpRequestFailure = Pick<Extract<NodeStepEventInput, { kind: 'failure' }>, 'failure'>;
 
-/** Applies to requests and responses. */
+/** The size limit for request and response bodies. */
 export const MAX_BODY_BYTES = 1024 * 1024;
 
 /** The header in which a response lists its sender's capabilities, if it has any. */
@@ -16,7 +16,7 @@ export const CAPABILITIES_HEADER = 'x-capabilities';
 
 const agent = new Agent({ keepAlive: true, noDelay: true });
 
-/** Never rejects: a failure is part of the result. */
+/** Posts a JSON body, and resolves with the response or the reason for the failure. It never rejects. */
 export function postJsonWithTimeout(
   url: URL,
   body: string,

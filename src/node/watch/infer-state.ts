@@ -28,11 +28,14 @@ export interface AnsweredRequest {
   readonly reply: VoteOrAppendReply;
 }
 
-/** Stands for a command that no message has contained. */
+/** The placeholder for a command that has not appeared in any observed message. */
 const UNSEEN_COMMAND = '?';
 const MAX_UNSEEN_ENTRIES = 10_000;
 
-/** The node has sent a request to `peer`. `knownLogs` may hold entries that the request only refers to. */
+/**
+ * Infers a node's state after it sent a request to `peer`. `knownLogs` may supply entries that the request only refers
+ * to.
+ */
 export function afterSendingRequest(
   node: RaftNode,
   peer: NodeId,
@@ -87,7 +90,7 @@ function afterSendingEntries(
   );
 }
 
-/** The node has replied to a request. */
+/** Infers a node's state after it replied to a request. */
 export function afterReplying(
   node: RaftNode,
   answered: AnsweredRequest,
@@ -115,7 +118,10 @@ export function afterReplying(
   return replay(before, { event: 'request', ...answered, state });
 }
 
-/** A reply is on its way to the node. Only the node's later messages can show what it makes of it. */
+/**
+ * Infers a node's state after a reply is delivered to it. Its term, role and commitIndex stay unchanged, because only
+ * its later messages show how it reacted.
+ */
 export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): Inference {
   const { currentTerm, commitIndex } = node;
   if (answered.reply.term > currentTerm) return { node, facts: [] };
@@ -123,7 +129,7 @@ export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): 
   return replay(node, { event: 'reply', ...answered, state });
 }
 
-/** Leaves out the facts that would accuse the node of breaking a rule. */
+/** Replays an observed step, and omits any facts that say that the node broke a rule. */
 function replay(before: RaftNode, step: ObservedMemberStep): Inference {
   const { node, facts } = replayMemberStep(before, step, 0, 0);
   return { node: withLog(node, node.log), facts: facts.filter((fact) => !('despite' in fact)) };
@@ -138,7 +144,10 @@ function withLog(node: RaftNode, log: Log): RaftNode {
   return { ...node, log, commitIndex, lastApplied: commitIndex };
 }
 
-/** A log with an entry from this term at this index. By Log Matching (§5.3), any such log has the right entries. */
+/**
+ * Returns a log that has an entry from `term` at `index`, filled with placeholders if no known log has it. By Log
+ * Matching (§5.3), any log with that entry has the right earlier entries.
+ */
 function logContaining(own: Log, index: number, term: number, knownLogs: readonly Log[]): Log {
   const contains = (log: Log) => index === 0 || (log.has(index) && termAt(log, index) === term);
   if (contains(own) || index > own.length + MAX_UNSEEN_ENTRIES) return own;

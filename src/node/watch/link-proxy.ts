@@ -2,9 +2,9 @@ import { request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import type { HttpRequestFailure } from '../transport/post-json.js';
 
-/** Learns how a call ends. */
+/** Callbacks for the result of a proxied call. */
 export interface CallListener {
-  /** The receiver has replied. `onDelivered` is called unless a cut keeps the reply from the caller. */
+  /** Called when the receiver replies. The returned `onDelivered` is called unless a cut link drops the reply. */
   readonly onReply: (status: number, text: string) => { readonly onDelivered: () => void };
   readonly onFailure: (failure: HttpRequestFailure['failure']) => void;
 }
@@ -20,7 +20,7 @@ export interface ProxiedLink {
   /** The receiver's port on 127.0.0.1. */
   readonly port: number;
   readonly isCut: () => boolean;
-  /** Returns null for a call that is of no interest. */
+  /** Called for each request. Returns a listener for its result, or null if the result is not needed. */
   readonly onCall: (call: ProxiedCall) => CallListener | null;
 }
 
@@ -62,7 +62,9 @@ export async function forwardCall(
   }
 }
 
-/** Uses a connection of its own, because the receiver may close an idle one at any time. */
+/**
+ * Sends the request to the receiver on a new connection, because the receiver may close an idle connection at any time.
+ */
 function sendToReceiver(
   port: number,
   incoming: IncomingMessage,

@@ -30,10 +30,13 @@ import {
   type Inference,
 } from './infer-state.js';
 
-/** Identifies this run of the command. The page aligns clocks by it, so a shared one keeps all events in order. */
+/**
+ * A random ID for this run of the command. The page aligns clocks per ID, so all nodes share it to keep their events in
+ * order.
+ */
 const BOOT = randomBytes(3).toString('hex');
 
-/** The page shows no timer whose duration is 0. */
+/** A placeholder timer, which the page hides because its duration is 0. */
 const UNKNOWN_TIMER = { deadline: 0, duration: 0 };
 
 /** Keeps the inferred state of one of the user's nodes, and reports its changes as steps. */
@@ -91,7 +94,9 @@ export class InferredNodeTracker implements EventPublisher {
     return encodeFullStateEvent(this);
   }
 
-  /** Requests of one kind that leave together for different peers are one step. */
+  /**
+   * Records a request that the node sent. Requests of one kind that are sent together to different peers form one step.
+   */
   recordSentRequest(exchange: string, to: NodeId, request: VoteOrAppendRequest): void {
     const { path, body } = request;
     const { node, facts } = afterSendingRequest(this.#node, to, request, this.#knownLogs());
@@ -134,7 +139,10 @@ export class InferredNodeTracker implements EventPublisher {
     return this.#record(input, { node: this.#node, facts: [] }, faults);
   }
 
-  /** Its process has ended. After a restart, its messages correct a wrong assumption about its disk. */
+  /**
+   * Records that the node's process has exited. If `isDurable` is wrong, its messages correct the inferred state after
+   * a restart.
+   */
   recordExit(wasKilled: boolean, isDurable: boolean): void {
     this.#logBeforeCrash = this.#node.log;
     const node = isDurable ? keepPersistentState(this.#node) : resetToEmptyNode(this.#node);

@@ -19,7 +19,7 @@ import type { InferredNodeTracker } from './node-tracker.js';
 /** Reads the RPCs that pass through the proxies, and reports each to the trackers of its two ends. */
 export class RpcObserver {
   readonly #routes: NamedRoutes;
-  /** For the page, oldest first: at most one about a route, and one about each node. */
+  /** The warnings to display on the page, oldest first. There is at most one about a route, and one about each node. */
   readonly warnings: string[] = [];
   readonly #warn: (message: string) => void;
   readonly #warned = new Set<NodeId>();
@@ -38,14 +38,16 @@ export class RpcObserver {
     return this.#dialect ?? DEFAULT_DIALECT;
   }
 
-  /** Returns null for a call that is not a readable RPC of Figure 2. */
+  /**
+   * Records a proxied call and returns a listener for its reply. Returns null if it is not a readable RPC of Figure 2.
+   */
   observeCall(
     caller: InferredNodeTracker,
     receiver: InferredNodeTracker,
     { method, route, text }: ProxiedCall,
   ): CallListener | null {
     const kind = kindOfRequest(method, route, text, this.#routes);
-    // After the first RequestVote, an unknown call is most likely a client's, passed on.
+    // After the first RequestVote, an unknown call is most likely a forwarded client request.
     const mayBeRpc = kind === 'unknown' && this.#dialect === null;
     if (mayBeRpc && !this.#hasSeenUnknownCall) {
       this.#hasSeenUnknownCall = true;
@@ -53,7 +55,7 @@ export class RpcObserver {
     }
     if (kind !== 'vote' && kind !== 'append') return null;
     const path = kind === 'vote' ? '/request_vote' : '/append_entries';
-    // The message has outlived its sender.
+    // Ignore a message whose sender has already exited.
     if (caller.faults.down) return null;
     const [from, to] = [caller.id, receiver.id];
     const request = this.#read(from, `request to ${route}`, () =>
@@ -90,7 +92,7 @@ export class RpcObserver {
     return { path, body: { ...body, entries } };
   }
 
-  /** Warns once for each node whose messages cannot be read. */
+  /** Returns the result of `read`, or null if the body is unreadable. It warns about that once per sender. */
   #read<T>(sender: NodeId, what: string, read: () => T): T | null {
     try {
       return read();

@@ -1,3 +1,9 @@
+/*
+ * Runs three instances of the user's program so that the page can display them. Each node is given proxy addresses for
+ * its peers, so every call can be observed or dropped. `RpcObserver` parses the calls, and an `InferredNodeTracker`
+ * infers each node's state from them. A `WatchedNode` serves that state to the page through the same HTTP interface as
+ * our own nodes.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -15,7 +21,7 @@ import { WatchedNode, type WatchedProgram } from './watched-node.js';
 
 const NAMES = [0, 1, 2].map(serverOfId);
 
-/** In ms. A command such as `go run` compiles the program first. */
+/** How long a start may take before a notice is printed. A command such as `go run` compiles the program first. */
 const START_NOTICE_DELAY_MS = 5000;
 const START_TIMEOUT_MS = 60_000;
 
@@ -33,7 +39,7 @@ export class WatchedCluster {
     this.#observer = new RpcObserver(program.routes, program.print);
   }
 
-  /** Resolves, once all nodes listen, with the addresses at which pages from these origins can watch them. */
+  /** Starts all nodes. Once they listen, resolves with the URLs at which pages from `origins` can watch them. */
   async start(origins: readonly string[]): Promise<readonly string[]> {
     const knownLogs = () => this.#nodes.flatMap(({ tracker }) => tracker.logs);
     const members = await Promise.all(
@@ -89,7 +95,9 @@ export class WatchedCluster {
     throw new UsageError(watchCliTexts.notListening(tracker.id, address) + process.startAdvice);
   }
 
-  /** Returns the address that the caller is given for the receiver. */
+  /**
+   * Opens the proxy for one direction of a link. Returns its address, which the caller gets in place of the receiver's.
+   */
   async #openProxy(
     caller: InferredNodeTracker,
     receiver: InferredNodeTracker,

@@ -25,7 +25,7 @@ import { watchCliTexts } from './cli-texts.js';
 import type { InferredNodeTracker } from './node-tracker.js';
 import type { RpcObserver } from './rpc-observer.js';
 
-/** The user's program, and what the user has said about it. */
+/** The command that starts the user's program, and the options that describe it. */
 export interface WatchedProgram {
   readonly command: readonly string[];
   readonly routes: NamedRoutes;
@@ -38,8 +38,8 @@ const REQUEST_TIMEOUT_STATUS = 408;
 const MAX_LINE_CHARS = 10_000;
 
 /**
- * One of the user's nodes behind the HTTP interface of ours (docs/reference/http.md). It also responds while the node
- * is down.
+ * Exposes one of the user's nodes through our nodes' HTTP interface (docs/reference/http.md). It also responds while
+ * the node is down.
  */
 export class WatchedNode implements NodeRoutesBackend {
   readonly tracker: InferredNodeTracker;
@@ -50,7 +50,7 @@ export class WatchedNode implements NodeRoutesBackend {
   readonly #place: ProgramPlace;
   readonly #observer: RpcObserver;
   #process: UserProgram | null = null;
-  /** Starts and stops happen one after another, because a new process needs the old one's port. */
+  /** The latest start or stop. They are chained, because a new process needs the old process's port. */
   #lastChange: Promise<void> = Promise.resolve();
 
   /** `peers` has the addresses at which the page finds the others. */
@@ -156,7 +156,10 @@ export class WatchedNode implements NodeRoutesBackend {
     }
   }
 
-  /** Every node replies to clients in its own way, so success is taken from the inferred log. */
+  /**
+   * Submits a client's write to the node. Implementations reply to clients in different ways, so success is determined
+   * from the inferred log.
+   */
   async handleCommand(from: NodeId, command: string, exchange: string): Promise<JsonResponse> {
     const { submit } = this.#program.routes;
     if (submit === undefined) return badRequestResponse(watchCliTexts.noSubmitRoute);
@@ -173,7 +176,10 @@ export class WatchedNode implements NodeRoutesBackend {
     return response;
   }
 
-  /** Prints an error reply. A status from 400 to 499 also aborts `refusal`; after others, the command may still commit. */
+  /**
+   * Posts a command to the node, and prints any error response. A 4xx status other than 408 also aborts `refusal`.
+   * After other errors, the command may still commit.
+   */
   async #submit(route: string, body: string, refusal: AbortController): Promise<void> {
     const url = new URL(`http://${this.address}${route}`);
     const reply = await postJsonWithTimeout(url, body, {}, CLIENT_TIMEOUT_MS);

@@ -7,7 +7,9 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 import { initialMembersOf } from '../../core/simulation/initial-members.js';
 import { type World } from '../../core/simulation/world.js';
 
-/** The command that starts the same cluster with these capabilities too; null if it has them. */
+/**
+ * Returns the command that restarts the cluster with the required capabilities added, or null if it already has them.
+ */
 export function commandToAddCapabilities(
   required: readonly CapabilityName[],
   world: World,

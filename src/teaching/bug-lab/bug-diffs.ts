@@ -12,7 +12,7 @@ export interface BugDiffLine {
   readonly text: string;
 }
 
-/** Edited lines beside the correct ones. */
+/** Builds a diff of each edited line against its correct version. */
 export function diffAgainstCorrectLines(edits: LineEdits): readonly BugDiffLine[] {
   return Object.entries(edits).flatMap(([name, text]): readonly BugDiffLine[] => [
     { sign: ' ', depth: 0, text: EDITABLE_LINES[name as EditableLineName].label },

@@ -14,9 +14,9 @@ import {
 
 /** Measurements of a cluster over a period of time. */
 export interface RunMetrics {
-  /** Elections after the first leader. */
+  /** The number of elections started after the first leader was elected. */
   readonly elections: number;
-  /** Elections won after the first. */
+  /** The number of elections won after the first. */
   readonly successors: number;
   /** Entries that reached a follower that already had them. */
   readonly repeated: number;
@@ -26,7 +26,7 @@ export interface RunMetrics {
   readonly stale: number;
   /** The highest commitIndex of all nodes. */
   readonly committed: number;
-  /** The most votes from one node in one term. */
+  /** The most candidates that one node voted for in one term. */
   readonly votes: number;
 }
 
@@ -61,7 +61,7 @@ class MetricsCollector {
   #leaderlessMs = 0;
   #staleLeaderMs = 0;
   #maxCommitIndex = 0;
-  /** By the node that received the reply. */
+  /** The highest term that each node has received in a reply. */
   readonly #highestReplyTerm = new Map<string, number>();
   /** The candidates that each voter voted for, by voter and term. */
   readonly #votes = new Map<string, Set<string>>();

@@ -6,7 +6,7 @@ export interface RealWorldBugReport {
   readonly url: string;
 }
 
-/** An issue or a pull request: GitHub finds both under `issues`. */
+/** Links to a GitHub issue or pull request. The `issues` URL works for both. */
 const githubIssue = (project: string, number: number): RealWorldBugReport => ({
   title: `${project} #${number}`,
   url: `https://github.com/${project}/issues/${number}`,
@@ -24,12 +24,12 @@ export const REAL_WORLD_BUG_REPORTS: Readonly<
 > = {
   // The random part of the election timer delayed a new leader’s heartbeats.
   'one-timer': [githubIssue('willemt/raft', 48)],
-  // In formally verified code: the proof covers safety, but not a leader that stays too long.
+  // This bug was in formally verified code. The proof covers safety, but not a leader that fails to step down.
   'reply-term-ignored': [githubIssue('uwplse/verdi-raft', 29)],
   'no-bounds-check': [studentsGuide],
   'vote-forgotten': [githubIssue('databendlabs/databend', 1051)],
   'term-forgotten': [githubIssue('wenweihu86/raft-java', 57)],
-  // In the majority that confirms a read.
+  // The bug was in the majority check that confirms a read.
   'half-is-majority': [githubIssue('async-raft/async-raft', 143)],
   'no-up-to-date-check': [githubIssue('ktoso/akka-raft', 51)],
   'longer-log-wins': [githubIssue('sile/noraft', 22)],

@@ -48,10 +48,10 @@ export function diskWithTerms(...terms: readonly number[]): DiskContents {
   return { currentTerm: terms.at(-1) ?? 0, votedFor: null, log };
 }
 
-/** The same for every message, so that a run's times are easy to follow. */
+/** The latency of every message. It is fixed, so that a run's times are easy to follow. */
 const LATENCY_MS = 10;
 
-/** The starting point of a run in which all nodes have the bug. Null for correct Raft. */
+/** Builds the starting point of a run in which all nodes have the bug. If `bug` is null, they run correct Raft. */
 export function runSetupOfRepro(bug: BugName | null, repro: BugRepro): Origin {
   const {
     seed = 1,

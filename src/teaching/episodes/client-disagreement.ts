@@ -6,7 +6,7 @@ import { isIntegerText } from '../../core/kv/command.js';
 import { keyReadBy } from './leader-log.js';
 import { recentFacts } from './recent-facts.js';
 
-/** A committed write that did not happen as its client believes. */
+/** A committed write whose client has the wrong idea of it: it was never confirmed, or was executed more than once. */
 export type ClientDisagreement = { readonly command: string; readonly index: number } & (
   | { readonly kind: 'unconfirmed' }
   | {
@@ -27,7 +27,10 @@ interface WriteAttempt {
   committedIndex?: number;
 }
 
-/** Keeps the cost of a headline independent of the number of requests. */
+/**
+ * The number of recent client facts searched. The limit keeps the cost of a headline independent of the number of
+ * requests.
+ */
 const MAX_CLIENT_FACTS = 60;
 
 export const isClientTimeout = (fact: Fact): boolean =>
@@ -37,7 +40,10 @@ export const isClientTimeout = (fact: Fact): boolean =>
 
 const hasFailed = ({ end }: WriteAttempt): boolean => end !== undefined && !('index' in end.answer);
 
-/** Finds a disagreement about an entry that these facts commit for the first time. A repeated write comes first. */
+/**
+ * Finds an unconfirmed or repeated write among the entries that these facts commit for the first time. A repeated write
+ * takes priority.
+ */
 export function findClientDisagreement(
   moment: Moment,
   facts: readonly Fact[],

@@ -27,7 +27,7 @@ export const BEGINNER_BUG_REPROS = {
     ],
   },
 
-  // S2 and S3 reject entries that follow one they lack.
+  // S2 and S3 reject new entries, because they lack the preceding entry.
   'reply-success-ignored': {
     breaks: 'leader-completeness',
     disks: [
@@ -43,7 +43,7 @@ export const BEGINNER_BUG_REPROS = {
     ],
   },
 
-  // S3 has missed an entry, and the first heartbeat asks for it.
+  // S3 lacks the entry at the first heartbeat's prevLogIndex.
   'no-bounds-check': {
     breaks: 'panic',
     disks: [

@@ -26,7 +26,7 @@ export const ELECTION_BUG_REPROS = {
   'vote-forgotten': voteCrashVote,
   'term-forgotten': voteCrashVote,
 
-  // Two halves with a candidate in each.
+  // The cluster is split into two halves, with a candidate in each.
   'half-is-majority': {
     breaks: 'election-safety',
     nodes: 4,
@@ -154,7 +154,7 @@ export const ELECTION_BUG_REPROS = {
     ],
   },
 
-  // Five nodes that started together.
+  // All five election timers expire together.
   'timeouts-not-random': {
     breaks: 'leaderless',
     nodes: 5,

@@ -37,7 +37,7 @@ export const LEADERSHIP_BUG_REPROS = {
     agenda: [ELECT_S1_COMMAND, { at: 55, do: 'delay', exchange: 3, by: 140 }],
   },
 
-  // S2's yes starts S1's election, and S3's yes wins it. Neither has voted.
+  // S2's pre-vote starts S1's election, and S3's pre-vote wins it. Neither has cast a real vote.
   'pre-vote-is-vote': {
     breaks: 'election-safety',
     agenda: [

@@ -1,6 +1,6 @@
 import { ELECT_S1_COMMAND, type BugRepro } from '../repro-builders.js';
 
-/** In each run, a client reads no x after another has been told that x = 1. */
+/** Bugs in reads. In each run, a client finds x unset after another client's write of x = 1 was confirmed. */
 export const READ_BUG_REPROS = {
   // S1 does not know that S2 has replaced it.
   'reads-unconfirmed': {
