@@ -35,7 +35,10 @@ export type ElectionCause =
 /** Below this fraction of lost messages, repeated failures are more likely to be bad luck. */
 const MIN_HARMFUL_LOSS = 0.2;
 
-/** Real and recorded clusters have this seed. Their settings are partly estimated, so they are not quoted. */
+/**
+ * The seed that identifies real and recorded clusters. Their settings are partly estimated, so they are not cited as a
+ * cause.
+ */
 const OBSERVED_SEED = 0;
 
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
@@ -71,7 +74,10 @@ function slowestRoundTripMs(world: World): number {
   );
 }
 
-/** Tells whether a server has timed out twice since the last win, and whether any timed out under a working leader. */
+/**
+ * Returns whether a server has timed out twice since the last won election, and whether any timed out under a working
+ * leader.
+ */
 function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallengedLeader: boolean } {
   const { world } = moment;
   const action = findLastFact(moment, (_, timed) => isAction(timed));

@@ -1,3 +1,9 @@
+/*
+ * Decides what the headline reports during playback. An episode is something that takes several events, such as a write
+ * or an election. While it is open, the headline asks a question (`opening.ts`). Once it is decided, the headline gives
+ * the outcome. If nothing can progress, it describes the cluster's situation. A second line shows a side effect of the
+ * latest action. Episodes are not stored, but derived from the world and its recent facts.
+ */
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
@@ -34,11 +40,13 @@ export type ClosedEpisode =
       readonly canAnyLead: boolean;
     };
 
-/** Everything that the headline of a playing run is made from. */
+/** The data for the headline during playback. */
 export interface EpisodeReport {
   readonly episode: Episode;
   readonly action: LatestAction | null;
-  /** The latest one that the episode does not state itself, after the commit that caused it, if any. */
+  /**
+   * The latest side effect that the headline's title does not mention, preceded by the commit that caused it, if any.
+   */
   readonly sideEffects: readonly SideEffect[];
   /** The leader whose no-op has ended the episode. */
   readonly noOpCommitter: NodeId | null;
@@ -48,8 +56,9 @@ export interface EpisodeReport {
 }
 
 /**
- * `beforeBeat` is the world before the moment's event, while that event is still being drawn. The question and the
- * side effect then stay, so that the picture answers first.
+ * Collects the data for the headline at a moment. While the moment's event is being animated, the second argument is
+ * the world before that event. The earlier question and side effect are then kept, so that the diagram reveals the
+ * result before the text does.
  */
 export function reportEpisode(moment: Moment, beforeBeat: World | null = null): EpisodeReport {
   const before = beforeBeat === null ? moment : { ...moment, world: beforeBeat };
@@ -58,10 +67,10 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
   const episode: Episode =
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
   const action = findLatestAction(earlier === null ? moment : before);
-  // Random faults follow each other too quickly for each to start with an empty second line.
+  // Random faults come too quickly to clear the headline's second line for each, so earlier side effects are kept.
   const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
   const effects = findSideEffects(before, since);
-  // The only effect in the present tense must not outlast its leader.
+  // `searching` is the only effect described in the present tense, so drop it once its node no longer leads.
   const sideEffects = findUnstatedEffects(moment, effects, episode).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
   );
@@ -90,14 +99,20 @@ export function findLatestDisagreement(moment: Moment): ClientDisagreement | nul
   return findClientDisagreement(moment, facts);
 }
 
-/** A repair or a client's timeout would hide these earlier effects before they have been read. */
+/**
+ * Maps a side effect to the earlier effects that take priority over it. Otherwise a log repair or a client's timeout
+ * would replace them before the user has read them.
+ */
 const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
   searching: ['deleted', 'caught-up', 'older-writes'],
   'client-gave-up': ['older-writes'],
   'caught-up': ['deleted', 'older-writes'],
 };
 
-/** A win or commit in the title ends the search, because earlier effects are no longer news. */
+/**
+ * Selects the side effects to display, searching from the newest. The search stops at a win or commit that the title
+ * already mentions, because earlier effects are outdated.
+ */
 function findUnstatedEffects(
   moment: Moment,
   effects: Iterable<SideEffect>,
@@ -137,14 +152,20 @@ export const subjectOf = (
 ): Outcome | RequestOutcome | LostElection | ClusterSituation =>
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
-/** A request that is blocked during an election needs its answer at once, and so does a lost election. */
+/**
+ * Returns the open question for the headline, if any. A blocked request or a lost election suppresses it, because that
+ * result must be shown at once.
+ */
 function shownOpening(moment: Moment): Opening | null {
   const isAnswered =
     findLostElection(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
   return isAnswered ? null : findOpening(moment);
 }
 
-/** The outcome of the last request, election or action. Without one, the situation says what the cluster waits for. */
+/**
+ * Returns the outcome of the last request, election or action. If there is none, returns the situation in which the
+ * cluster is waiting.
+ */
 export function findClosedEpisode(moment: Moment): ClosedEpisode {
   const situation = classifySituation(
     moment.world,

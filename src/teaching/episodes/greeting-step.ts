@@ -3,7 +3,7 @@ import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import type { Episode } from './episode.js';
 
-/** A newcomer's episodes: an election, one write, a crash of the leader, and its outcome. */
+/** A step of the first-visit introduction: an election, one write, a crash of the leader, and its outcome. */
 export type GreetingStep =
   /** `node` is the server that times out first, and wins. */
   | { readonly kind: 'election'; readonly node: NodeId }
@@ -19,13 +19,18 @@ export type GreetingStep =
       readonly command: string | null;
       readonly crashed: NodeId;
       readonly leader: NodeId;
-      /** Without a commit that the new leader knows of, only another write shows that the cluster works. */
+      /**
+       * The action to suggest next. It is `send` if the new leader knows of no commit, because only another write then
+       * shows that the cluster works.
+       */
       readonly next: 'restart' | 'send';
     };
 
 const deadlineOf = ({ node }: RaftServer) => node.electionTimer?.deadline ?? Infinity;
 
-/** Only for the greeting's own run, whose one fault is a crash of the leader. */
+/**
+ * Returns the current step of the first-visit introduction. It assumes that the only fault is a crash of the leader.
+ */
 export function greetingStepOf(episode: Episode, world: World): GreetingStep {
   const { servers } = world;
   const leader = findLeader(world);

@@ -7,8 +7,8 @@ export interface IndexedEntry extends Entry {
 }
 
 /**
- * The clients' entries from earlier terms that a leader lacks, and that do not conflict with the committed entry
- * `after`. Those that do were lost before.
+ * Returns the clients' entries from earlier terms that a leader lacks. Entries that conflict with the committed entry
+ * `after` are excluded, because they were already lost.
  */
 export function findLackedWrites(
   { safety: { stored, committed } }: Moment,

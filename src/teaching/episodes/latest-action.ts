@@ -7,28 +7,31 @@ import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { isReplicating, keyReadBy } from './leader-log.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
-/** The last thing that was done to the cluster, or a timeout that has opened another episode since. */
+/** The latest action on the cluster, or a later election timeout that the headline treats as a new action. */
 export interface LatestAction extends TimedFact {
   /** The action and its quick repeats, the oldest first. */
   readonly repeats: readonly TimedFact[];
   /** The facts that followed it, the oldest first. */
   readonly since: readonly TimedFact[];
-  /** The leader that it crashed, froze or cut off, if that is all it did. */
+  /** The leader that the action crashed, paused or cut off, if it did nothing else. */
   readonly leader: NodeId | null;
-  /** Null unless it is a client's request. `key` is null for a write, and `takenBy` until a leader has it. */
+  /**
+   * The client's request, or null for other actions. `key` is null for a write, and `takenBy` is null until a leader
+   * accepts the request.
+   */
   readonly request: {
     readonly command: string;
     readonly key: string | null;
     readonly takenBy: NodeId | null;
   } | null;
-  /** A win, a commit or a read has ended its episode. */
+  /** True once a won election, a commit or a read has concluded what the action started. */
   readonly isSettled: boolean;
 }
 
-/** In ms of the run: a second at the default speed. */
+/** The longest gap in simulated ms between actions that count as repeats. It is one second at the default speed. */
 const QUICK_REPEAT_MS = 20;
 
-/** Null if nothing has been done to the cluster, or if that was long ago. */
+/** Returns the latest action and what followed it, or null if there is no recent action. */
 export function findLatestAction(moment: Moment): LatestAction | null {
   const done = findLastFact(moment, (_, timed) => isAction(timed));
   const later = [...recentFacts(moment, (done?.event ?? 1) - 1)].toReversed();
@@ -46,7 +49,10 @@ export function findLatestAction(moment: Moment): LatestAction | null {
   };
 }
 
-/** True for a timeout of a server that can reach a majority. With pre-vote, an election follows that, not a timeout. */
+/**
+ * Returns true for an election or pre-vote that a timeout started on a server that can reach a majority. An election
+ * that follows a pre-vote or a transfer does not count.
+ */
 export const isAttemptToLead = (
   world: World,
   fact: Fact,
@@ -60,7 +66,10 @@ export const isRefusedVote = (
 ): fact is FactOfKind<'vote-refused' | 'pre-vote-refused'> =>
   fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused';
 
-/** The timeout that began the latest round of voting, unless that is the first round and soon after the action. */
+/**
+ * Returns the timeout that began the latest round of voting, or null if that is the first round and came soon after the
+ * action.
+ */
 function findUnexpectedTimeout(
   { world }: Moment,
   action: TimedFact | null,
@@ -89,7 +98,10 @@ function findUnexpectedTimeout(
   return timeout;
 }
 
-/** Automatic requests never end, and a commit ends nothing while the leader has more to commit. */
+/**
+ * Returns true if a fact concludes the current write, read or election. A commit does not while automatic requests are
+ * on, or while the leader has more to commit.
+ */
 function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
   const { world } = moment;
   if (fact.kind !== 'committed') return factTrait(fact, 'episode') === 'result';
@@ -104,7 +116,7 @@ function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
   return node?.leadership == null || !(isReplicating(node) || node.leadership.beyond?.catchUp);
 }
 
-/** Equal for actions that one sentence can name together. */
+/** Returns a grouping key, which is equal for actions that one sentence can describe together. */
 const repeatKeyOf = ({ fact, isAutomatic, refusedRequest }: TimedFact): string =>
   [
     fact.kind,

@@ -4,7 +4,7 @@ import { recentFacts, type WorldWithFacts } from './recent-facts.js';
 export const isClientEntry = ({ command, configuration }: Entry): boolean =>
   command !== '' && configuration === undefined;
 
-/** The key that a command reads; null for a write. */
+/** Returns the key that a command reads, or null for a write. */
 export const keyReadBy = (command: string): string | null =>
   /^GET (\S+)$/.exec(command)?.[1] ?? null;
 

@@ -1,5 +1,7 @@
 /*
- * Finds ordinary commands that make a server the leader. A run is deterministic, so each idea is simply tried out.
+ * Finds ordinary commands that make a chosen server the leader. The search advances the simulation in small steps. At
+ * each step, it simulates the options (waiting, a leadership transfer, or forced timeouts) until one wins the election.
+ * A run is deterministic, so the plan has the same result when it is played.
  */
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
@@ -19,7 +21,10 @@ export interface LeaderPlan {
   readonly resultEvent: number;
 }
 
-/** A patient server catches up first, and waits for the replies to each timeout. That is easier to follow, but a rival can be faster. */
+/**
+ * The strategies, in the order tried. With `patient`, the server catches up first, and waits for the replies after each
+ * timeout. That is easier to follow, but a rival can be faster.
+ */
 const PACES = ['patient', 'hurried'] as const;
 type Pace = (typeof PACES)[number];
 
@@ -29,7 +34,9 @@ const MAX_TIMEOUTS_WAITED = 8;
 const MAX_TIMEOUTS_AT_ONCE = 10;
 const TRIES_PER_TIMEOUT = 30;
 
-/** Confirming the log, TimeoutNow or a pre-vote, and the election. */
+/**
+ * The round trips needed to win: one to confirm the log, one for TimeoutNow or a pre-vote, and one for the election.
+ */
 const ROUND_TRIPS_TO_WIN = 3;
 
 const nodeOf = (world: World, id: NodeId): RaftNode => findServer(world, id)!.node;
@@ -67,13 +74,19 @@ export function roundTripMs({ settings, oddities }: World): number {
 const canTransfer = (world: World, id: NodeId): boolean =>
   world.capabilities.includes('transfer') && connectedLeader(world, id) !== undefined;
 
-/** A timeout. The leader of an old term has no election timer, and learns of the new term through its heartbeats. */
+/**
+ * Returns the command that moves a server towards an election, normally a timeout. An outdated leader has no election
+ * timer, so it sends heartbeats to learn of the new term.
+ */
 export const commandToCampaign = (world: World, id: NodeId): SimulationCommand => ({
   do: nodeOf(world, id).leadership === null ? 'time-out' : 'beat',
   node: id,
 });
 
-/** A command to give at once, and the plan that follows it; null if the server cannot win. */
+/**
+ * Plans how to make a server the leader: a command to issue now, and those that follow. Returns null if no plan is
+ * found.
+ */
 export function startLeaderPlan(
   world: World,
   id: NodeId,
@@ -93,7 +106,7 @@ export function startLeaderPlan(
   return null;
 }
 
-/** A plan for a server that is already on its way; null if it can no longer win. */
+/** Plans the remaining commands for an attempt that has already begun. Returns null if no plan is found. */
 export const resumeLeaderPlan = (world: World, id: NodeId): LeaderPlan | null =>
   searchPlan(world, id, 'patient') ?? searchPlan(world, id, 'hurried');
 
@@ -141,15 +154,18 @@ function* optionsAt(world: World, id: NodeId, pace: Pace): Generator<readonly Si
   if (waits || !hasElectableLog(world, id)) return;
   const timeOut = { do: 'time-out', node: id } as const;
   yield [timeOut];
-  // With pre-vote, a timeout does not raise the term.
+  // With pre-vote, repeated timeouts are useless, because they do not raise the term.
   if (pace === 'patient' || world.capabilities.includes('pre-vote')) return;
   const gap = Math.max(...connectedNodes(world, id).map((node) => node.currentTerm)) - currentTerm;
-  // The second count also passes a rival that is about to time out.
+  // `gap + 2` timeouts also overtake the term of a rival that is about to time out.
   for (const length of [gap + 1, gap + 2])
     if (length > 1 && length <= MAX_TIMEOUTS_AT_ONCE) yield Array.from({ length }, () => timeOut);
 }
 
-/** The world at the server's win, or else at the end of the wait. A win counts if it outlasts the first heartbeat. */
+/**
+ * Simulates until the server wins or the time limit passes, and returns that world. A win counts only if the server
+ * still leads after its first heartbeats.
+ */
 function playElection(
   start: World,
   id: NodeId,

@@ -12,7 +12,7 @@ import { roundTripMs } from './leader-plan.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
 
-/** The most instructive reason comes first. */
+/** The reasons for refusing a vote, the most instructive first. */
 const REFUSAL_REASONS = ['log-behind', 'has-leader', 'already-voted', 'stale-term'] as const;
 
 /** The user made one server time out, and it did not win. */
@@ -27,7 +27,11 @@ export interface LostElection {
   readonly isPreVote: boolean;
 }
 
-/** It lasts until the next action, election or repair, so there is time to read why. A commit ends it too, unless it was a pre-vote. */
+/**
+ * Describes an election that the user forced and that its candidate lost, or returns null. The result persists until
+ * the next action, election or log repair, so that there is time to read it. A commit also ends it, unless the
+ * candidate lost a pre-vote.
+ */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
   const timeout = findSingleTimeout(moment);
@@ -55,7 +59,8 @@ export function findLostElection(moment: Moment): LostElection | null {
   const refusals = facts
     .filter(isRefusedVote)
     .filter((fact) => fact.candidate === candidate && fact.term === term);
-  // Its own retry can be all that shows a loss without refusals.
+  // If no vote was refused, the candidate's own retry may be the only sign that it lost, so that retry is not a new
+  // round.
   const isNewRound = (fact: (typeof starts)[number]): boolean =>
     fact.term > term &&
     isAttemptToLead(world, fact) &&
@@ -76,7 +81,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   return { ...lost, reason: 'too-few-votes' };
 }
 
-/** The number of the coming event that best shows the result of a server's timeout. */
+/** Simulates ahead, and returns the number of the event that best shows the result of a server's timeout. */
 export function findElectionResultEvent(timedOut: Moment, id: NodeId): number {
   // A pre-vote takes a round trip of its own.
   const end = timedOut.world.time + 2 * roundTripMs(timedOut.world);
@@ -103,7 +108,10 @@ const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
     ({ from, phase, path }) => from === candidate && phase === 'request' && path.endsWith('vote'),
   );
 
-/** The last action, if that is a timeout by the user. Several at once ask for a split vote, not for one winner. */
+/**
+ * Returns the last action if the user forced a single timeout. Simultaneous timeouts are excluded, because they aim for
+ * a split vote.
+ */
 function findSingleTimeout(moment: Moment): TimedFact | null {
   let timeout: TimedFact | null = null;
   for (const timed of recentFacts(moment)) {

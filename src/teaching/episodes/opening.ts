@@ -13,7 +13,7 @@ import { isAttemptToLead, isRefusedVote } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-log.js';
 import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
 
-/** The question of an episode that is not decided yet. */
+/** The question that the headline asks while an election, a write or the like is undecided. */
 export type Opening =
   | { readonly kind: 'election' | 'failing-elections' | 'random-faults' }
   /** Nobody is a candidate, but `node` has a higher term than the leader. */
@@ -35,7 +35,9 @@ export type Opening =
   /** These servers are back, and lack entries. */
   | { readonly kind: 'repair'; readonly nodes: readonly NodeId[] };
 
-/** These have no question: nothing can progress, or the page cannot see whether it does. */
+/**
+ * Situations in which the headline asks no question, because nothing can progress or the page cannot observe progress.
+ */
 const BLOCKING_SITUATIONS: ReadonlySet<ClusterSituation['kind']> = new Set([
   'no-replies',
   'unseen-leader',
@@ -55,7 +57,10 @@ const MAX_ATTEMPTS = 3;
 export const canAnyServerLead = (world: World): boolean =>
   world.servers.some(({ id, node }) => canLead(node) && isConnectedToMajority(world, id));
 
-/** Null if the last episode is decided, or cannot progress. */
+/**
+ * Returns the question about what is in progress, such as an election or a write. Returns null if it is decided or
+ * cannot progress.
+ */
 export function findOpening(run: WorldWithFacts): Opening | null {
   const { world } = run;
   if (world.weather !== null) return { kind: 'random-faults' };
@@ -86,7 +91,7 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
   if (situation.kind === 'handing-over')
     return { kind: 'handover', leader: situation.node, to: situation.to };
   if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
-  // A split can be certain before the picture has shown a single refusal.
+  // Keep the question open until a vote is refused. A split vote can be certain before the diagram shows any refusal.
   const isSplit = situation.kind === 'split' && hasRefusedVote(run, situation.term);
   return isSplit ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
 }

@@ -38,7 +38,7 @@ export interface DroppedWrites {
 export interface PendingWrite {
   readonly command: string;
   readonly index: number;
-  /** Null if the page cannot tell. */
+  /** Whether the entry is in fact committed, or null if that is unknown. */
   readonly isCommitted: boolean | null;
 }
 
@@ -59,9 +59,9 @@ export interface WorkingCluster {
   readonly deposed: NodeId | null;
   readonly dropped: DroppedWrites | null;
   readonly pending: PendingWrite | null;
-  /** False if a bug or an edit may break the rules that explain it. */
+  /** True if the servers follow correct Raft. With a bug or an edit, the usual explanations may not hold. */
   readonly isCorrect: boolean;
-  /** The number of the event that led here. */
+  /** The number of the event that caused this outcome. */
   readonly event: number;
 }
 
@@ -74,9 +74,9 @@ export type Outcome = WorkingCluster &
         readonly previousLeader: NodeId | null;
         /** The number of committed entries from earlier terms. */
         readonly count: number;
-        /** The leader does not know yet that all of them are committed. */
+        /** True if the leader does not know yet that all these entries are committed. */
         readonly isUnaware: boolean;
-        /** Correct rules and intact disks have ruled out any winner without them. */
+        /** True if correct rules and intact disks guarantee that any winner has these entries. */
         readonly isGuaranteed: boolean;
         readonly disruption: Disruption | null;
       }
@@ -84,16 +84,16 @@ export type Outcome = WorkingCluster &
     | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
     /** Automatic requests are on. */
     | { readonly kind: 'committing' }
-    /** After an action. The lists name only servers that are present. */
+    /** The leader survived the latest action. The lists name only servers that it can reach. */
     | {
         readonly kind: 'still-leads';
-        /** They lack entries. */
+        /** The servers that lack some of the leader's entries. */
         readonly behind: readonly NodeId[];
-        /** They have the leader's whole log, and more. */
+        /** The servers that have the leader's whole log and further entries. */
         readonly longer: readonly NodeId[];
-        /** They have applied more than the leader. */
+        /** The servers that have applied more entries than the leader. */
         readonly ahead: readonly NodeId[];
-        /** They have stored entries since the action that brought them back. */
+        /** The servers that have stored entries since the action that brought them back. */
         readonly caughtUp: readonly NodeId[];
         /** Some servers are not members, so their logs may differ. */
         readonly hasNonMembers: boolean;
@@ -102,16 +102,19 @@ export type Outcome = WorkingCluster &
       }
   );
 
-/** Keeps the cost of a headline independent of the length of the logs. */
+/** The maximum number of entries searched, which keeps the cost of a headline independent of the length of the logs. */
 const MAX_ENTRIES_SEARCHED = 50;
 
-/** Null if the cluster is still waiting for something, if there is nothing to report, if a safety property is broken, or in a recording. */
+/**
+ * Returns the result of the last election, fault or repair. Returns null if the cluster is still waiting for something,
+ * if there is nothing to report, if a safety property is broken, or in a recording.
+ */
 export function findOutcome(moment: Moment): Outcome | null {
   const { world, safety } = moment;
   const node = findLeader(world)?.node;
   if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
   if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
-  // A server that has forgotten its term can lead an earlier one than that of its own entries.
+  // A server that has forgotten its term can be leader in a term lower than that of its own entries.
   if (lastLogTerm(node.log) > node.currentTerm) return null;
   const { transfer, catchUp } = node.leadership?.beyond ?? {};
   if (transfer != null || catchUp !== undefined) return null;
@@ -140,7 +143,10 @@ function initialRepair(moment: Moment, leader: RaftNode): Outcome | null {
   return behind.length === 0 ? null : { ...cluster, kind: 'repairing', behind };
 }
 
-/** False after lost disks, and for a leader whose successor has committed more, and has crashed since. */
+/**
+ * Returns true if a leader has every committed entry. This can be false after lost disks, or if a later leader
+ * committed more and then crashed.
+ */
 function hasEveryCommittedEntry(moment: Moment, { log }: RaftNode) {
   const { committed } = moment.safety;
   const marked = committed.last();
@@ -151,7 +157,7 @@ function hasEveryCommittedEntry(moment: Moment, { log }: RaftNode) {
   );
 }
 
-/** The last action, the leader's election, or a request that it stored. */
+/** Returns the most recent of these facts: an action, the leader's election, or a request that the leader stored. */
 const findCause = (moment: Moment, { id }: RaftNode): TimedFact | null =>
   findLastFact(moment, (fact, timed) => {
     const isRequest = fact.kind === 'entry-stored' && fact.command !== '';
@@ -196,7 +202,10 @@ function countInheritedEntries({ safety }: Moment, { log, currentTerm }: RaftNod
   return count;
 }
 
-/** With real servers, a commitIndex can be all that was seen of a commit. */
+/**
+ * Counts the entries that any server has marked as committed. With real servers, a commitIndex can be the only evidence
+ * of a commit.
+ */
 const countMarkedEntries = ({ world, safety }: Moment) =>
   Math.max(safety.committed.length, ...world.servers.map(({ node }) => node.commitIndex));
 
@@ -244,7 +253,10 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outc
   };
 }
 
-/** Null unless a single server timed out, more than once, while the previous leader led. */
+/**
+ * Finds the server whose rising term deposed the previous leader. Returns null unless exactly one server timed out,
+ * more than once, under that leader.
+ */
 function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
   const previous = previousLeaderOf(moment, leader);
   if (previous === null || moment.world.capabilities.includes('pre-vote')) return null;
@@ -264,7 +276,7 @@ function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
     : null;
 }
 
-/** Null if a server is about to depose the leader with its higher term. */
+/** Describes a leader that survived the latest action. Returns null if a higher term will depose it. */
 function continuedLeadership(
   moment: Moment,
   leader: RaftNode,

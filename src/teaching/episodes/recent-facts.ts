@@ -6,10 +6,10 @@ import type { Fact } from '../../core/simulation/facts.js';
 /** A world with the facts of its run. Facts of later events are ignored. */
 export type WorldWithFacts = Pick<Moment, 'world' | 'feed'>;
 
-/** Keeps the cost of a headline independent of the length of the run. */
+/** The maximum number of facts searched, which keeps the cost of a headline independent of the length of the run. */
 const MAX_FACTS_SEARCHED = 2000;
 
-/** The facts of the current cluster, the newest first. `afterEvent` leaves out those up to that event. */
+/** Yields the current cluster's facts from events after `afterEvent`, newest first. */
 export function* recentFacts(
   { world, feed }: WorldWithFacts,
   afterEvent = 0,

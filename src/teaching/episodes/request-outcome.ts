@@ -21,14 +21,14 @@ export type RequestOutcome =
       readonly index: number;
       /** The command was the last of several that overlapped. */
       readonly isLastOfSeveral: boolean;
-      /** False if bugs or lost disks may void Raft's guarantee. */
+      /** True if Raft guarantees that the write cannot be lost. Bugs or lost disks may void that guarantee. */
       readonly isSafe: boolean;
     }
   | {
       readonly kind: 'read';
       readonly node: NodeId;
       readonly key: string;
-      /** The fact that allowed the reply; null if a bug did. */
+      /** The kind of fact that allowed the reply, or null if a bug allowed it. */
       readonly by: ReadFact['kind'] | 'committed' | null;
     }
   | {
@@ -47,7 +47,10 @@ export type RequestOutcome =
       readonly key: string | null;
     };
 
-/** Null unless the last thing that happened to the cluster was a request. Automatic requests are one long episode. */
+/**
+ * Returns the result of the latest request, or null if something else has happened since. Also returns null while
+ * automatic requests or random faults are on.
+ */
 export function findRequestOutcome(moment: Moment): RequestOutcome | null {
   const { world } = moment;
   if (world.stream !== null || world.weather !== null) return null;
@@ -95,7 +98,8 @@ function lastOwnEntry(
   moment: Moment,
   { id, log, currentTerm }: RaftNode,
 ): { index: number; command: string; isConfiguration: boolean } | null {
-  // The entry may be in a snapshot by now. If the run began with it, only the log has it.
+  // Check the facts first, because the entry may be in a snapshot by now. If the run began with it, only the log has
+  // it.
   const fact = findLastFact(moment, (one) => one.kind === 'entry-stored' && one.node === id)?.fact;
   if (fact?.kind === 'entry-stored')
     return fact.term === currentTerm ? { ...fact, isConfiguration: fact.rule === 'members' } : null;

@@ -28,7 +28,7 @@ export type SideEffect = { readonly node: NodeId } & (
       readonly count: number;
       readonly isUncommitted: boolean;
     }
-  /** A leader's first commit decides about the writes from earlier terms. */
+  /** A leader's first commit determines which writes from earlier terms are committed or lost. */
   | {
       readonly kind: 'older-writes';
       readonly committed: readonly IndexedEntry[];
@@ -39,10 +39,13 @@ export type SideEffect = { readonly node: NodeId } & (
   | { readonly kind: 'caught-up' }
 );
 
-/** Older facts are no longer news. */
+/** The number of recent facts searched. Older side effects are not worth reporting. */
 const MAX_FACTS = 200;
 
-/** The side effects of an action, or all recent ones; the latest first. Those of the beat that it cut short count too. */
+/**
+ * Yields the side effects of an action, or all recent side effects if it is null, newest first. It includes those of an
+ * event whose animation the action interrupted.
+ */
 export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
   const crashedSince = new Set<NodeId | null>();
@@ -94,7 +97,7 @@ function effectsAtLeader(
   }
 }
 
-/** The last write in a commit that was not an automatic request. */
+/** Returns a side effect for the last write that a commit covers, ignoring automatic requests. */
 function commitOf(
   moment: Moment,
   { node, from, to }: FactOfKind<'committed'>,
@@ -163,14 +166,17 @@ function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number
   );
 }
 
-/** True if a follower stores entries that it had missed, and lacks no more. A deletion in that event matters more. */
+/**
+ * Returns true if a follower stores entries that it had missed, and now has the leader's whole log. Returns false if
+ * the same event deleted entries, which is more important to report.
+ */
 function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: RaftNode): boolean {
   const leader = findLeader(moment.world)?.node;
   if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
   if (!hasWholeLog(log, leader) || moment.safety.violations.length > 0) return false;
-  // In a membership change, the leader appends the next entry before this could be read.
+  // In a membership change, the leader appends the next entry before the user could read that the follower caught up.
   if (leader.log.last()?.configuration !== undefined) return false;
-  // An entry can wait for the reply to the previous one, and still be on time.
+  // A recent entry does not count as missed, because it may just have waited for the reply to the previous entry.
   const onTimeFrom = at - 3 * moment.world.settings.latency[1];
   for (const { fact: other, ...when } of recentFacts(moment)) {
     if (when.at < onTimeFrom || fact.kind !== 'append-accepted') break;

@@ -3,7 +3,7 @@ import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 
 export const MAX_LOOK_BACK_EVENTS = 32_768;
-/** Further back, only the first moment of each block is checked. */
+/** The number of events searched one by one. Further back, only the first moment of each block is checked. */
 const MAX_LINEAR_SEARCH_EVENTS = 1024;
 
 /** The events of a block are replayed and cached together. */
@@ -45,8 +45,8 @@ export class BranchWorldCache {
   }
 
   /**
-   * The event since which a condition has held without interruption until the given event: 0 if it held from the
-   * start, null if it began before the searched part. Far back, interruptions shorter than a block can be missed.
+   * Returns the event since which a condition has held continuously up to `event`. Returns 0 if it held from the start,
+   * and null if it began before the searched range. Far back, interruptions shorter than a block can be missed.
    */
   findStartOfCondition(event: number, holds: (world: World) => boolean): number | null {
     const linearLimit = Math.max(this.firstEvent, event - MAX_LINEAR_SEARCH_EVENTS);

@@ -20,7 +20,7 @@ export interface EntryOnServer {
   readonly node: NodeId;
   readonly index: number;
   readonly command: string;
-  /** It can be committed although this node does not know it. Null if the page cannot tell. */
+  /** Whether the entry is committed, even if this node does not know it, or null if that cannot be determined. */
   readonly isCommitted: boolean | null;
   readonly risk: EntryRisk | null;
 }
@@ -34,11 +34,11 @@ export interface EntryWithLeader extends EntryOnServer {
 /** What a node knows about one of its entries, and why it does not know more. */
 export type ClickedEntry =
   | (EntryOnServer & { readonly kind: 'known' | 'down' | 'leaderless' })
-  /** The leader knows that it is committed, and the node will hear of it. */
+  /** The leader knows that the entry is committed, and will inform the node. */
   | (EntryWithLeader & { readonly kind: 'unaware' })
-  /** The leader knows that it is committed, but no longer sends the node anything. */
+  /** The leader knows that the entry is committed, but no longer sends the node anything. */
   | (EntryWithLeader & { readonly kind: 'removed' })
-  /** The leader's log has another entry at its index, or none. */
+  /** The leader's log has a different entry at this index, or none. */
   | (EntryWithLeader & { readonly kind: 'replaced' | 'lacking' })
   | (EntryWithLeader & {
       readonly kind: 'few-copies';
@@ -46,18 +46,21 @@ export type ClickedEntry =
       readonly needed: number;
       readonly nodes: number;
     })
-  /** The members can change, so the voters are named. */
+  /** Too few voters have the entry. The members can change, so the voters are listed by name. */
   | (EntryWithLeader & PendingEntryTally & { readonly kind: 'few-voters' })
-  /** The leader only has a snapshot at its index. */
+  /** The leader has replaced this index with a snapshot. */
   | (EntryWithLeader & { readonly kind: 'compacted' })
-  /** However many servers have it, it must wait for an entry from the leader's own term (§5.4.2). */
+  /**
+   * The entry is from an earlier term. However many servers have it, the leader commits it only with an entry from its
+   * own term (§5.4.2).
+   */
   | (EntryWithLeader & {
       readonly kind: 'earlier-term';
       readonly entryTerm: number;
       readonly isOnMajority: boolean;
     });
 
-/** Null if the node has no such entry, or if the page cannot reach it. */
+/** Explains the commit status of a node's entry. Returns null if the node has no such entry or is unreachable. */
 export function explainClickedEntry(
   state: CommitState,
   id: NodeId,

@@ -25,7 +25,7 @@ export function crashedSendersOfEntries(world: World): readonly NodeId[] {
     .map(({ id }) => id);
 }
 
-/** The one among them that crashed in the world's last event, or null. */
+/** Returns a server that crashed in the last event and whose entries are still in flight, or null. */
 export function justCrashedSender(world: World): NodeId | null {
   const crashed = world.event.facts.flatMap((fact) => crashedNodeOf(fact) ?? []);
   return crashed.find((id) => crashedSendersOfEntries(world).includes(id)) ?? null;

@@ -134,13 +134,13 @@ function findCatchUpCause(id: NodeId, search: CauseSearcher): EventCause | null 
   );
 }
 
-/** The reason why a leader continues a membership change by itself. */
+/** Finds the fact that made a leader continue a membership change by itself. */
 export function findMembershipStepCause(node: NodeId, search: CauseSearcher): EventCause | null {
   if (search.userActionCause?.fact?.kind === 'reconfigure-by-hand') return null;
   return search.causeInSameEvent('act', 'caught-up', node) ?? findCommitInSameEvent(node, search);
 }
 
-/** The latest reply from each follower whose contact with a leader passes a test. */
+/** Finds the latest reply from each follower whose time of last contact satisfies `isRelevant`. */
 function findContactCauses(
   stateKind: 'contact' | 'old-contact',
   id: NodeId,
@@ -154,12 +154,12 @@ function findContactCauses(
         const holds = (node: RaftNode) => capabilityStateOf(node)?.heardAt[follower] === at;
         return search.causeOfNodeState(stateKind, id, holds, 'nextIndex', search.before.events);
       })
-      // A late rejection is a contact too, but has no sentence.
+      // A late rejection also counts as contact, but has no fact to display.
       .filter((cause) => cause?.fact != null)
   );
 }
 
-/** The arrival of a read, and the earlier replies that confirmed it. */
+/** Finds the arrival of a read, and the earlier replies that confirmed it. */
 function findReadConfirmationCauses(
   { node, command }: FactOfKind<'read-confirmed'>,
   search: CauseSearcher,

@@ -1,3 +1,9 @@
+/*
+ * Explains why an event happened by searching the run backwards. The direct causes of a fact are the message or timer
+ * that triggered its event, and the events that set the values that its rule compared (`direct-causes.ts`). Each cause
+ * becomes a step whose own causes are followed in turn, newest first, until a `ChainEndReason` applies. Earlier worlds
+ * are replayed on demand by `BranchWorldCache`.
+ */
 import type { NodeId, RaftNode } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findServer } from '../../../core/simulation/world.js';
@@ -43,7 +49,9 @@ export interface CausalChain {
   readonly branch: number;
   /** The explained event. */
   readonly effect: number;
-  /** Its relevant fact. Null, with no steps, for an entry that was there at the start or cannot be traced. */
+  /**
+   * The explained fact. It is null, and `steps` is empty, for an entry that existed at the start or cannot be traced.
+   */
   readonly fact: Fact | null;
   readonly steps: readonly CausalStep[];
   /** The explained event's other replies to clients, which follow from that fact. */
@@ -59,9 +67,9 @@ export interface CausalChain {
 const MAX_CHAIN_STEPS = 60;
 
 /**
- * Follows the causes of an event back. `kind` selects one of its facts; by default, the most important one. Null if
- * nothing happened. Timer resets and routine heartbeats end the chain, because they would lead back to the start of
- * the run without explaining anything.
+ * Traces an event back to its causes. `kind` selects the fact to explain, by default the most important one. Returns
+ * null if the event has no facts. Timer resets and routine heartbeats end the chain, because they would lead back to
+ * the start of the run without explaining anything.
  */
 export function buildEventCausalChain(
   run: RunSource,
@@ -113,7 +121,7 @@ export function buildEntryCausalChain(
 interface PendingStep {
   readonly facts: Set<Fact>;
   readonly leads: CausalLink[];
-  /** Null once a cause worth following was found. */
+  /** The reason why the chain ends at this step, or null if the step's causes are followed. */
   ends: ChainEndReason | null;
 }
 
@@ -124,7 +132,7 @@ function collectSteps(
 ): readonly CausalStep[] {
   const stepsByEvent = new Map<number, PendingStep>();
   stepsByEvent.set(effect, { facts: new Set([explained]), leads: [], ends: null });
-  // From the newest event backwards, so all effects of an event are known when it is reached.
+  // Go from the newest event backwards, so that all effects of an event are known when it is reached.
   for (let event = effect; event >= 0; event = latestEventBefore(event, stepsByEvent)) {
     const step = stepsByEvent.get(event) as PendingStep;
     if (step.ends !== null) continue;
@@ -156,7 +164,7 @@ function addCausesOf(
   stepsByEvent: Map<number, PendingStep>,
 ): ChainEndReason | null {
   let ends: ChainEndReason | null = 'outside';
-  // Causes in the same event are found along the way.
+  // Causes in the same event are added to `step.facts`, so this loop visits them too.
   for (const fact of step.facts) {
     for (const cause of findDirectCauses(history, event, fact)) {
       if (cause.event === event) {
@@ -193,7 +201,7 @@ function addCause(
   if (!isKnown) step.leads.push({ to, after, way });
 }
 
-/** Why a cause is not followed further; null if it is. */
+/** Returns the reason why the chain ends at a cause, or null if it continues. */
 function endReasonOf(event: number, { fact, way }: EventCause): ChainEndReason | null {
   if (event === 0) return 'start';
   if (way.by === 'timer') return 'timer';

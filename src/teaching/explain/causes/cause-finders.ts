@@ -39,7 +39,7 @@ export function findVoteRejectionCause(
   }
 }
 
-/** The latest message from a leader. */
+/** Finds the event in which a node last heard from a leader. */
 function findLeaderContactCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const heardAt = findServer(search.before, id)?.node.leaderHeardAt ?? null;
   if (heardAt === null) return null;
@@ -57,7 +57,7 @@ export function findTermCause(
   return search.causeOfNodeState('term-in-the-way', node, holds, 'currentTerm');
 }
 
-/** The election of a node that led before this event. */
+/** Finds the election of a node that was leader before this event. */
 export function findLeadershipCause(node: NodeId, search: CauseSearcher): EventCause | null {
   return search.causeOfNodeState(
     'leader',
@@ -68,7 +68,7 @@ export function findLeadershipCause(node: NodeId, search: CauseSearcher): EventC
   );
 }
 
-/** The election of a message's sender. */
+/** Finds the event in which a message's sender became leader. */
 export function findSenderLeadershipCause(
   leader: NodeId,
   term: number,
@@ -79,7 +79,10 @@ export function findSenderLeadershipCause(
   return search.causeOfNodeState('leader', leader, holds, 'leadership', search.sendEvent);
 }
 
-/** The step that added an entry to a node's log. By default, the entry is from the node's own term. */
+/**
+ * Finds the step that added an entry to a node's log. If `term` is null, it uses the term of the node's entry at
+ * `index`.
+ */
 export function findStoredEntryCause(
   stateKind: 'entry' | 'entry-in-the-way' | 'first-try',
   node: NodeId,

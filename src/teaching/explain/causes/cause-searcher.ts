@@ -88,7 +88,7 @@ export class CauseSearcher {
       : { event: this.event, fact, way: { by: 'state', stateKind: 'act' } };
   }
 
-  /** Another fact of this event that caused the given one. */
+  /** Returns a fact of this same event as a cause, selected by kind and optionally by node. */
   causeInSameEvent(stateKind: CausalStateKind, kind: FactKind, node?: NodeId): EventCause | null {
     const { facts } = this.world.event;
     const fact = facts.find(
@@ -98,8 +98,8 @@ export class CauseSearcher {
   }
 
   /**
-   * The event that created a node's state at a given event, by default this one. Null if the state existed from the
-   * start, or does not exist. `field` is the part of the node that the state is about.
+   * Finds the event since which `holds` has been true for a node, searching back from event `at`. Returns null if it
+   * was true from the start, or is false at `at`. `field` is the part of the node's state that `holds` tests.
    */
   causeOfNodeState(
     stateKind: CausalStateKind,
@@ -141,7 +141,7 @@ export class CauseSearcher {
     const exchange = findExchangeOfEvent(this.before, this.world);
     if (exchange === null) return null;
     if (arrivalTimeOf(exchange) <= time) return this.#findMessageCause(exchange, this.event - 1);
-    // Nothing arrived: the caller's timeout ended, which began with the request.
+    // No reply arrived, so the cause is the caller's timeout, which started when the request was sent.
     const requestCause = this.#findMessageCause({ ...exchange, phase: 'request' }, this.event - 1);
     return { ...requestCause, way: { by: 'timer' } };
   }
@@ -166,8 +166,8 @@ export class CauseSearcher {
   }
 
   /**
-   * The step that sent a message that is still in flight after event `at`. For real nodes, it may not have been
-   * recorded.
+   * Finds the step that sent a message that is still in flight after event `at`. For real nodes, that step may not have
+   * been recorded.
    */
   #findMessageCause(exchange: Exchange, at: number): EventCause {
     const { id, phase } = exchange;

@@ -33,7 +33,7 @@ export function findDirectCauses(
   const search = new CauseSearcher(history, event);
   const finder = 'by' in fact ? null : (CAUSE_FINDERS[fact.kind] as CauseFinder<Fact> | null);
   const { trigger, userActionCause } = search;
-  // The message already explains everything that its sending caused.
+  // Skip causes from the triggering event, because the trigger already links to that event.
   const isExplained = ({ event: at }: EventCause) => at !== null && at === trigger?.event;
   const others = [userActionCause, ...(finder?.(fact, search) ?? [])].filter(
     (cause) => cause !== null && !isExplained(cause),
@@ -42,8 +42,8 @@ export function findDirectCauses(
 }
 
 /**
- * Further causes of each kind of fact, besides the message or timer behind its event; null if there are none. Facts
- * about a command need no others.
+ * Maps each kind of fact to the function that finds its causes other than the triggering message or timer, or to null
+ * if it has none. Facts about a command need no further causes.
  */
 const CAUSE_FINDERS: {
   readonly [K in Exclude<Fact, CommandFactFields>['kind']]: CauseFinder<FactOfKind<K>> | null;
@@ -141,7 +141,7 @@ function findCandidacyCause(
   return search.causeOfNodeState('candidacy', node, isCandidate, 'candidacy');
 }
 
-/** The votes that were counted before. */
+/** Finds the events in which the candidate counted its earlier votes. */
 function findVoteCauses(
   stateKind: 'vote' | 'support',
   { node, term }: FactOfKind<'became-leader' | 'election-started'>,
@@ -170,7 +170,7 @@ function findAppendedEntriesCause(
     : findStoredEntryCause('entry', f.leader, last, null, search, search.sendEvent);
 }
 
-/** For a follower that only confirmed entries it already had: what added them. */
+/** Finds the step that added the entries to a follower's log, if it only confirmed entries that it already had. */
 function findHeldEntriesCause(
   f: FactOfKind<'append-acknowledged'>,
   search: CauseSearcher,
@@ -181,12 +181,12 @@ function findHeldEntriesCause(
     : null;
 }
 
-/** The followers known to have the committed entries. */
+/** Finds the events in which the leader learned that each follower has the committed entries. */
 function findReplicaCauses(
   { node, to }: FactOfKind<'committed'>,
   search: CauseSearcher,
 ): OptionalCauses {
-  // The same event can remove followers, or the leader itself.
+  // Use the state before the event, because the commit can remove followers or the leader itself.
   const leader = findServer(search.before, node)?.node;
   if (leader === undefined) return [];
   const last = search.causeInSameEvent('copy', 'append-acknowledged', node);
@@ -240,7 +240,7 @@ function findNextIndexCause(
 
 // The network
 
-/** The user who dropped the message or cut its link; null if the network lost it. */
+/** Finds the command that dropped a message or cut its link. Returns null if the message was lost at random. */
 function findLossCause(
   { exchange, from, to, leg }: FactOfKind<'message-lost'>,
   search: CauseSearcher,
