@@ -24,8 +24,8 @@ export const CAPABILITY_NAMES = [
 export type CapabilityName = (typeof CAPABILITY_NAMES)[number];
 
 /**
- * The etcd server does not detect retries, and reads without leases. It changes one member at a time, although its Raft
- * library also has joint consensus.
+ * The capabilities that etcd uses. The etcd server does not detect retries, and reads without leases. It changes one
+ * member at a time, although its Raft library also has joint consensus.
  */
 export const ETCD_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
@@ -42,12 +42,12 @@ export const ETCD_CAPABILITIES: readonly CapabilityName[] = [
 interface Capability {
   /** Capabilities without which this one does not work. */
   readonly needs: readonly CapabilityName[];
-  /** Another way to do the same, which cannot be on together with this one. */
+  /** An alternative capability, which cannot be on together with this one. */
   readonly excludes?: CapabilityName;
   readonly rules: Partial<Rules>;
 }
 
-/** No rule belongs to two capabilities that can be on together. */
+/** The rules that each capability replaces. No rule belongs to two capabilities that can be on together. */
 export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>> = {
   /** §8, D§6.4: a new leader appends an empty entry, which commits everything before it. */
   'no-op': { needs: [], rules: { firstEntryTerm: (currentTerm) => currentTerm } },
@@ -69,7 +69,7 @@ export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>
       },
     },
   },
-  /** D§9.6: a node asks whether it would win before it starts a new term. */
+  /** A node asks whether it would win before it starts a new term (D§9.6). */
   'pre-vote': { needs: [], rules: { usesPreVote: () => true } },
   /**
    * D§6.2, D§4.2.3: a leader steps down when no majority replies, and a node that hears from a leader ignores
@@ -80,28 +80,28 @@ export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>
     needs: [],
     rules: { checksQuorum: () => true, ignoresCandidates: () => true },
   },
-  /** D§3.10: a leader hands over to another node without an election timeout. */
+  /** A leader hands over to another node without an election timeout (D§3.10). */
   transfer: { needs: [], rules: { transfers: () => true } },
-  /** D§6.4: a leader answers reads from its own state after a majority has confirmed that it still leads. */
+  /** A leader answers reads from its own state after a majority has confirmed that it still leads (D§6.4). */
   'read-index': { needs: ['no-op'], rules: { readsByIndex: () => true } },
-  /** D§6.4.1: a leader answers reads at once as long as no other node can be elected. */
+  /** A leader answers reads at once as long as no other node can be elected (D§6.4.1). */
   'lease-reads': {
     needs: ['read-index', 'check-quorum'],
     rules: { readsByLease: () => true, assumesLeaderAfterRestart: () => true },
   },
-  /** §7: each node replaces applied entries with the state that they produced. */
+  /** Each node replaces applied entries with the state that they produced (§7). */
   snapshots: { needs: [], rules: { compacts: () => true } },
-  /** D§6.3: clients number their commands, and a repeated one is skipped. */
+  /** Clients number their commands, and a repeated one is skipped (D§6.3). */
   sessions: { needs: [], rules: { hasSessions: () => true } },
-  /** D§4.2.1: a new server gets entries before it counts in majorities. */
+  /** A new server gets entries before it counts in majorities (D§4.2.1). */
   learners: { needs: [], rules: { hasLearners: () => true } },
-  /** §6: during a change of voters, every decision needs a majority of the old ones and one of the new ones. */
+  /** During a change of voters, every decision needs a majority of the old ones and one of the new ones (§6). */
   'joint-consensus': {
     needs: ['no-op'],
     excludes: 'single-server',
     rules: { changesVoters: () => 'joint' },
   },
-  /** D§4.1: voters are added and removed one at a time. */
+  /** Voters are added and removed one at a time (D§4.1). */
   'single-server': {
     needs: ['no-op'],
     excludes: 'joint-consensus',
@@ -109,7 +109,7 @@ export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>
   },
 };
 
-/** False if one of the capabilities excludes another. */
+/** Returns true if none of the capabilities excludes another. */
 export function areCapabilitiesCompatible(names: readonly CapabilityName[]): boolean {
   return names.every(
     (name) => !names.some((other) => CAPABILITY_DEFINITIONS[other].excludes === name),
@@ -131,7 +131,7 @@ export function withRequiredCapabilities(
 
 const rulesCache = new WeakMap<readonly CapabilityName[], Map<Rules, Rules>>();
 
-/** A set of rules with capabilities; the same object each time for the same list. */
+/** Returns the rules with these capabilities switched on. The same rules and list always give the same object. */
 export function withCapabilities(rules: Rules, names: readonly CapabilityName[]): Rules {
   if (names.length === 0) return rules;
   const byBaseRules = rulesCache.get(names) ?? new Map<Rules, Rules>();
@@ -143,7 +143,7 @@ export function withCapabilities(rules: Rules, names: readonly CapabilityName[])
   return extended;
 }
 
-/** Validates names and adds their dependencies; null if a name is unknown or excludes another. */
+/** Validates capability names and adds their dependencies. Returns null if a name is unknown or excludes another. */
 export function resolveCapabilities(
   requested: readonly string[],
 ): readonly CapabilityName[] | null {

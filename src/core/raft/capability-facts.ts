@@ -14,7 +14,7 @@ export type MembershipChangeRefusal =
   | 'fixed-voters'
   | 'transferring'
   | 'under-way'
-  /** Only with single-server changes. */
+  /** The last two reasons apply only to single-server changes. */
   | 'too-many'
   | 'no-commit-in-term';
 
@@ -32,7 +32,7 @@ export type CapabilityFact =
       readonly kind: 'pre-vote-started';
       readonly term: number;
       readonly currentTerm: number;
-      /** Time in ms since its timer was last reset. */
+      /** The time in ms since the node's election timer was last reset. */
       readonly waited: number;
       readonly asked: number;
     })
@@ -40,7 +40,7 @@ export type CapabilityFact =
       readonly kind: 'pre-vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
-      /** Only with a buggy rule. */
+      /** Set if granting the pre-vote resets the election timer, which only a buggy rule does. */
       readonly resetsTimer?: true;
       /** With a buggy rule: the node is the leader, or has heard from one recently. */
       readonly despite?: 'has-leader';
@@ -86,7 +86,7 @@ export type CapabilityFact =
       OldVotersTallyField & {
         readonly kind: 'stepped-down';
         readonly term: number;
-        /** Number of nodes that were in contact, with the leader itself, within this time in ms. */
+        /** The number of nodes, including the leader, that were in contact during the last `within` ms. */
         readonly heard: number;
         readonly clusterSize: number;
         readonly within: number;
@@ -124,7 +124,7 @@ export type CapabilityFact =
       readonly command: string;
       readonly readIndex: number;
       readonly asked: number;
-      /** For a read that was to use the lease: the reason why the leader has none. */
+      /** The reason why the leader has no lease, if the client asked for a lease read. */
       readonly noLease?: 'has-yielded' | 'expired';
     })
   | (RuleFactFields<'read-index'> & {
@@ -138,14 +138,14 @@ export type CapabilityFact =
         readonly kind: 'read-confirmed';
         readonly command: string;
         readonly readIndex: number;
-        /** Number of nodes that have followed the leader since the read arrived, with the leader itself. */
+        /** Number of nodes that have followed the leader since the read arrived, including the leader. */
         readonly heard: number;
         readonly clusterSize: number;
         /** With a buggy rule: the condition that correct Raft would have waited for. */
         readonly despite?: 'no-commit-in-term' | 'too-few';
       })
   | (RuleFactFields<'read-index'> & {
-      /** Served from the node's own state, which may be stale, because the client asked for that. */
+      /** The read was served from the node's own state, which may be stale, because the client asked for that. */
       readonly kind: 'read-locally';
       readonly command: string;
       readonly lastApplied: number;
@@ -209,7 +209,7 @@ export type CapabilityFact =
         readonly kind: 'duplicate-skipped';
         readonly index: number;
         readonly command: string;
-        /** The index at which this number was executed; null if the client's last executed number is another one. */
+        /** The index at which this number was executed, or null if the client's last executed number is another one. */
         readonly first: number | null;
       })
   // Members (§6, D§4)

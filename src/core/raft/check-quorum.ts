@@ -1,9 +1,11 @@
+import { knownLeaderOf, msSinceRecentLeader } from './follower-contact.js';
+import type { RequestVote } from './messages.js';
 import type { NodeId, RaftNode } from './node.js';
 import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
-import { clearLeaderState } from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
+import { adoptNewerTerm, clearLeaderState } from './term-and-role-changes.js';
 
-/** The leader and all followers whose latest contact passes a test. */
+/** Returns the leader and all followers whose latest contact passes a test. */
 export function recentlyHeardNodes(
   node: RaftNode,
   isRecent: (at: number) => boolean,
@@ -12,7 +14,7 @@ export function recentlyHeardNodes(
   return [node.id, ...followersOf(node).filter((peer) => isRecent(heardAt[peer] ?? -Infinity))];
 }
 
-/** D§6.2: a leader steps down if no majority has replied for an election timeout. */
+/** Makes the leader step down if no majority has replied within an election timeout (D§6.2). */
 export function stepDownWithoutQuorum(ctx: StepContext): void {
   const { node, rules, time } = ctx;
   const capabilityState = node.leadership?.beyond;
@@ -41,4 +43,36 @@ export function stepDown(ctx: StepContext): void {
   ctx.editNode().leaderId = null;
   ctx.startElectionTimer();
   clearLeaderState(ctx);
+}
+
+/**
+ * Rejects a RequestVote if the node has recently heard from a leader, so that a returning node cannot depose that
+ * leader (D§4.2.3). Returns true if it rejected the request.
+ */
+export function tryIgnoreCandidate(
+  ctx: StepContext,
+  { term, candidateId, transfer }: RequestVote,
+): boolean {
+  const { node, rules } = ctx;
+  // A node that has learned of the term in another way must not vote either, or it would break its leader's lease.
+  const isUndecided = node.leaderId === null && node.votedFor === null;
+  const couldVote = term > node.currentTerm || (term === node.currentTerm && isUndecided);
+  if (!rules.ignoresCandidates() || transfer === true || !couldVote) return false;
+  const ago = msSinceRecentLeader(ctx);
+  if (ago === null) return false;
+  ctx.emit({
+    kind: 'vote-refused',
+    rule: 'check-quorum',
+    reason: 'has-leader',
+    node: node.id,
+    candidate: candidateId,
+    term,
+    leader: knownLeaderOf(node),
+    ago,
+    ...(rules.adoptsIgnoredTerm() && term > node.currentTerm && { despite: 'adopts-term' }),
+  });
+  // [bug hook] Correct Raft keeps its own term.
+  if (rules.adoptsIgnoredTerm()) adoptNewerTerm(ctx, term);
+  ctx.reply = { term: ctx.node.currentTerm, voteGranted: false };
+  return true;
 }

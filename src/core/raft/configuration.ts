@@ -7,7 +7,10 @@ export type VoterSets = readonly (readonly NodeId[])[];
 /** The members of a cluster (§6). */
 export interface Configuration {
   readonly voters: VoterSets;
-  /** They get entries, but count in no majority (D§4.2.1). An old voter that is listed here still counts as one. */
+  /**
+   * The servers that receive entries but count in no majority (D§4.2.1). An old voter that is listed here still counts
+   * as one.
+   */
   readonly learners: readonly NodeId[];
   /** The URLs of real processes. Raft only passes these on. */
   readonly addresses?: Readonly<Record<NodeId, string>>;
@@ -23,20 +26,20 @@ export const EMPTY_CONFIGURATION: Configuration = { voters: [[]], learners: [] }
 
 export const isJointConfiguration = ({ voters }: Configuration): boolean => voters.length > 1;
 
-/** The only set of voters, or the new one of two. */
+/** Returns the voters. In a joint configuration, it returns the new voters. */
 export const newestVoterSet = ({ voters }: Configuration): readonly NodeId[] => voters.at(-1) ?? [];
 
 export const isVoter = ({ voters }: Configuration, id: NodeId): boolean =>
   voters.some((set) => set.includes(id));
 
-/** All voters and learners, each once. */
+/** Returns all voters and learners, without duplicates. */
 export function membersOf({ voters, learners }: Configuration): readonly NodeId[] {
   const members = new Set<NodeId>();
   for (const set of [...voters, learners]) for (const id of set) members.add(id);
   return [...members];
 }
 
-/** The text of a configuration's entry, which state machines ignore: `MEMBERS S1,S2 + S1,S3 LEARNERS S4`. */
+/** Returns the command of a configuration's entry, which state machines ignore: `MEMBERS S1,S2 + S1,S3 LEARNERS S4`. */
 export function formatConfiguration({ voters, learners }: Configuration): string {
   const members = `MEMBERS ${voters.join(' + ')}`;
   return learners.length === 0 ? members : `${members} LEARNERS ${learners.join()}`;

@@ -11,8 +11,8 @@ export interface TimerResetOnRejectionFlag {
 }
 
 /**
- * The results of a step, with the rule that decided each and the values it compared. All explanations come from these,
- * so the algorithm exists only once. One `kind` for each variant (see `WorldFact`).
+ * Something that happened in a step, with the rule that decided it and the values that the rule compared. All
+ * explanations are built from facts, so they never repeat the algorithm. `WorldFact` has the simulation's facts.
  */
 export type RaftFact =
   | CapabilityFact
@@ -20,9 +20,9 @@ export type RaftFact =
   | (RuleFactFields<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
       readonly kind: 'election-started';
       readonly term: number;
-      /** Its term before the election. */
+      /** The node's term before the election. */
       readonly before: number;
-      /** Time in ms since its timer was last reset. */
+      /** The time in ms since the node's election timer was last reset. */
       readonly waited: number;
       /** Number of other nodes that it asks. */
       readonly asked: number;
@@ -38,7 +38,7 @@ export type RaftFact =
       readonly kind: 'vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
-      /** Its earlier vote in this term; null if it had none. */
+      /** The node's earlier vote in this term, or null if it had none. */
       readonly votedFor: NodeId | null;
       /** True if this resets its election timer. A leader has none. */
       readonly restartsTimer: boolean;
@@ -90,7 +90,7 @@ export type RaftFact =
         readonly reason: 'has-leader';
         readonly candidate: NodeId;
         readonly term: number;
-        /** Null if it no longer knows which one. */
+        /** The leader that the node has heard from, or null if it no longer knows which server that was. */
         readonly leader: NodeId | null;
         /** Time in ms since it heard from the leader; 0 if it leads itself. */
         readonly ago: number;
@@ -105,7 +105,7 @@ export type RaftFact =
         readonly term: number;
         readonly votes: number;
         readonly needed: number;
-        /** True if this voter had already replied the same. */
+        /** True if this voter had already given the same reply. */
         readonly again: boolean;
         /** With a buggy rule: the reply belongs to this earlier election, or its voter was already counted. */
         readonly despite?: { readonly requestTerm: number } | 'twice';
@@ -114,7 +114,7 @@ export type RaftFact =
       OldVotersTallyField & {
         readonly kind: 'became-leader';
         readonly term: number;
-        /** 0 if unknown. */
+        /** The number of votes that it received, or 0 if that is unknown. */
         readonly votes: number;
         readonly clusterSize: number;
         /** True if it keeps the matchIndex from its last time as leader; correct Raft starts at 0. */
@@ -154,7 +154,7 @@ export type RaftFact =
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
       readonly lastLogIndex: number;
-      /** The term of the node's own entry at prevLogIndex; null if it has none. */
+      /** The term of the node's own entry at prevLogIndex, or null if it has none. */
       readonly ownTerm: number | null;
       /** The first index in its log with that term, if it sends the leader a hint (§5.3, end). */
       readonly conflictIndex?: number;
@@ -164,7 +164,7 @@ export type RaftFact =
       readonly from: number;
       readonly to: number;
       readonly ownTerm: number;
-      /** The term of the leader's entry at `from`; null if the request contains none. */
+      /** The term of the leader's entry at `from`, or null if the request contains none. */
       readonly leaderTerm: number | null;
       /** With a buggy rule: nothing conflicted, or entries after the conflict were kept. */
       readonly despite?: 'no-conflict' | 'tail-kept';
@@ -178,9 +178,9 @@ export type RaftFact =
       /** The number of new entries in its log, and the index of the first. */
       readonly stored: number;
       readonly from: number;
-      /** Its lastIncludedIndex, if the snapshot has replaced the entry at prevLogIndex. */
+      /** The node's lastIncludedIndex, if the snapshot has replaced the entry at prevLogIndex. */
       readonly snapshot?: number;
-      /** For the heartbeat of another system, which has no prevLogIndex to compare. */
+      /** Set for the heartbeat of another system, which has no prevLogIndex to compare. */
       readonly uncompared?: true;
       /** With a buggy rule: the log did not match at prevLogIndex, or already contained the entries. */
       readonly despite?: 'no-match' | 'stored-already';
@@ -211,7 +211,7 @@ export type RaftFact =
       readonly follower: NodeId;
       readonly nextIndex: number;
       readonly before: number;
-      /** Its lastIncludedIndex, if the snapshot has replaced the entry at nextIndex. */
+      /** The node's lastIncludedIndex, if the snapshot has replaced the entry at nextIndex. */
       readonly snapshot?: number;
     })
   | (RuleFactFields<'leaders-4'> &
@@ -267,6 +267,6 @@ export type RaftFact =
       readonly kind: 'not-leader';
       readonly leader: NodeId | null;
       readonly command: string;
-      /** Set if the node leads, but is handing over to this one. */
+      /** The server that is taking over, if the node is a leader that is handing over. */
       readonly successor?: NodeId;
     });

@@ -1,7 +1,7 @@
 import type { LeaderCapabilityState, NodeId, RaftNode } from './node.js';
 import type { StepContext } from './step-context.js';
 
-/** A new leader's state for capabilities; null if no capability needs it. */
+/** Returns the extra state that capabilities need in a new leader, or null if none of them needs it. */
 export function initialLeaderCapabilityState(ctx: StepContext): LeaderCapabilityState | null {
   const { rules, time } = ctx;
   const isNeeded =
@@ -10,7 +10,7 @@ export function initialLeaderCapabilityState(ctx: StepContext): LeaderCapability
   return { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
 }
 
-/** Does nothing unless the node leads and has such state. */
+/** Updates the leader's capability state. Does nothing if the node has no such state. */
 export function updateLeaderCapabilityState(
   ctx: StepContext,
   changes: Partial<LeaderCapabilityState>,
@@ -20,7 +20,9 @@ export function updateLeaderCapabilityState(
   ctx.editNode().leadership = { ...leadership, beyond: { ...leadership.beyond, ...changes } };
 }
 
-/** D§6.2: a reply proves that the follower still followed this leader when the request was sent. */
+/**
+ * Records a contact with a follower. Its reply proves that it followed this leader when the request was sent (D§6.2).
+ */
 export function updateFollowerLastContact(
   ctx: StepContext,
   follower: NodeId,
@@ -35,7 +37,10 @@ export function updateFollowerLastContact(
   });
 }
 
-/** D§4.2.3: how long ago a node heard from a leader, if that is too recent to support a candidate; null otherwise. */
+/**
+ * Returns the time in ms since the node heard from a leader. Returns null if that was long enough ago for the node to
+ * support a candidate (D§4.2.3).
+ */
 export function msSinceRecentLeader(ctx: StepContext, rules = ctx.rules): number | null {
   const { node, time } = ctx;
   const [minTimeout] = ctx.electionTimeouts();

@@ -1,115 +1,106 @@
+import { stepDownWithoutQuorum } from './check-quorum.js';
 import { advanceCommitIndex } from './commit.js';
 import { initialLeaderCapabilityState } from './follower-contact.js';
-import { stepDownWithoutQuorum } from './check-quorum.js';
 import { abortOverdueTransfer } from './leadership-transfer.js';
 import type { RaftInput } from './messages.js';
-import { numberOfVoters, lastLogIndex } from './node.js';
-import { sendEntries, sendHeartbeats } from './send-entries.js';
+import { lastLogIndex, numberOfVoters, type Entry, type LeaderVolatileState } from './node.js';
 import { followersOf } from './quorum.js';
+import { reportCommandRejected, reportEntryStored, reportHeartbeat } from './reports/leader.js';
+import { sendEntries, sendHeartbeats } from './send-entries.js';
 import type { StepContext } from './step-context.js';
 
-/** Figure 2, "Volatile state on leaders", "Reinitialized after election"; then the first heartbeat (Leaders 1). */
+/** The command of the empty entry with which a new leader begins its term (§8). The state machine ignores it. */
+export const NO_OP_COMMAND = '';
+
+/** Makes the node the leader, and sends its first heartbeats. */
 export function becomeLeader(ctx: StepContext): void {
   const node = ctx.editNode();
-  const nextIndex = lastLogIndex(node.log) + 1;
-  const followers = followersOf(node);
+  node.leadership = initialLeaderState(ctx);
   node.leaderId = node.id;
-  const { electionTimer, rememberedMatch } = node;
   node.electionTimer = null;
   node.candidacy = null;
-  node.leadership = {
-    nextIndex: Object.fromEntries(followers.map((peer) => [peer, nextIndex])),
-    matchIndex: Object.fromEntries(followers.map((peer) => [peer, rememberedMatch?.[peer] ?? 0])),
-    heartbeatTimer: ctx.rules.leaderTimer(ctx.newHeartbeatTimer(), electionTimer),
-    sent: {},
-    beyond: initialLeaderCapabilityState(ctx),
-  };
+  // [bug hook] This field is always null in correct Raft.
   node.rememberedMatch = null;
-  const firstTerm = ctx.rules.firstEntryTerm(node.currentTerm, node.log);
-  if (firstTerm !== null) node.log = node.log.append({ term: firstTerm, command: NO_OP_COMMAND });
+
+  // [capability: no-op] Begin the term with an empty entry (§8).
+  const noOpTerm = ctx.rules.firstEntryTerm(node.currentTerm, node.log);
+  if (noOpTerm !== null) node.log = node.log.append({ term: noOpTerm, command: NO_OP_COMMAND });
+
+  // Leaders 1: send every follower a heartbeat as soon as the election is won (§5.2).
   sendHeartbeats(ctx);
-  if (firstTerm !== null) emitEntryStored(ctx, 'no-op', followers.length);
+
+  // [capability: no-op] In a cluster of one server, the empty entry is committed at once.
+  if (noOpTerm !== null) reportEntryStored(ctx, 'no-op', followersOf(node).length);
   advanceCommitIndex(ctx);
 }
 
-/** §8: the command of the entry with which a new leader begins its term. The state machine ignores it. */
-export const NO_OP_COMMAND = '';
+/** Returns the state with which a leader begins (Figure 2, "Volatile state on leaders"). */
+function initialLeaderState(ctx: StepContext): LeaderVolatileState {
+  const { log, electionTimer, rememberedMatch } = ctx.node;
+  const followers = followersOf(ctx.node);
+  return {
+    // nextIndex starts just after the leader's last entry, and matchIndex starts at 0.
+    nextIndex: Object.fromEntries(followers.map((peer) => [peer, lastLogIndex(log) + 1])),
+    // [bug hook] `rememberedMatch` is null in correct Raft.
+    matchIndex: Object.fromEntries(followers.map((peer) => [peer, rememberedMatch?.[peer] ?? 0])),
+    // [bug hook] Correct Raft uses the new heartbeat timer.
+    heartbeatTimer: ctx.rules.leaderTimer(ctx.newHeartbeatTimer(), electionTimer),
+    sent: {},
+    // [capability: check-quorum, transfer, read-index, learners]
+    beyond: initialLeaderCapabilityState(ctx),
+  };
+}
 
-/**
- * Leaders 1: at the end of its interval, a leader sends every follower a heartbeat with the entries it may still lack
- * (§5.3).
- */
+/** Sends the next heartbeats when the leader's timer expires. */
 export function handleHeartbeatTimeout(ctx: StepContext): void {
+  // [capability: transfer, check-quorum]
   abortOverdueTransfer(ctx);
   stepDownWithoutQuorum(ctx);
-  const { id, currentTerm, leadership } = ctx.node;
+  const { leadership } = ctx.node;
   if (leadership === null) return;
-  if (followersOf(ctx.node).length > 0)
-    ctx.emit({ kind: 'heartbeat-sent', rule: 'leaders-1', node: id, term: currentTerm });
+
+  // Leaders 1: repeat the heartbeats, so that no follower's election timer expires (§5.2).
+  reportHeartbeat(ctx);
   ctx.editNode().leadership = { ...leadership, heartbeatTimer: ctx.newHeartbeatTimer() };
   sendHeartbeats(ctx);
 }
 
-/** Leaders 2: appends a client's command to the leader's log and sends it to the others at once. */
-export function receiveCommand(
-  ctx: StepContext,
-  input: Extract<RaftInput, { kind: 'command' }>,
-): void {
+type CommandInput = Extract<RaftInput, { kind: 'command' }>;
+
+/** Handles a client's command. Only the leader accepts commands (§8). */
+export function receiveCommand(ctx: StepContext, input: CommandInput): void {
   const { node, rules } = ctx;
-  const { command, client, sequence } = input;
-  const { leadership } = node;
-  const successor = leadership?.beyond?.transfer?.to ?? null;
-  const isTransferring = successor !== null && !rules.takesCommandsInTransfer();
-  if (leadership === null || isTransferring) {
-    ctx.emit({
-      kind: 'not-leader',
-      rule: 'client-to-leader',
-      node: node.id,
-      leader: node.leaderId,
-      command,
-      ...(isTransferring && { successor }),
-    });
-    return;
-  }
-  const entry = { term: node.currentTerm, command };
-  const hasSession = client !== undefined && sequence !== undefined && rules.hasSessions();
-  ctx.editNode().log = node.log.append(
-    hasSession ? { ...entry, session: { client, sequence } } : entry,
-  );
+  if (node.leadership === null) return reportCommandRejected(ctx, input.command);
+
+  // [capability: transfer] A leader that is handing over accepts no commands.
+  const successor = node.leadership.beyond?.transfer?.to;
+  if (successor !== undefined && !rules.takesCommandsInTransfer())
+    return reportCommandRejected(ctx, input.command, successor);
+
+  // Leaders 2: append the command to the log. The client gets its reply when the entry is applied (§5.3).
+  ctx.editNode().log = node.log.append(entryForCommand(ctx, input));
+
+  // Leaders 3: send the new entry to the followers.
   replicateNewEntry(ctx, 'leaders-2');
-  // A single node is its own majority.
+
+  // Leaders 4: in a cluster of one server, the leader's own copy is a majority.
   if (rules.majority(numberOfVoters(node)) === 1) advanceCommitIndex(ctx);
+}
+
+function entryForCommand(
+  { node, rules }: StepContext,
+  { command, client, sequence }: CommandInput,
+): Entry {
+  const entry = { term: node.currentTerm, command };
+
+  // [capability: sessions] The entry also identifies the request, so that a retry can be detected.
+  const hasSession = client !== undefined && sequence !== undefined && rules.hasSessions();
+  return hasSession ? { ...entry, session: { client, sequence } } : entry;
 }
 
 /** Sends the entry that the leader has just appended. */
 export function replicateNewEntry(ctx: StepContext, rule: 'leaders-2' | 'members'): void {
   const sendsBefore = ctx.sends.length;
   sendEntries(ctx, followersOf(ctx.node));
-  emitEntryStored(ctx, rule, ctx.sends.length - sendsBefore);
-}
-
-/** Reports the leader's last entry, which it has just sent to `sent` followers. */
-function emitEntryStored(
-  ctx: StepContext,
-  rule: 'leaders-2' | 'no-op' | 'members',
-  sent: number,
-): void {
-  const { id, log, currentTerm, leadership } = ctx.node;
-  const index = lastLogIndex(log);
-  const { term, command } = log.at(index);
-  const others = followersOf(ctx.node).length;
-  const fact = {
-    kind: 'entry-stored',
-    rule,
-    node: id,
-    index,
-    term,
-    command,
-    sent,
-    others,
-  } as const;
-  const isCommandInTransfer = leadership?.beyond?.transfer != null && rule !== 'members';
-  if (term !== currentTerm) ctx.emit({ ...fact, despite: 'other-term' });
-  else if (isCommandInTransfer) ctx.emit({ ...fact, despite: 'transferring' });
-  else ctx.emit(fact);
+  reportEntryStored(ctx, rule, ctx.sends.length - sendsBefore);
 }

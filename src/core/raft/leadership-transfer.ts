@@ -4,7 +4,7 @@ import { sendEntries } from './send-entries.js';
 import { canLead, otherVotersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
 
-/** D§3.10: the leader stops taking commands, completes the other node's log and asks it to start an election. */
+/** Starts a leadership transfer: the leader stops accepting commands and brings its successor up to date (D§3.10). */
 export function startTransfer(ctx: StepContext, to: NodeId): void {
   const { node, time } = ctx;
   const { leadership } = node;
@@ -22,7 +22,7 @@ export function startTransfer(ctx: StepContext, to: NodeId): void {
   sendEntries(ctx, [to]);
 }
 
-/** Tells the other node to take over as soon as its log is complete. */
+/** Sends TimeoutNow to the successor as soon as the successor's log is complete. */
 export function continueTransfer(ctx: StepContext): void {
   const { node, rules } = ctx;
   const transfer = node.leadership?.beyond?.transfer;
@@ -41,7 +41,10 @@ export function continueTransfer(ctx: StepContext): void {
   });
 }
 
-/** After an election timeout, the leader takes commands again, or steps down if it has been removed. */
+/**
+ * Aborts a transfer that has lasted for an election timeout. The leader then accepts commands again, or steps down if
+ * it has been removed.
+ */
 export function abortOverdueTransfer(ctx: StepContext): void {
   const { node, rules, time } = ctx;
   const transfer = node.leadership?.beyond?.transfer;

@@ -10,17 +10,17 @@ export interface Entry {
   readonly configuration?: Configuration;
 }
 
-/** A client's name and its number for a command. A retry has the same ones (D§6.3). */
+/** Identifies a command by its client and sequence number. A retry has the same values (D§6.3). */
 export interface ClientIdAndSequence {
   readonly client: string;
   readonly sequence: number;
 }
 
-/** Replaces the first entries of a log, with the names of Figure 13. */
+/** A snapshot, which replaces the first entries of a log. Its fields are named as in Figure 13. */
 export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The last configuration in those entries; null if they had none (D figure 5.3). */
+  /** The last configuration in those entries, or null if they had none (D figure 5.3). */
   readonly lastConfig: Configuration | null;
   /** The state that those entries produced. Raft does not interpret it. */
   readonly data: unknown;
@@ -71,7 +71,7 @@ export class Log implements Iterable<Entry> {
     this.length = this.start + entries.length;
   }
 
-  /** A log with these entries, which follow the snapshot if there is one. */
+  /** Creates a log with these entries, which follow the snapshot if there is one. */
   static of(entries: readonly Entry[], snapshot: Snapshot | null = null): Log {
     const { lastIncludedIndex: index = 0, lastConfig: configuration = null } = snapshot ?? {};
     const configured = entries.reduce<ConfigurationWithIndex | null>(
@@ -81,12 +81,12 @@ export class Log implements Iterable<Entry> {
     return new Log(PersistentList.of(entries), snapshot, configured);
   }
 
-  /** False for indexes in the snapshot and past the end. */
+  /** Returns true if the log has an entry at this index. Entries that a snapshot has replaced do not count. */
   has(index: number): boolean {
     return index > this.start && index <= this.length;
   }
 
-  /** Throws a RangeError unless the log `has` the index. */
+  /** Returns the entry at an index. Throws a RangeError unless the log `has` the index. */
   at(index: number): Entry {
     return this.#entries.at(index - this.start);
   }
@@ -95,7 +95,7 @@ export class Log implements Iterable<Entry> {
     return this.#entries.last();
   }
 
-  /** The remaining entries from `from` to `to`, both included. */
+  /** Returns the entries from `from` to `to` inclusive, except those that a snapshot has replaced. */
   slice(from: number, to: number = this.length): readonly Entry[] {
     const { start } = this;
     return this.#entries.slice(Math.max(1, from - start), Math.max(0, to - start));
@@ -106,7 +106,7 @@ export class Log implements Iterable<Entry> {
     return new Log(this.#entries.append(entry), this.snapshot, configured);
   }
 
-  /** Deletes the entries after an index. The snapshot stays. */
+  /** Returns the log without the entries after an index. The snapshot stays. */
   truncate(length: number): Log {
     const last = Math.max(length, this.start);
     if (last >= this.length) return this;
@@ -120,12 +120,12 @@ export class Log implements Iterable<Entry> {
     return Log.of(this.#entries.with(index - this.start, entry).slice(1), this.snapshot);
   }
 
-  /** A copy in which a snapshot replaces the entries that it covers. */
+  /** Returns a copy in which a snapshot replaces the entries that it covers. */
   withSnapshot(snapshot: Snapshot): Log {
     return Log.of(this.slice(snapshot.lastIncludedIndex + 1), snapshot);
   }
 
-  /** True if this log begins with all entries of `earlier`. Those in a snapshot count as present. */
+  /** Returns true if this log begins with all entries of `earlier`. Those in a snapshot count as present. */
   extends(earlier: Log): boolean {
     if (earlier.start === this.start) return this.#entries.extends(earlier.#entries);
     if (earlier.length > this.length) return false;
@@ -133,7 +133,7 @@ export class Log implements Iterable<Entry> {
     return earlier.slice(from).every((entry, i) => isSameEntry(entry, this.at(from + i)));
   }
 
-  /** The entries after the snapshot. */
+  /** Iterates over the entries after the snapshot. */
   [Symbol.iterator](): Iterator<Entry> {
     return this.#entries[Symbol.iterator]();
   }

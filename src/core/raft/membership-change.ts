@@ -24,20 +24,23 @@ import { canLead, followersOf } from './quorum.js';
 import type { Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
-/** D§4.2.1: the number of rounds of replication after which a leader gives up on new servers. */
+/** The number of rounds of replication after which a leader gives up on new servers (D§4.2.1). */
 const MAX_CATCH_UP_ROUNDS = 10;
 
 const without = (ids: readonly NodeId[], others: readonly NodeId[]) =>
   ids.filter((id) => !others.includes(id));
 
-/** The number of servers that are in only one of two sets. */
+/** Counts the servers that are in only one of two sets. */
 const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]) =>
   without(a, b).length + without(b, a).length;
 
 const isConfigurationCommitted = ({ log, commitIndex }: RaftNode) =>
   (log.configured?.index ?? 0) <= commitIndex;
 
-/** True from the start of a change until the node knows that its last entry is committed. */
+/**
+ * Checks whether a membership change is in progress. A change lasts until the node knows that its last entry is
+ * committed.
+ */
 export function isChangingMembers(node: RaftNode): boolean {
   const isCatchingUp = node.leadership?.beyond?.catchUp !== undefined;
   return (
@@ -45,7 +48,7 @@ export function isChangingMembers(node: RaftNode): boolean {
   );
 }
 
-/** The reason why a node cannot start a change now; null if it can. */
+/** Returns the reason why a node cannot start a membership change now, or null if it can. */
 export function whyCannotChangeMembers(
   node: RaftNode,
   { voters, learners }: TargetMembers,
@@ -68,7 +71,7 @@ export function whyCannotChangeMembers(
   return rules.isReadyToChange(termAt(log, commitIndex), currentTerm) ? null : 'no-commit-in-term';
 }
 
-/** §6: starts a change of members. New voters first catch up as learners, if the cluster has those (D§4.2.1). */
+/** Starts a change of members (§6). New voters first catch up as learners, if the cluster has those (D§4.2.1). */
 export function startMembershipChange(
   ctx: StepContext,
   input: Extract<RaftInput, { kind: 'reconfigure' }>,
@@ -107,7 +110,7 @@ function appendMembersChange(ctx: StepContext, members: TargetMembers): void {
   });
 }
 
-/** D§4.1: the leader uses a configuration as soon as it is in its log. */
+/** Appends and replicates a configuration. The leader uses it at once, before it is committed (D§4.1). */
 function appendConfiguration(ctx: StepContext, target: Configuration): void {
   const node = ctx.editNode();
   const { leadership, currentTerm: term } = node;
@@ -149,7 +152,7 @@ function emitConfigured(
 }
 
 /**
- * A leader takes the next step of a change once the previous one is committed, even if another leader began it.
+ * Takes the next step of a change once the previous one is committed, even if another leader began it.
  *
  * D§3.10: a transfer comes first. A new entry would leave the successor's log too short to win, and a leader that steps
  * down can no longer send TimeoutNow.
@@ -169,7 +172,10 @@ export function continueMembershipChange(ctx: StepContext): void {
   stepDown(ctx);
 }
 
-/** D§4.2.1: a round replicates the entries that existed at its start. A short round shows that few are left. */
+/**
+ * Starts the learners' next round of replication, promotes them, or gives up (D§4.2.1). A round replicates the entries
+ * that existed at its start, so a short round shows that the learners have nearly caught up.
+ */
 function continueCatchUp(ctx: StepContext): void {
   const { node, time } = ctx;
   const { leadership } = node;
@@ -201,7 +207,10 @@ function continueCatchUp(ctx: StepContext): void {
   else ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'silent', learners: silent });
 }
 
-/** D§4.1: a follower uses the latest configuration in its log, also after entries were deleted. */
+/**
+ * Reacts to the latest configuration in a follower's log: reports any change, and starts or stops the election timer
+ * (D§4.1). Deleting entries can bring back an earlier configuration.
+ */
 export function adoptLoggedConfiguration(ctx: StepContext, oldNode: RaftNode): void {
   const { node, rules } = ctx;
   if (hasFixedMembers(oldNode) && hasFixedMembers(node)) return;

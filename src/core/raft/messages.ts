@@ -27,7 +27,7 @@ export interface AppendEntries {
   readonly leaderCommit: number;
 }
 
-/** `matchIndex` is the last index that the request confirmed, or 0 after a rejection. */
+/** The reply to AppendEntries. `matchIndex` is the last index that the request confirmed, or 0 after a rejection. */
 export interface AppendEntriesReply {
   readonly term: number;
   readonly success: boolean;
@@ -52,7 +52,7 @@ export interface TimeoutNowReply {
   readonly term: number;
 }
 
-/** Body of `POST /install_snapshot` (Figure 13), in one piece. */
+/** Body of `POST /install_snapshot` (Figure 13). The snapshot is not split into chunks. */
 export interface InstallSnapshot extends Snapshot {
   readonly term: number;
   readonly leaderId: NodeId;
@@ -134,9 +134,9 @@ export type ReadConfirmationMethod = 'index' | 'lease';
 /** The time of a step and the durations it may use, in ms. A node has no clock or randomness of its own. */
 export interface StepClockAndTimeouts {
   readonly now: number;
-  /** The election timeout to use if the step resets the timer. Random for every step. */
+  /** The election timeout to use if the step resets the timer. It is drawn at random for every step. */
   readonly electionTimeout: number;
   readonly heartbeatInterval: number;
-  /** The shortest and longest election timeout. Default: the one above. */
+  /** The shortest and longest election timeout. Both default to `electionTimeout`. */
   readonly electionTimeouts?: readonly [least: number, most: number];
 }

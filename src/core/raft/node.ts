@@ -12,8 +12,13 @@ export type { Entry, Log, NodeId };
 export interface Timer {
   readonly deadline: number;
   readonly duration: number;
-  /** For other systems, whose timers are estimated from outside: it can expire up to this many ms earlier. */
+  /** How many ms earlier the timer may expire. It is set for external systems, whose timers can only be estimated. */
   readonly unsure?: number;
+}
+
+/** Returns the time in ms since the timer was set. This can exceed the timer's duration if the process was frozen. */
+export function msSinceTimerReset(timer: Timer | null, now: number): number {
+  return timer === null ? 0 : now - timer.deadline + timer.duration;
 }
 
 /** State of a node while it collects votes (§5.2) or pre-votes (D§9.6). */
@@ -42,17 +47,17 @@ export interface LeaderVolatileState {
   readonly heartbeatTimer: Timer;
   /** The latest entries sent to each follower in this term. */
   readonly sent: Readonly<Record<NodeId, InFlightEntries>>;
-  /** Null while no capability needs it. */
+  /** The state that capabilities add to Figure 2, or null if none of them needs it. */
   readonly beyond: LeaderCapabilityState | null;
 }
 
-/** State of a leader that Figure 2 does not have. Times in ms, by the node's own clock. */
+/** State of a leader that Figure 2 does not have. Times are in ms, by the node's own clock. */
 export interface LeaderCapabilityState {
   /** The time at which it was elected, or last changed the members. */
   readonly since: number;
   /** For each follower: the time of the latest contact, as far as its replies prove it (D§6.2). */
   readonly heardAt: Readonly<Record<NodeId, number>>;
-  /** The node that is to take over; null if there is none (D§3.10). */
+  /** The node that is to take over, or null if there is none (D§3.10). */
   readonly transfer: LeadershipTransfer | null;
   /** True once it has asked another node to take over. */
   readonly hasYielded: boolean;
@@ -90,7 +95,8 @@ export interface PendingRead {
 }
 
 /**
- * Entries in flight to a follower. They are not sent twice, and late replies about older ones are ignored. Times in ms.
+ * Entries in flight to a follower. They are not sent twice, and late replies about older ones are ignored. Times are in
+ * ms.
  */
 export interface InFlightEntries {
   /** The index of the last entry. */
@@ -112,7 +118,7 @@ export interface RaftNode {
   readonly id: NodeId;
   /** The other servers that it was started with. `configurationOf` says who the members are now. */
   readonly peers: readonly NodeId[];
-  /** The members until its log names others; null if they are the node and its peers. */
+  /** The members until its log names others, or null if they are the node and its peers. */
   readonly firstConfiguration: Configuration | null;
 
   // Persistent state
@@ -125,14 +131,14 @@ export interface RaftNode {
   readonly lastApplied: number;
   /** The leader of `currentTerm`, once this node has heard from it. */
   readonly leaderId: NodeId | null;
-  /** For followers and candidates. Leaders, stopped processes and nodes that cannot lead have none. */
+  /** The election timer of a follower or candidate. Leaders, stopped processes and nodes that cannot lead have none. */
   readonly electionTimer: Timer | null;
   readonly candidacy: Candidacy | null;
   readonly leadership: LeaderVolatileState | null;
-  /** State that a buggy Raft keeps from an earlier time as leader. Null with Figure 2. */
+  /** [bug hook] The matchIndex from an earlier time as leader. It is always null in correct Raft. */
   readonly rememberedMatch: LogIndexByNode | null;
   /**
-   * The time at which it last heard from a leader of any term, by its own clock in ms; null if it has not since its
+   * The time at which it last heard from a leader of any term, by its own clock in ms, or null if it has not since its
    * start.
    */
   readonly leaderHeardAt: number | null;
@@ -140,7 +146,7 @@ export interface RaftNode {
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** A node that has never run: term 0, no vote, an empty log (Figure 2, "initialized to"). */
+/** Creates a node that has never run, with term 0, no vote and an empty log (Figure 2, "State"). */
 export function createEmptyNode(
   id: NodeId,
   peers: readonly NodeId[],
@@ -196,12 +202,12 @@ export const PERSISTENT_FIELDS = Object.entries(STORAGE_BY_FIELD).flatMap(([fiel
   storage === 'disk' ? [field as keyof PersistentState] : [],
 );
 
-/** The same node before it ever ran. */
+/** Returns the node as it was before it first ran. */
 export function resetToEmptyNode({ id, peers, firstConfiguration }: RaftNode): RaftNode {
   return createEmptyNode(id, peers, firstConfiguration);
 }
 
-/** The node as a crash leaves it. */
+/** Returns the node with only its persistent state, as after a crash. */
 export function keepPersistentState(node: RaftNode): RaftNode {
   const persistent = PERSISTENT_FIELDS.map((field) => [field, node[field]] as const);
   return Object.assign(mutableCopyOfNode(resetToEmptyNode(node)), Object.fromEntries(persistent));
@@ -210,7 +216,7 @@ export function keepPersistentState(node: RaftNode): RaftNode {
 /** A node under construction. */
 export type NodeDraft = { -readonly [Field in keyof RaftNode]: RaftNode[Field] };
 
-/** A copy that may be changed until it is returned. */
+/** Returns a shallow copy of the node that the caller may change. */
 export function mutableCopyOfNode(node: RaftNode): NodeDraft {
   return { ...node };
 }
@@ -220,17 +226,17 @@ export function roleOf(node: RaftNode): Role {
   return node.candidacy !== null ? 'candidate' : 'follower';
 }
 
-/** D§9.6: true while a node collects pre-votes. */
+/** Returns true while a node collects pre-votes (D§9.6). */
 export function isPreCandidate({ candidacy, currentTerm }: RaftNode): boolean {
   return candidacy !== null && candidacy.term > currentTerm;
 }
 
-/** True if the members are the node and its peers, as in Figure 2. */
+/** Returns true if the members are the node and its peers, as in Figure 2. */
 export function hasFixedMembers({ log, firstConfiguration }: RaftNode): boolean {
   return log.configured === null && firstConfiguration === null;
 }
 
-/** D§4.1: the latest configuration in a node's log, committed or not; or the latest up to an index. */
+/** Returns the latest configuration in the log up to the index `upTo`, whether or not it is committed (D§4.1). */
 export function configurationOf(
   { id, peers, firstConfiguration, log }: RaftNode,
   upTo: number = log.length,
@@ -239,19 +245,22 @@ export function configurationOf(
   return latest ?? { voters: [[id, ...peers].toSorted()], learners: [] };
 }
 
-/** The number of voters. In a joint configuration, that of the new ones. */
+/** Counts the voters. In a joint configuration, it counts the new voters. */
 export function numberOfVoters(node: RaftNode): number {
   return hasFixedMembers(node)
     ? node.peers.length + 1
     : newestVoterSet(configurationOf(node)).length;
 }
 
-/** 0 for an empty log. */
+/** Returns the index of the last entry, or 0 for an empty log. */
 export function lastLogIndex(log: Log): number {
   return log.length;
 }
 
-/** The term of the entry at an index, also the snapshot's last one, and 0 for index 0. Throws for all others. */
+/**
+ * Returns the term of the entry at an index. It also accepts `log.start`, which has the snapshot's last term, or term 0
+ * if there is no snapshot. Throws for any other index outside the log.
+ */
 export function termAt(log: Log, index: number): number {
   return index === log.start ? (log.snapshot?.lastIncludedTerm ?? 0) : log.at(index).term;
 }
@@ -260,7 +269,7 @@ export function lastLogTerm(log: Log): number {
   return termAt(log, log.length);
 }
 
-/** The time of the node's next timer: heartbeat, election timeout or retry. */
+/** Returns the time at which the node's next timer expires. */
 export function nextDeadline(node: RaftNode): number {
   if (node.leadership !== null) {
     const { heartbeatTimer, beyond } = node.leadership;

@@ -1,18 +1,13 @@
+import { becomeLeaderIfElected, sendVoteRequests, startElection } from './election.js';
 import { knownLeaderOf, msSinceRecentLeader } from './follower-contact.js';
 import type { ReplyInput, RequestVote } from './messages.js';
-import { isPreCandidate, lastLogIndex, lastLogTerm } from './node.js';
+import { isPreCandidate, lastLogIndex, lastLogTerm, msSinceTimerReset } from './node.js';
 import { hasQuorum, otherVotersOf, tallyQuorum, voterSetsOf } from './quorum.js';
-import {
-  sendVoteRequests,
-  startElection,
-  msSinceTimerReset,
-  becomeLeaderIfElected,
-} from './election.js';
-import { FIGURE_2_RULES } from './rules.js';
-import { adoptNewerReplyTerm } from './term-and-role-changes.js';
+import { FIGURE_2_RULES, isCandidateUpToDate } from './rules.js';
 import type { StepContext } from './step-context.js';
+import { adoptNewerReplyTerm } from './term-and-role-changes.js';
 
-/** D§9.6: asks the others whether they would vote for this node in the next term, without starting that term. */
+/** Asks the others whether they would vote for this node in the next term, without starting that term (D§9.6). */
 export function startPreVote(ctx: StepContext): void {
   const { node, rules } = ctx;
   const term = node.currentTerm + 1;
@@ -40,18 +35,17 @@ export function startPreVote(ctx: StepContext): void {
   startElectionIfSupported(ctx);
 }
 
-/** PreVote RPC, receiver. Its term, vote and timer stay as they are. */
+/** Handles a PreVote RPC, which does not change the receiver's term, vote or timer. */
 export function receivePreVote(ctx: StepContext, request: RequestVote): void {
   const { node, rules } = ctx;
   const { term, candidateId: candidate } = request;
   const common = { rule: 'pre-vote', node: node.id, candidate, term } as const;
-  const ownLastEntry = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
-  const candidateLastEntry = { index: request.lastLogIndex, term: request.lastLogTerm };
   const ago = msSinceRecentLeader(ctx);
-  const isUpToDate = rules.isUpToDate(candidateLastEntry, ownLastEntry);
+  const isUpToDate = isCandidateUpToDate(request, node.log, rules);
   const wouldVote = term > node.currentTerm && ago === null && isUpToDate;
   ctx.reply = { term: node.currentTerm, voteGranted: wouldVote };
   if (wouldVote) {
+    // [bug hook] `resetsTimer` is always false in correct Raft.
     const resetsTimer = node.electionTimer !== null && rules.preVoteRestartsTimer();
     const hasLeader = msSinceRecentLeader(ctx, FIGURE_2_RULES) !== null;
     ctx.emit({
@@ -74,13 +68,13 @@ export function receivePreVote(ctx: StepContext, request: RequestVote): void {
       ...common,
       lastLogIndex: request.lastLogIndex,
       lastLogTerm: request.lastLogTerm,
-      ownLastLogIndex: ownLastEntry.index,
-      ownLastLogTerm: ownLastEntry.term,
+      ownLastLogIndex: lastLogIndex(node.log),
+      ownLastLogTerm: lastLogTerm(node.log),
     });
   }
 }
 
-/** PreVote RPC, the reply at the pre-candidate. */
+/** Counts a reply to PreVote, and starts the election once a majority would vote for this node. */
 export function receivePreVoteReply(ctx: StepContext, reply: ReplyInput<'/pre_vote'>): void {
   const { from: voter, request, body } = reply;
   if (adoptNewerReplyTerm(ctx, body.term, '/pre_vote')) return;
@@ -120,7 +114,7 @@ export function receivePreVoteReply(ctx: StepContext, reply: ReplyInput<'/pre_vo
     ...joint,
     ...(!isPreCandidate(node) && { despite: 'as-vote' }),
   });
-  // Only a bug lets a pre-vote count after the election has started.
+  // [bug hook] Only a bug lets a pre-vote count after the election has started.
   if (isPreCandidate(ctx.node)) startElectionIfSupported(ctx);
   else becomeLeaderIfElected(ctx, body.term);
 }

@@ -4,15 +4,16 @@ import { FIGURE_2_RULES, type Rules } from './rules.js';
 
 export type { VoterSets };
 
-/** The sets in which a node needs a majority: the voters of its configuration, unless its rules have a bug. */
+/** Returns the sets in which a node needs a majority: the voters of its configuration, unless its rules have a bug. */
 export function voterSetsOf(node: RaftNode, rules: Rules = FIGURE_2_RULES): VoterSets {
   const { voters, learners } = configurationOf(node);
   if (hasFixedMembers(node)) return voters;
+  // [bug hook] Correct Raft returns `voters` here too.
   const sets = rules.needsBothMajorities() ? voters : [[...new Set(voters.flat())]];
   return rules.countsLearners() ? sets.map((set) => [...new Set([...set, ...learners])]) : sets;
 }
 
-/** The servers that get a leader's entries. */
+/** Returns the servers that get a leader's entries. */
 export function followersOf(node: RaftNode): readonly NodeId[] {
   return hasFixedMembers(node) ? node.peers : otherMembersOf(node);
 }
@@ -20,7 +21,7 @@ export function followersOf(node: RaftNode): readonly NodeId[] {
 const otherMembersOf = (node: RaftNode) =>
   membersOf(configurationOf(node)).filter((id) => id !== node.id);
 
-/** The servers that a candidate asks for their votes. */
+/** Returns the servers that a candidate asks for their votes. */
 export function otherVotersOf(node: RaftNode, rules: Rules = FIGURE_2_RULES): readonly NodeId[] {
   const sets = voterSetsOf(node, rules);
   return followersOf(node).filter((id) => sets.some((set) => set.includes(id)));
@@ -34,6 +35,7 @@ export function canLead(node: RaftNode, rules: Rules = FIGURE_2_RULES): boolean 
   const { id, log, commitIndex } = node;
   const configuration = configurationOf(node);
   if (isVoter(configuration, id)) return true;
+  // [bug hook] In correct Raft, being a learner does not allow a node to start elections.
   if (configuration.learners.includes(id) && rules.learnerCampaigns()) return true;
   const index = log.configured?.index ?? 0;
   return index > commitIndex && isVoter(configurationOf(node, index - 1), id);
@@ -51,7 +53,7 @@ export function hasQuorum(
 const countIn = (set: readonly NodeId[], ids: readonly NodeId[]) =>
   ids.reduce((count, id) => (set.includes(id) ? count + 1 : count), 0);
 
-/** Lists each voter once, even if it is in both sets. */
+/** Returns the voters that are not in `others`, without duplicates. */
 export const votersExcept = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(voterSetsOf(node).flat())].filter((id) => !others.includes(id));
 
@@ -70,7 +72,10 @@ export function tallyVoterSet(set: readonly NodeId[], ids: readonly NodeId[]): Q
   };
 }
 
-/** The counts in a fact refer to the new voters. In a joint configuration, `old` has those of the old ones. */
+/**
+ * The fields that a fact adds when the members can change. Its own counts refer to the new voters, and in a joint
+ * configuration, `old` has the counts for the old voters.
+ */
 export interface OldVotersTallyField {
   readonly old?: QuorumTally;
   /** Set unless the members are fixed: there may be servers that do not count. */
@@ -90,7 +95,7 @@ export function tallyQuorum(
   return { count, needed, size, joint };
 }
 
-/** For each server of a set: how far its log is known to match the leader's. */
+/** Returns the matchIndex of each server in a set. For the leader itself, that is its last index. */
 export function matchIndexesOf(
   set: readonly NodeId[],
   { id: leader, log, leadership }: RaftNode,
@@ -98,7 +103,7 @@ export function matchIndexesOf(
   return set.map((id) => (id === leader ? log.length : (leadership?.matchIndex[id] ?? 0)));
 }
 
-/** The servers that have the entry at an index, as far as the leader knows. */
+/** Returns the servers that have the entry at an index, as far as the leader knows. */
 export function nodesWithEntry(leader: RaftNode, index: number): readonly NodeId[] {
   const members = [leader.id, ...followersOf(leader)];
   const matches = matchIndexesOf(members, leader);

@@ -10,8 +10,8 @@ import type { StepContext } from './step-context.js';
 type ReadInput = Extract<RaftInput, { kind: 'read' }>;
 
 /**
- * D§6.4: a read that needs no log entry. The leader notes its commitIndex, and replies once a majority has confirmed
- * that it still led after the read arrived.
+ * Handles a read without adding a log entry (D§6.4). The leader notes its commitIndex, and replies once a majority has
+ * confirmed that it still led after the read arrived.
  */
 export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput): void {
   const { node, time } = ctx;
@@ -53,7 +53,10 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
   sendHeartbeats(ctx);
 }
 
-/** The commitIndex, once the leader has committed an entry of its own term and so knows everything that is committed. */
+/**
+ * Returns the leader's commitIndex for a read. Returns null until the leader has committed an entry from its own term,
+ * because only then does it know everything that is committed.
+ */
 function readIndexOf({ node, rules }: StepContext): number | null {
   const { log, commitIndex, currentTerm } = node;
   return rules.knowsCommitted(termAt(log, commitIndex), currentTerm) ? commitIndex : null;
@@ -63,11 +66,14 @@ function readIndexOf({ node, rules }: StepContext): number | null {
 const isBeforeFirstCommit = ({ node: { log, currentTerm } }: StepContext, readIndex: number) =>
   termAt(log, Math.max(readIndex, log.start)) !== currentTerm;
 
-/** A TimeoutNow can arrive at any time in the term, and the election that it starts does not wait for a lease to end. */
+/**
+ * Checks whether the leader has given up its lease by sending TimeoutNow. That message can arrive at any time in the
+ * term, and the election that it starts does not wait for a lease to end.
+ */
 export const hasGivenUpLease = ({ leadership }: RaftNode, rules: Rules): boolean =>
   leadership?.beyond?.hasYielded === true && !rules.keepsLeaseInTransfer();
 
-/** D§6.4.1: the time for which no other node can be elected, because a majority has heard from this leader. */
+/** Returns the time in ms until the leader's lease ends. No other node can be elected before then (D§6.4.1). */
 function remainingLeaseMs(ctx: StepContext, rules = ctx.rules): number {
   const { node, time } = ctx;
   const capabilityState = node.leadership?.beyond;

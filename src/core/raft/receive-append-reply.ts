@@ -1,34 +1,45 @@
-import { advanceCommitIndex, emitOldTermNotCommitted } from './commit.js';
+import { advanceCommitIndex } from './commit.js';
 import { updateFollowerLastContact } from './follower-contact.js';
-import { sendSnapshotIfNeeded } from './snapshots.js';
-import type { RaftFact } from './facts.js';
 import type { ReplyInput } from './messages.js';
-import type { LeaderVolatileState, RaftNode } from './node.js';
+import type { LeaderVolatileState } from './node.js';
+import { reportIfCommitWithheld } from './reports/commit.js';
+import { reportAppendAcknowledged, reportNextIndexLowered } from './reports/leader.js';
 import { advanceFollowerProgress, lowerNextIndex, sendEntries } from './send-entries.js';
-import { FIGURE_2_RULES } from './rules.js';
-import { adoptNewerReplyTerm, checkReplyIsCurrent } from './term-and-role-changes.js';
+import { sendSnapshotIfNeeded } from './snapshots.js';
 import type { StepContext } from './step-context.js';
+import { adoptNewerReplyTerm, checkReplyIsCurrent } from './term-and-role-changes.js';
 
 type AppendReplyInput = ReplyInput<'/append_entries'>;
 
-/**
- * AppendEntries RPC, the reply at the leader (Leaders 3): sends the next missing entries, or retries from an earlier
- * index.
- */
+/** Handles a follower's reply to AppendEntries (Leaders 3). */
 export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): void {
   const { from, request, body } = reply;
+
+  // All servers 2: a higher term makes the leader step down.
   if (adoptNewerReplyTerm(ctx, body.term, '/append_entries')) return;
+
+  // Ignore the reply to a request from an earlier term.
   if (!checkReplyIsCurrent(ctx, from, '/append_entries', request.term)) return;
+
+  // [capability: check-quorum, read-index, learners]
   updateFollowerLastContact(ctx, from, reply.sentAt);
+
+  // The leader may have stepped down, or removed the follower, while the reply was in flight.
   const { leadership, log } = ctx.node;
   const oldNextIndex = leadership?.nextIndex[from];
-  // A server can be removed while its reply is in flight.
   if (leadership === null || oldNextIndex === undefined) return;
+
+  // Leaders 3: record a success, or retry from an earlier entry after a rejection.
+  // [bug hook] `isSuccess` returns `body.success` in correct Raft.
+  // [capability: snapshots] Without a snapshot, `log.start` is 0, so nextIndex is always above it.
   if (ctx.rules.isSuccess(body)) handleSuccess(ctx, leadership, reply, oldNextIndex);
   else if (oldNextIndex > log.start) handleRejection(ctx, leadership, reply);
+
+  // [capability: snapshots]
   sendSnapshotIfNeeded(ctx, from, reply.sentAt);
 }
 
+/** Records the entries that the follower has confirmed, commits what it can, and sends the next entries. */
 function handleSuccess(
   ctx: StepContext,
   leadership: LeaderVolatileState,
@@ -37,67 +48,45 @@ function handleSuccess(
 ): void {
   const { node, rules } = ctx;
   const { from: follower, request } = reply;
-  const before = leadership.matchIndex[follower] ?? 0;
+  const oldMatchIndex = leadership.matchIndex[follower] ?? 0;
+
+  // Leaders 3, on success: update the follower's matchIndex and nextIndex.
   // Replies can be late or duplicated, so matchIndex never decreases.
   const confirmed = rules.matchAfter(request, node.log);
-  const matchIndex = Math.max(before, confirmed);
-  const fact = {
-    kind: 'append-acknowledged',
-    rule: 'leaders-3',
-    node: node.id,
-    follower,
-    matchIndex,
-    before,
-  } as const;
-  const despite = whyNotAcknowledgement(node, reply, confirmed);
-  ctx.emit(despite === null ? fact : { ...fact, despite });
-  // Based on the request, not on matchIndex: a follower that lost confirmed entries then gets all of them again.
+  const matchIndex = Math.max(oldMatchIndex, confirmed);
+  reportAppendAcknowledged(ctx, reply, confirmed, oldMatchIndex, matchIndex);
+  // nextIndex depends on the request and not on matchIndex, so a follower that has lost entries gets them again.
   const nextIndex = Math.max(oldNextIndex, confirmed + 1);
-  if (matchIndex === before && nextIndex === oldNextIndex) return;
+  if (matchIndex === oldMatchIndex && nextIndex === oldNextIndex) return;
   advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
+
+  // Leaders 4: a majority may now have an entry that is not committed yet.
   if (matchIndex > node.commitIndex) {
     advanceCommitIndex(ctx);
-    if (matchIndex > before && matchIndex > ctx.node.commitIndex)
-      emitOldTermNotCommitted(ctx, matchIndex, follower);
+    if (matchIndex > oldMatchIndex) reportIfCommitWithheld(ctx, matchIndex, follower);
   }
+
+  // Leaders 3: keep sending while the follower lacks entries.
   if (nextIndex <= node.log.length) sendEntries(ctx, [follower]);
 }
 
-type AcknowledgedFact = Extract<RaftFact, { kind: 'append-acknowledged' }>;
-
-/** The reason why correct Raft would not count this reply as confirming an index; null if it would. */
-function whyNotAcknowledgement(
-  { currentTerm, log }: RaftNode,
-  { request, body }: AppendReplyInput,
-  confirmed: number,
-): NonNullable<AcknowledgedFact['despite']> | null {
-  if (!body.success) return 'refused';
-  if (request.term !== currentTerm) return 'older-term';
-  const vouched = FIGURE_2_RULES.matchAfter(request, log);
-  return vouched === confirmed ? null : { vouched };
-}
-
-/** Only a rejection of the latest entries counts; others are late or duplicated. */
+/** Retries from an earlier entry after the follower's consistency check has failed. */
 function handleRejection(
   ctx: StepContext,
   leadership: LeaderVolatileState,
   { from: follower, request, sentAt, body }: AppendReplyInput,
 ): void {
   const { node, rules } = ctx;
-  const before = leadership.nextIndex[follower] ?? 1;
+  const oldNextIndex = leadership.nextIndex[follower] ?? 1;
+
+  // Ignore a late or duplicated rejection, which is not about the entries that were sent last.
   const since = leadership.sent[follower]?.since ?? 0;
-  if (rules.isLateRejection(request, sentAt, before, since)) return;
+  if (rules.isLateRejection(request, sentAt, oldNextIndex, since)) return;
+
+  // Leaders 3, on failure: lower nextIndex and try again (§5.3).
   const nextIndex = rules.nextIndexAfterRejection(request, body, node.log);
-  if (nextIndex === before) return;
-  ctx.emit({
-    kind: 'next-index-lowered',
-    rule: 'leaders-3',
-    node: node.id,
-    follower,
-    nextIndex,
-    before,
-    ...(nextIndex <= node.log.start && { snapshot: node.log.start }),
-  });
+  if (nextIndex === oldNextIndex) return;
+  reportNextIndexLowered(ctx, follower, oldNextIndex, nextIndex);
   lowerNextIndex(ctx, leadership, follower, nextIndex);
   sendEntries(ctx, [follower]);
 }

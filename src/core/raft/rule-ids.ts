@@ -1,8 +1,8 @@
 import type { NodeId } from './node.js';
 
 /**
- * Sources of the decisions: Figure 2's boxes and numbers, or a section if the figure says nothing. The value is the
- * section that explains the rule.
+ * Maps each rule to the section that explains it. A rule is named after its box and number in Figure 2, or after its
+ * topic if it is not in the figure.
  */
 export const PAPER_SECTION_BY_RULE = {
   'all-servers-1': '§5.3',

@@ -1,130 +1,213 @@
+import { DEFAULT_BUG_HOOKS, type BugHooks } from './bug-hooks.js';
 import { DEFAULT_CAPABILITY_RULES, type CapabilityRules } from './capability-rules.js';
-import type { AppendEntries, AppendEntriesReply, RpcPath } from './messages.js';
+import type { AppendEntries, AppendEntriesReply, RequestVote, RpcPath } from './messages.js';
 import {
-  numberOfVoters,
-  resetToEmptyNode,
   keepPersistentState,
+  resetToEmptyNode,
+  lastLogIndex,
+  lastLogTerm,
   termAt,
   type Entry,
-  type LogIndexByNode,
   type Log,
   type NodeId,
   type RaftNode,
-  type Timer,
 } from './node.js';
 
 /**
- * The decisions of the paper, each as a small function with its section, grouped like the boxes of Figure 2.
+ * The decisions of Figure 2, grouped like its boxes. The procedures in this folder call them as `rules.NAME`.
  *
- * The node calls these for every decision, so a buggy Raft is `{ ...FIGURE_2_RULES, logMatches: () => true }`. Facts
- * compare such a decision with the correct one, and name the difference in `despite`.
+ * A parameter that starts with `_` is not needed by correct Raft. It is passed for rules that replace this one.
  */
-export interface Rules extends CapabilityRules {
-  // State, and rules for all servers
-  /** Figure 2, "Persistent state": the part of a node that survives a crash. */
-  stateAfterCrash(node: RaftNode): RaftNode;
-  /** §5.2, Candidates: the number of votes, or copies of an entry, that a cluster of this size needs. */
-  majority(clusterSize: number): number;
-  /** §5.1: detects requests from terms that are over. */
-  isStale(requestTerm: number, currentTerm: number): boolean;
-  /** §5.1, All servers 2: detects a higher term, which the node adopts. */
-  isNewer(term: number, currentTerm: number): boolean;
-  /** §5.1, All servers 2: detects a higher term in a reply. */
-  replyHasNewerTerm(term: number, currentTerm: number, path: RpcPath): boolean;
-  /** §5.1: accepts only replies to requests from the current term. */
-  isCurrentReply(requestTerm: number, currentTerm: number, path: RpcPath): boolean;
+const FIGURE_2_DECISIONS = {
+  // State
 
-  // RequestVote RPC, receiver
-  /** §5.2, RequestVote 2: one vote per term, first come, first served. */
-  mayVoteFor(votedFor: NodeId | null, candidateId: NodeId): boolean;
-  /** §5.4.1, RequestVote 2: the later last term wins, then the longer log. Equal logs are good enough. */
-  isUpToDate(candidate: LastLogIndexAndTerm, voter: LastLogIndexAndTerm): boolean;
+  /** Returns what is left of a node after a crash: currentTerm, votedFor and the log. */
+  stateAfterCrash(node: RaftNode): RaftNode {
+    return keepPersistentState(node);
+  },
 
-  // AppendEntries RPC, receiver
-  /** §5.3, AppendEntries 2: the consistency check. Checks bounds first. */
-  logMatches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean;
-  /** §5.3, AppendEntries 3 and 4: the log after a successful check. */
-  store(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log;
-  /** §5.3, AppendEntries 5: the follower's new commitIndex. */
-  followerCommit(commitIndex: number, request: AppendEntries, log: Log): number;
+  // AppendEntries RPC
 
-  // Followers and candidates
-  /** §5.2, Followers 2: decides if a reply to RequestVote resets the voter's election timer. */
-  voteRestartsTimer(voteGranted: boolean): boolean;
-  /** §5.2, Followers 2: decides if an AppendEntries resets the election timer, as one from the current leader does. */
-  appendRestartsTimer(request: AppendEntries, currentTerm: number): boolean;
-  /** §5.2, Candidates 1: the term of a new election. */
-  electionTerm(currentTerm: number): number;
-  /** §5.2, Candidates 2: adds a voter to those already counted. */
-  countVote(granted: readonly NodeId[], voter: NodeId): readonly NodeId[];
+  /** Checks whether a request is from an earlier term (AppendEntries 1, RequestVote 1, §5.1). */
+  isStale(requestTerm: number, currentTerm: number): boolean {
+    return requestTerm < currentTerm;
+  },
+
+  /** Checks whether the log has the entry that precedes the request's entries (AppendEntries 2, §5.3). */
+  logMatches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean {
+    return prevLogIndex <= log.length && termAt(log, prevLogIndex) === prevLogTerm;
+  },
+
+  /** Returns the log with the request's entries stored in it (§5.3). */
+  store(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log {
+    if (entries.length === 0) return log;
+
+    // AppendEntries 3: delete the first conflicting entry and everything after it.
+    const conflict = firstConflictIndex(log, prevLogIndex, entries);
+    let stored = conflict === null ? log : log.truncate(conflict - 1);
+
+    // AppendEntries 4: append the entries that the log does not have yet.
+    const newEntries = entries.slice(stored.length - prevLogIndex);
+    for (const entry of newEntries) stored = stored.append(entry);
+    return stored;
+  },
+
+  /** Returns the follower's new commitIndex, which never decreases (AppendEntries 5). */
+  followerCommit(commitIndex: number, request: AppendEntries, _log: Log): number {
+    const lastNewIndex = request.prevLogIndex + request.entries.length;
+    return Math.max(commitIndex, Math.min(request.leaderCommit, lastNewIndex));
+  },
+
+  // RequestVote RPC
+
+  /** Checks that the node has not voted for another candidate in this term (RequestVote 2, §5.2). */
+  mayVoteFor(votedFor: NodeId | null, candidateId: NodeId): boolean {
+    return votedFor === null || votedFor === candidateId;
+  },
+
+  /** Checks whether the candidate's log is at least as up-to-date as the voter's (RequestVote 2, §5.4.1). */
+  isUpToDate(candidate: LastLogIndexAndTerm, voter: LastLogIndexAndTerm): boolean {
+    return (
+      candidate.term > voter.term ||
+      (candidate.term === voter.term && candidate.index >= voter.index)
+    );
+  },
+
+  // Rules for all servers
+
+  /** Checks whether the node must adopt a term (All servers 2, §5.1). */
+  isNewer(term: number, currentTerm: number): boolean {
+    return term > currentTerm;
+  },
+
+  /** Checks whether the node must adopt the term of a reply (All servers 2, §5.1). */
+  replyHasNewerTerm(term: number, currentTerm: number, _path: RpcPath): boolean {
+    return term > currentTerm;
+  },
+
+  /** Checks whether a reply belongs to a request from the current term. Other replies are ignored (D§B.2). */
+  isCurrentReply(requestTerm: number, currentTerm: number, _path: RpcPath): boolean {
+    return requestTerm === currentTerm;
+  },
+
+  // Followers
+
+  /** Decides whether an AppendEntries resets the election timer (Followers 2, §5.2). */
+  appendRestartsTimer(request: AppendEntries, currentTerm: number): boolean {
+    return request.term >= currentTerm;
+  },
+
+  /** Decides whether replying to a RequestVote resets the election timer (Followers 2, §5.2). */
+  voteRestartsTimer(voteGranted: boolean): boolean {
+    return voteGranted;
+  },
+
+  // Candidates
+
+  /** Returns the term of a new election (Candidates 1, §5.2). */
+  electionTerm(currentTerm: number): number {
+    return currentTerm + 1;
+  },
+
+  /** Adds a voter to those that have granted their vote. Each voter counts once (Candidates 2, §5.2). */
+  countVote(granted: readonly NodeId[], voter: NodeId): readonly NodeId[] {
+    return granted.includes(voter) ? granted : [...granted, voter];
+  },
+
+  /** Returns how many votes, or copies of an entry, are a majority (Candidates 2, Leaders 4). */
+  majority(clusterSize: number): number {
+    return Math.floor(clusterSize / 2) + 1;
+  },
 
   // Leaders
-  /** §5.3, Leaders 3: the last index that a successful request confirms. */
-  matchAfter(request: AppendEntries, log: Log): number;
-  /** §5.3, Leaders 3: detects a rejection of entries that the leader has already stopped sending. */
+
+  /** Returns the last index that a successful request confirms (Leaders 3, §5.3). */
+  matchAfter(request: AppendEntries, _log: Log): number {
+    return request.prevLogIndex + request.entries.length;
+  },
+
+  /**
+   * Checks whether a rejection is about an earlier attempt than the current one, which began at the time `since`. It
+   * does not consult matchIndex, because a follower's disk may have lost entries that it confirmed.
+   */
   isLateRejection(
     request: AppendEntries,
     sentAt: number,
     nextIndex: number,
     since: number,
-  ): boolean;
-  /** §5.3, Leaders 3: the leader's next try after a rejection. */
-  nextIndexAfterRejection(request: AppendEntries, reply: AppendEntriesReply, log: Log): number;
-  /** §5.3, §5.4.2, Leaders 4: the leader's new commitIndex, from how far each server's log matches its own. */
+  ): boolean {
+    return sentAt < since || request.prevLogIndex !== nextIndex - 1;
+  },
+
+  /** Returns the nextIndex to try after a rejection, which is one lower than before (Leaders 3, §5.3). */
+  nextIndexAfterRejection(
+    { prevLogIndex }: AppendEntries,
+    reply: AppendEntriesReply,
+    _log: Log,
+  ): number {
+    // [capability: fast-backup] If the reply says where the follower's log ends, go straight there.
+    const { lastLogIndex: followerLastIndex = prevLogIndex } = reply;
+    return Math.max(1, Math.min(prevLogIndex, followerLastIndex + 1));
+  },
+
+  /** Returns the leader's new commitIndex, given the matchIndex of every voter (Leaders 4, §5.3). */
   leaderCommit(
     commitIndex: number,
     matches: readonly number[],
     majority: number,
     log: Log,
     term: number,
-  ): number;
+  ): number {
+    let majorityIndex = commitIndex;
+    for (const match of matches) {
+      if (match > majorityIndex && countEntryReplicas(match, matches) >= majority)
+        majorityIndex = match;
+    }
+    // §5.4.2: an entry from an older term is only committed together with a later one from the current term.
+    const commits = majorityIndex > commitIndex && termAt(log, majorityIndex) === term;
+    return commits ? majorityIndex : commitIndex;
+  },
+};
 
-  // Additions that the paper suggests outside Figure 2
-  /**
-   * D§4.2.1: decides if a follower with too short a log reports its length, which saves the leader from
-   * trying every index.
-   */
-  hintsLogLength(): boolean;
-  /** D§4.2.1: detects a rejection for which the follower reports its length instead of a conflict. */
-  isTooShort(prevLogIndex: number, lastLogIndex: number): boolean;
-  /** §5.3, end; D§4.2.1: decides if a follower with a conflicting entry reports where the entry's term begins. */
-  hintsConflict(): boolean;
-  /** §8: the term of the empty entry that a new leader appends, which commits earlier entries; null if it appends none. */
-  firstEntryTerm(currentTerm: number, log: Log): number | null;
+type Figure2Decisions = typeof FIGURE_2_DECISIONS;
 
-  // Hooks for bugs: correct Raft has nothing to decide here
-  /** §5.2: the duration of a new election timer, from the random one. */
-  electionTimeout(randomTimeout: number, heartbeatInterval: number): number;
-  /** §5.2, Leaders 1: the time between heartbeats. Correct Raft does not use the election timeout here. */
-  heartbeatInterval(heartbeatInterval: number, electionTimeout: number): number;
-  /** §5.2: a new leader's timer. Correct Raft uses the fresh one, not the rest of the election timer. */
-  leaderTimer(fresh: Timer, electionTimer: Timer | null): Timer;
-  /** §5.2: the vote of a candidate that follows the leader of its own term. */
-  voteAfterYielding(votedFor: NodeId | null): NodeId | null;
-  /** §5.3, AppendEntries 2: decides if a request must pass the consistency check. */
-  isChecked(request: AppendEntries): boolean;
-  /** §5.3, Leaders 3: detects a success. */
-  isSuccess(reply: AppendEntriesReply): boolean;
-  /** §5.2, §5.3, Leaders 1: the missing entries that a heartbeat carries. All of them, as a retry. */
-  heartbeatEntries(missing: readonly Entry[]): readonly Entry[];
-  /** §5.3: the log of a leader after it steps down. Correct Raft keeps all of it, committed or not. */
-  logAfterStepDown(log: Log, commitIndex: number): Log;
-  /**
-   * Figure 2, "Reinitialized after election": the matchIndex that a leader keeps after it steps down; null for none.
-   */
-  matchIndexAfterStepDown(matchIndex: LogIndexByNode): LogIndexByNode | null;
-  /** §8: decides if the state machine accepts a new leader's empty entry. If not, the process crashes. */
-  appliesNoOp(): boolean;
-}
+/**
+ * Every decision that a node makes. Capabilities and bugs replace some of them: for example, `{ ...FIGURE_2_RULES,
+ * logMatches: () => true }` is a Raft without the consistency check.
+ */
+export interface Rules extends Figure2Decisions, CapabilityRules, BugHooks {}
+
+/** Raft as Figure 2 of the extended paper defines it, without capabilities or bugs. */
+export const FIGURE_2_RULES: Rules = {
+  ...FIGURE_2_DECISIONS,
+  ...DEFAULT_CAPABILITY_RULES,
+  ...DEFAULT_BUG_HOOKS,
+};
+
+/** The rules of a node that saves nothing to disk. They are unsafe: after a crash, it can vote twice in one term. */
+export const MEMORY_ONLY_RULES: Rules = {
+  ...FIGURE_2_RULES,
+  stateAfterCrash: resetToEmptyNode,
+  // After a restart, the log is empty. Finding that out one index at a time would take minutes for a long log.
+  hintsLogLength: () => true,
+};
 
 export interface LastLogIndexAndTerm {
   readonly index: number;
   readonly term: number;
 }
 
+/** Checks whether the log that a RequestVote describes is at least as up-to-date as the voter's log (§5.4.1). */
+export function isCandidateUpToDate(request: RequestVote, log: Log, rules: Rules): boolean {
+  return rules.isUpToDate(
+    { index: request.lastLogIndex, term: request.lastLogTerm },
+    { index: lastLogIndex(log), term: lastLogTerm(log) },
+  );
+}
+
 /**
- * §5.3, AppendEntries 3: the first index at which the log and the request have different terms. Missing entries are not
- * a conflict: a late request can be shorter than a log that a later request has already extended.
+ * Returns the first index at which the log and the request have different terms, or null if there is none. Missing
+ * entries are not a conflict: a late request can be shorter than a log that a later request has already extended.
  */
 export function firstConflictIndex(
   log: Log,
@@ -139,109 +222,9 @@ export function firstConflictIndex(
   return null;
 }
 
-/** The number of servers that have the entry at an index, from how far each one's log matches. */
+/** Counts the servers that have the entry at an index, given the matchIndex of each. */
 export function countEntryReplicas(index: number, matches: readonly number[]): number {
   let copies = 0;
   for (const match of matches) if (match >= index) copies++;
   return copies;
-}
-
-/** The rules of Figure 2 in the extended paper. */
-export const FIGURE_2_RULES: Rules = {
-  ...DEFAULT_CAPABILITY_RULES,
-
-  // State, and rules for all servers
-  stateAfterCrash: keepPersistentState,
-  majority: (clusterSize) => Math.floor(clusterSize / 2) + 1,
-  isStale: (requestTerm, currentTerm) => requestTerm < currentTerm,
-  isNewer: (term, currentTerm) => term > currentTerm,
-  replyHasNewerTerm: (term, currentTerm) => term > currentTerm,
-  isCurrentReply: (requestTerm, currentTerm) => requestTerm === currentTerm,
-
-  // RequestVote RPC, receiver
-  mayVoteFor: (votedFor, candidateId) => votedFor === null || votedFor === candidateId,
-  isUpToDate: (candidate, voter) =>
-    candidate.term > voter.term ||
-    (candidate.term === voter.term && candidate.index >= voter.index),
-
-  // AppendEntries RPC, receiver
-  logMatches: (log, prevLogIndex, prevLogTerm) =>
-    prevLogIndex <= log.length && termAt(log, prevLogIndex) === prevLogTerm,
-  store(log, prevLogIndex, entries) {
-    if (entries.length === 0) return log;
-    const conflict = firstConflictIndex(log, prevLogIndex, entries);
-    let stored = conflict === null ? log : log.truncate(conflict - 1);
-    const newEntries = entries.slice(stored.length - prevLogIndex);
-    for (const entry of newEntries) stored = stored.append(entry);
-    return stored;
-  },
-  followerCommit: (commitIndex, request) =>
-    Math.max(
-      commitIndex,
-      Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length),
-    ),
-
-  // Followers and candidates
-  voteRestartsTimer: (voteGranted) => voteGranted,
-  appendRestartsTimer: ({ term }, currentTerm) => term >= currentTerm,
-  electionTerm: (currentTerm) => currentTerm + 1,
-  countVote: (granted, voter) => (granted.includes(voter) ? granted : [...granted, voter]),
-
-  // Leaders
-  matchAfter: (request) => request.prevLogIndex + request.entries.length,
-  // Earlier confirmations don't count, because the follower's disk may have lost those entries.
-  isLateRejection: ({ prevLogIndex }, sentAt, nextIndex, since) =>
-    sentAt < since || prevLogIndex !== nextIndex - 1,
-  nextIndexAfterRejection: ({ prevLogIndex }, { lastLogIndex = prevLogIndex }) =>
-    Math.max(1, Math.min(prevLogIndex, lastLogIndex + 1)),
-  leaderCommit(commitIndex, matches, majority, log, term) {
-    let majorityIndex = commitIndex;
-    for (const match of matches) {
-      if (match > majorityIndex && countEntryReplicas(match, matches) >= majority)
-        majorityIndex = match;
-    }
-    // §5.4.2: an entry from an older term is only committed together with a later one from the current term.
-    const commits = majorityIndex > commitIndex && termAt(log, majorityIndex) === term;
-    return commits ? majorityIndex : commitIndex;
-  },
-
-  // Additions that the paper suggests outside Figure 2
-  hintsLogLength: () => false,
-  isTooShort: (prevLogIndex, lastLogIndex) => prevLogIndex > lastLogIndex,
-  hintsConflict: () => false,
-  firstEntryTerm: () => null,
-
-  // Hooks for bugs: correct Raft has nothing to decide here
-  electionTimeout: (randomTimeout) => randomTimeout,
-  heartbeatInterval: (heartbeatInterval) => heartbeatInterval,
-  leaderTimer: (fresh) => fresh,
-  voteAfterYielding: (votedFor) => votedFor,
-  isChecked: () => true,
-  isSuccess: (reply) => reply.success,
-  heartbeatEntries: (missing) => missing,
-  logAfterStepDown: (log) => log,
-  matchIndexAfterStepDown: () => null,
-  appliesNoOp: () => true,
-};
-
-/** The smallest possible node, which saves nothing to disk. Unsafe after a crash: it can vote twice in one term. */
-export const MEMORY_ONLY_RULES: Rules = {
-  ...FIGURE_2_RULES,
-  stateAfterCrash: resetToEmptyNode,
-  // After a restart, the log is empty. Finding that out one index at a time would take minutes for a long log.
-  hintsLogLength: () => true,
-};
-
-/**
- * The reason why correct Raft would not commit an index with this number of copies (§5.3, §5.4.2); null if it would.
- */
-export function whyNotCommittable(
-  node: RaftNode,
-  index: number,
-  copies: number,
-): 'too-few' | 'earlier-term' | null {
-  if (copies < FIGURE_2_RULES.majority(numberOfVoters(node))) return 'too-few';
-  // A buggy count can point past the end of the log.
-  const isOlder = node.log.has(index) && termAt(node.log, index) < node.currentTerm;
-  return isOlder ? 'earlier-term' : null;
 }

@@ -14,19 +14,19 @@ import type { StepContext } from './step-context.js';
 export const MAX_ENTRIES_PER_REQUEST = 100;
 
 /**
- * Leaders 3: sends each follower all entries from its nextIndex on, unless there are none or they are already in
- * flight.
+ * Sends each follower all entries from its nextIndex on, unless there are none or they are already in flight (Leaders
+ * 3).
  */
 export function sendEntries(ctx: StepContext, followers: readonly NodeId[]): void {
   for (const to of followers) sendAppendEntries(ctx, to, false);
 }
 
-/** Leaders 1: the same for all followers, with an empty request if there is nothing to send. */
+/** Sends AppendEntries to every follower, even if there are no entries to send (Leaders 1). */
 export function sendHeartbeats(ctx: StepContext): void {
   for (const to of followersOf(ctx.node)) sendAppendEntries(ctx, to, true);
 }
 
-/** Leaders 3 says where a request starts, but not where it ends. Returns null if the node cannot send up to `upTo`. */
+/** Returns the first index of a request that ends at `upTo`, or null if the node cannot send such a request. */
 export function firstIndexToSend(
   { leadership, log }: RaftNode,
   to: NodeId,
@@ -37,7 +37,7 @@ export function firstIndexToSend(
   return log.has(nextIndex) && log.has(upTo) && nextIndex <= upTo ? nextIndex : null;
 }
 
-/** Leaders 3: sends a follower only some of the entries that it lacks. */
+/** Sends a follower only some of the entries that it lacks (Leaders 3). */
 export function sendEntriesUpTo(ctx: StepContext, to: NodeId, upTo: number): void {
   const { node, time } = ctx;
   const { leadership, log } = node;
@@ -49,17 +49,21 @@ export function sendEntriesUpTo(ctx: StepContext, to: NodeId, upTo: number): voi
   ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
 }
 
+/** Sends a follower its next entries. If there are none to send, only a heartbeat goes out. */
 function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): void {
   const { node, time, rules } = ctx;
   const { leadership, log } = node;
   if (leadership === null) return;
   const nextIndex = leadership.nextIndex[to] ?? 1;
+
+  // [capability: snapshots] A snapshot has replaced the entries. The follower gets it if it rejects this heartbeat.
   if (nextIndex <= log.start) {
-    // The entries are gone. If the follower rejects this heartbeat, it gets the snapshot.
     if (isHeartbeat)
       ctx.send({ to, path: '/append_entries', body: buildAppendEntries(node, log.start, []) });
     return;
   }
+
+  // Leaders 3: send the entries from nextIndex on, unless they are already in flight.
   const lastSent = leadership.sent[to];
   const isResend = lastSent !== undefined && lastSent.upTo >= nextIndex;
   const isInFlight = isResend && !isPresumedLost(lastSent, time);
@@ -69,14 +73,17 @@ function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): 
     : Math.min(prevLogIndex + MAX_ENTRIES_PER_REQUEST, log.length);
   if (upTo < nextIndex && !isHeartbeat) return;
   const missing = log.slice(nextIndex, upTo);
+  // [bug hook] In correct Raft, `entries` is always `missing`.
   const entries = isHeartbeat ? rules.heartbeatEntries(missing) : missing;
   ctx.send({ to, path: '/append_entries', body: buildAppendEntries(node, prevLogIndex, entries) });
+
+  // Remember which entries are in flight.
   if (entries.length === 0) return;
   const sent = { upTo, since: isResend ? lastSent.since : time.now, at: time.now };
   ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
 }
 
-/** §5.1, "servers retry RPCs": entries without a reply after a heartbeat interval count as lost. */
+/** Checks whether entries have gone unanswered for a heartbeat interval, so that they must be sent again (§5.1). */
 function isPresumedLost(
   sent: InFlightEntries,
   { now, heartbeatInterval }: StepClockAndTimeouts,
@@ -84,7 +91,7 @@ function isPresumedLost(
   return now >= sent.at + heartbeatInterval;
 }
 
-/** A request with the entries after an index, and with the previous one for the consistency check (§5.3). */
+/** Builds an AppendEntries request for the entries that follow `prevLogIndex`. */
 function buildAppendEntries(
   { id, currentTerm, log, commitIndex }: RaftNode,
   prevLogIndex: number,
@@ -100,7 +107,7 @@ function buildAppendEntries(
   };
 }
 
-/** Leaders 3: records what the follower confirmed. */
+/** Stores a follower's new nextIndex and matchIndex after a success (Leaders 3). */
 export function advanceFollowerProgress(
   ctx: StepContext,
   leadership: LeaderVolatileState,
@@ -109,7 +116,7 @@ export function advanceFollowerProgress(
   matchIndex: number,
 ): void {
   const { start } = ctx.node.log;
-  // Heartbeats asked for the snapshot's last index until now, so their rejections no longer count.
+  // [capability: snapshots] Once the follower is past the snapshot, rejections of earlier heartbeats no longer count.
   const passesSnapshot =
     start > 0 && nextIndex > start && (leadership.nextIndex[follower] ?? 1) <= start;
   ctx.editNode().leadership = {
@@ -120,7 +127,7 @@ export function advanceFollowerProgress(
   };
 }
 
-/** Leaders 3: records a rejection. Nothing is in flight to this follower anymore. */
+/** Stores a follower's lower nextIndex after a rejection, and forgets the entries in flight to it (Leaders 3). */
 export function lowerNextIndex(
   ctx: StepContext,
   leadership: LeaderVolatileState,

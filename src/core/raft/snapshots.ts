@@ -1,17 +1,17 @@
 import { updateFollowerLastContact } from './follower-contact.js';
 import { Log } from './log.js';
-import type { RaftInput, InstallSnapshot, ReplyInput } from './messages.js';
+import type { AppendEntries, InstallSnapshot, RaftInput, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
 import { advanceFollowerProgress, sendEntries } from './send-entries.js';
-import {
-  adoptNewerTerm,
-  adoptNewerReplyTerm,
-  checkReplyIsCurrent,
-  acceptLeader,
-} from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
+import {
+  acceptLeader,
+  adoptNewerReplyTerm,
+  adoptNewerTerm,
+  checkReplyIsCurrent,
+} from './term-and-role-changes.js';
 
-/** §7: replaces applied entries with the state that they produced. Each node does this on its own. */
+/** Replaces applied entries with the state that they produced (§7). Each node does this on its own. */
 export function compactLog(
   ctx: StepContext,
   { index, data }: Extract<RaftInput, { kind: 'compact' }>,
@@ -26,8 +26,9 @@ export function compactLog(
 }
 
 /**
- * §7: sends the snapshot to a follower that needs a deleted entry. Snapshots are large, so only a follower that has
- * just replied gets one. It gets another only if it still rejects a request from an election timeout later.
+ * Sends the snapshot to a follower that needs a deleted entry (§7). Snapshots are large, so only a follower that has
+ * just replied gets one. The snapshot is sent again only if the follower rejects a request that was sent at least an
+ * election timeout after it.
  */
 export function sendSnapshotIfNeeded(
   ctx: StepContext,
@@ -60,7 +61,7 @@ export function sendSnapshotIfNeeded(
   });
 }
 
-/** InstallSnapshot RPC, receiver (Figure 13). */
+/** Handles an InstallSnapshot RPC (Figure 13). */
 export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): void {
   const { term, leaderId: leader, ...snapshot } = request;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
@@ -102,7 +103,7 @@ export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): voi
   else ctx.emit({ ...fact, despite: keepsTail ? 'tail-kept' : 'tail-deleted' });
 }
 
-/** The reply at the leader: the follower now has everything that the snapshot covers. */
+/** Handles a reply to InstallSnapshot. The follower now has everything that the snapshot covers. */
 export function receiveSnapshotReply(
   ctx: StepContext,
   reply: ReplyInput<'/install_snapshot'>,
@@ -121,4 +122,15 @@ export function receiveSnapshotReply(
   advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
   sendEntries(ctx, [follower]);
   sendSnapshotIfNeeded(ctx, follower, sentAt);
+}
+
+/**
+ * Returns the part of a request that comes after the receiver's snapshot. The entries in a snapshot are committed, so
+ * they are known to match the leader's (§7).
+ */
+export function trimRequestToSnapshot(log: Log, request: AppendEntries): AppendEntries {
+  const { start } = log;
+  if (request.prevLogIndex >= start) return request;
+  const entries = request.entries.slice(start - request.prevLogIndex);
+  return { ...request, prevLogIndex: start, prevLogTerm: termAt(log, start), entries };
 }

@@ -51,33 +51,38 @@ export class StepContext {
     this.reads.push(read);
   }
 
-  /** The node, for changing it. The first call makes a copy, so a step that changes nothing returns the same node. */
+  /**
+   * Returns a node that the caller may change. The first call makes a copy, so a step that changes nothing returns the
+   * same node.
+   */
   editNode(): NodeDraft {
     if (this.node === this.#original) this.node = mutableCopyOfNode(this.#original);
     return this.node;
   }
 
-  /** Uses this step's random timeout (§5.2). */
+  /** Creates an election timer with this step's random timeout (§5.2). */
   newElectionTimer(): Timer {
     const { now, electionTimeout, heartbeatInterval } = this.time;
+    // [bug hook] Correct Raft uses `electionTimeout` as it is.
     const duration = this.rules.electionTimeout(electionTimeout, heartbeatInterval);
     return { deadline: now + duration, duration };
   }
 
-  /** Lasts for one heartbeat interval (§5.2). */
+  /** Creates a timer that lasts for one heartbeat interval (§5.2). */
   newHeartbeatTimer(): Timer {
     const { now, electionTimeout, heartbeatInterval } = this.time;
+    // [bug hook] Correct Raft uses `heartbeatInterval` as it is.
     const duration = this.rules.heartbeatInterval(heartbeatInterval, electionTimeout);
     return { deadline: now + duration, duration };
   }
 
-  /** The shortest and longest election timeout, by the node's own clock. */
+  /** Returns the shortest and longest election timeout, by the node's own clock. */
   electionTimeouts(): readonly [least: number, most: number] {
     const { electionTimeout, electionTimeouts = [electionTimeout, electionTimeout] } = this.time;
     return electionTimeouts;
   }
 
-  /** Gives a node without an election timer one, unless it cannot lead. */
+  /** Starts the election timer, unless it is already running or the node cannot become the leader. */
   startElectionTimer(): void {
     if (this.node.electionTimer !== null || !canLead(this.node, this.rules)) return;
     this.editNode().electionTimer = this.newElectionTimer();

@@ -1,34 +1,30 @@
-import { receiveAppendEntries } from './receive-append-entries.js';
-import { receiveAppendReply } from './receive-append-reply.js';
-import { receiveCommand, handleHeartbeatTimeout } from './leader.js';
+import { receiveVoteReply, retryVoteRequests, startElection } from './election.js';
+import { handleHeartbeatTimeout, receiveCommand } from './leader.js';
+import { continueTransfer, startTransfer } from './leadership-transfer.js';
 import {
-  continueMembershipChange,
   adoptLoggedConfiguration,
+  continueMembershipChange,
   startMembershipChange,
 } from './membership-change.js';
-import type { StepClockAndTimeouts, RaftInput, RaftRequest, ReplyInput } from './messages.js';
+import type { RaftInput, RaftRequest, ReplyInput, StepClockAndTimeouts } from './messages.js';
 import type { RaftNode } from './node.js';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
 import { receiveRead, resolveConfirmedReads } from './reads.js';
-import {
-  receiveRequestVote,
-  receiveVoteReply,
-  retryVoteRequests,
-  startElection,
-} from './election.js';
+import { receiveAppendEntries } from './receive-append-entries.js';
+import { receiveAppendReply } from './receive-append-reply.js';
+import { receiveRequestVote } from './receive-request-vote.js';
 import type { Rules } from './rules.js';
 import { sendEntriesUpTo } from './send-entries.js';
 import { compactLog, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
 import { StepContext, type StepResult } from './step-context.js';
 import { adoptNewerReplyTerm } from './term-and-role-changes.js';
 import { receiveTimeoutNow } from './timeout-now.js';
-import { continueTransfer, startTransfer } from './leadership-transfer.js';
 
 /**
- * Takes one node through one input. Pure: the node's driver sends `sends`, returns `reply` to the caller and reports
- * `facts`.
+ * Handles one input to one node, and returns the node's new state. The function is pure: its caller sends the requests
+ * in `sends`, delivers `reply` and records `facts`.
  *
- * Implements all of Figure 2 in the extended Raft paper: elections (§5.2, §5.4.1) and log replication (§5.3, §5.4.2).
+ * This is the entry point for all of Figure 2 in the extended Raft paper. README.md lists the function for each rule.
  */
 export function step(
   node: RaftNode,
@@ -38,7 +34,10 @@ export function step(
 ): StepResult {
   const ctx = new StepContext(node, time, rules);
   receiveInput(ctx, input);
+
+  // [capability: read-index, transfer, learners, joint-consensus, single-server]
   continuePendingWork(ctx, node);
+
   const { sends, reply, facts, reads } = ctx;
   return { node: ctx.node, sends, reply, facts, reads };
 }
@@ -53,10 +52,12 @@ function receiveInput(ctx: StepContext, input: RaftInput): void {
       return receiveRequest(ctx, input);
     case 'reply':
       return receiveReply(ctx, input);
-    case 'read':
-      return receiveRead(ctx, input);
     case 'send':
       return sendEntriesUpTo(ctx, input.to, input.upTo);
+
+    // [capability: read-index, transfer, snapshots, learners, joint-consensus, single-server]
+    case 'read':
+      return receiveRead(ctx, input);
     case 'transfer':
       return startTransfer(ctx, input.to);
     case 'compact':
@@ -66,13 +67,15 @@ function receiveInput(ctx: StepContext, input: RaftInput): void {
   }
 }
 
-/** Every node handles every RPC. Capabilities only decide who sends one. */
+/** Replies to an RPC (Followers 1). Every node handles every RPC; capabilities only decide which ones are sent. */
 function receiveRequest(ctx: StepContext, { path, body }: RaftRequest): void {
   switch (path) {
     case '/request_vote':
       return receiveRequestVote(ctx, body);
     case '/append_entries':
       return receiveAppendEntries(ctx, body);
+
+    // [capability: snapshots, pre-vote, transfer]
     case '/install_snapshot':
       return receiveSnapshot(ctx, body);
     case '/pre_vote':
@@ -85,9 +88,11 @@ function receiveRequest(ctx: StepContext, { path, body }: RaftRequest): void {
 function receiveReply(ctx: StepContext, reply: ReplyInput): void {
   switch (reply.path) {
     case '/request_vote':
-      return receiveVoteReply(ctx, reply.from, reply.request, reply.body);
+      return receiveVoteReply(ctx, reply);
     case '/append_entries':
       return receiveAppendReply(ctx, reply);
+
+    // [capability: snapshots, pre-vote, transfer]
     case '/install_snapshot':
       return receiveSnapshotReply(ctx, reply);
     case '/pre_vote':
@@ -97,16 +102,23 @@ function receiveReply(ctx: StepContext, reply: ReplyInput): void {
   }
 }
 
-/** Handles the node's timer. A leader has a heartbeat timer, all others have an election timer. */
+/** Handles the node's timer. A leader has a heartbeat timer, and the others have an election timer. */
 function handleTimeout(ctx: StepContext): void {
   const { leadership, electionTimer } = ctx.node;
-  if (leadership !== null) handleHeartbeatTimeout(ctx);
-  else if (electionTimer === null || electionTimer.deadline > ctx.time.now) retryVoteRequests(ctx);
-  else if (ctx.rules.usesPreVote()) startPreVote(ctx);
-  else startElection(ctx, 'timeout');
+  if (leadership !== null) return handleHeartbeatTimeout(ctx);
+
+  // If the election timer has not expired, the candidate's retry timer has.
+  if (electionTimer === null || electionTimer.deadline > ctx.time.now)
+    return retryVoteRequests(ctx);
+
+  // [capability: pre-vote]
+  if (ctx.rules.usesPreVote()) return startPreVote(ctx);
+
+  // Followers 2 and Candidates 4: start an election when the election timer expires.
+  startElection(ctx, 'timeout');
 }
 
-/** Any input can let a membership change, a read or a leadership transfer proceed. */
+/** Continues any membership change, read or leadership transfer that the input has unblocked. */
 function continuePendingWork(ctx: StepContext, before: RaftNode): void {
   const { leadership, log } = ctx.node;
   if (leadership === null) return adoptLoggedConfiguration(ctx, before);

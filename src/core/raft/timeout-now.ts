@@ -2,7 +2,7 @@ import type { TimeoutNow } from './messages.js';
 import { startElection } from './election.js';
 import type { StepContext } from './step-context.js';
 
-/** D§3.10, the receiver: starts an election at once, without a pre-vote, if it is a voter in the leader's term. */
+/** Handles a TimeoutNow RPC: a voter in the leader's term starts an election at once, without a pre-vote (D§3.10). */
 export function receiveTimeoutNow(ctx: StepContext, { term, leaderId }: TimeoutNow): void {
   const { node } = ctx;
   if (term === node.currentTerm && node.electionTimer !== null) startElection(ctx, 'transfer');

@@ -8,8 +8,13 @@ import { initialKnownState } from '../judge/known-trace-node-state.js';
 import { nodeSeenFact, neverReachedServer } from '../observed/unreachable-servers.js';
 import { applyObservedEvent } from '../observed/observed-event.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
-import { msSinceTimerReset } from '../../core/raft/election.js';
-import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
+import {
+  msSinceTimerReset,
+  mutableCopyOfNode,
+  type NodeId,
+  type RaftNode,
+  type Timer,
+} from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import {

@@ -15,7 +15,7 @@ import {
   otherVotersOf,
   tallyQuorum,
 } from '../../core/raft/quorum.js';
-import { whyNotCommittable } from '../../core/raft/rules.js';
+import { whyNotCommittable } from '../../core/raft/reports/commit.js';
 import type { TraceStep } from '../traces/trace.js';
 
 /**

@@ -1,7 +1,7 @@
 import type { RpcPath } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, nodesWithEntry, voterSetsOf } from '../../../core/raft/quorum.js';
-import { whyNotCommittable } from '../../../core/raft/rules.js';
+import { whyNotCommittable } from '../../../core/raft/reports/commit.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { rulesOf, findServer, type World } from '../../../core/simulation/world.js';

@@ -1,4 +1,4 @@
-import { trimRequestToSnapshot } from '../../../core/raft/receive-append-entries.js';
+import { trimRequestToSnapshot } from '../../../core/raft/snapshots.js';
 import {
   firstConflictIndex,
   FIGURE_2_RULES,
