@@ -110,28 +110,43 @@ export const CAPABILITY_CAUSE_FINDERS: {
   'catch-up-failed': (f, search) => [findCatchUpCause(f.node, search)],
 };
 
+/** The field in which a leader keeps its state for capabilities. */
+const CAPABILITY_STATE_FIELD = 'beyond';
+
 const capabilityStateOf = (node: RaftNode | undefined) => node?.leadership?.beyond;
 
 export function findTransferCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const since = capabilityStateOf(findServer(search.before, id)?.node)?.transfer?.since ?? NaN;
   const holds = (node: RaftNode) => capabilityStateOf(node)?.transfer?.since === since;
-  return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
+  return search.causeOfNodeState({
+    kind: 'transfer',
+    node: id,
+    holds,
+    field: CAPABILITY_STATE_FIELD,
+    atEvent: search.before.events,
+  });
 }
 
 const hasYielded = (node: RaftNode) => capabilityStateOf(node)?.hasYielded === true;
 
 function findTimeoutNowCause(id: NodeId, search: CauseSearcher): EventCause | null {
-  return search.causeOfNodeState('transfer', id, hasYielded, 'beyond', search.before.events);
+  return search.causeOfNodeState({
+    kind: 'transfer',
+    node: id,
+    holds: hasYielded,
+    field: CAPABILITY_STATE_FIELD,
+    atEvent: search.before.events,
+  });
 }
 
 function findCatchUpCause(id: NodeId, search: CauseSearcher): EventCause | null {
-  return search.causeOfNodeState(
-    'catch-up',
-    id,
-    (node) => capabilityStateOf(node)?.catchUp !== undefined,
-    'beyond',
-    search.before.events,
-  );
+  return search.causeOfNodeState({
+    kind: 'catch-up',
+    node: id,
+    holds: (node) => capabilityStateOf(node)?.catchUp !== undefined,
+    field: CAPABILITY_STATE_FIELD,
+    atEvent: search.before.events,
+  });
 }
 
 /** Finds the fact that made a leader continue a membership change by itself. */
@@ -152,7 +167,13 @@ function findContactCauses(
       .filter(([, at]) => isRelevant(at))
       .map(([follower, at]) => {
         const holds = (node: RaftNode) => capabilityStateOf(node)?.heardAt[follower] === at;
-        return search.causeOfNodeState(stateKind, id, holds, 'nextIndex', search.before.events);
+        return search.causeOfNodeState({
+          kind: stateKind,
+          node: id,
+          holds,
+          field: 'nextIndex',
+          atEvent: search.before.events,
+        });
       })
       // A late rejection also counts as contact, but has no fact to display.
       .filter((cause) => cause?.fact != null)
@@ -171,7 +192,13 @@ function findReadConfirmationCauses(
   const holds = (leader: RaftNode) =>
     capabilityStateOf(leader)?.reads.some(({ call }) => call === read.call) === true;
   return [
-    search.causeOfNodeState('read', node, holds, 'beyond', search.before.events),
+    search.causeOfNodeState({
+      kind: 'read',
+      node,
+      holds,
+      field: CAPABILITY_STATE_FIELD,
+      atEvent: search.before.events,
+    }),
     ...findContactCauses('contact', node, search, (at) => at >= read.askedAt),
   ];
 }
@@ -181,12 +208,12 @@ function findCommitIndexCause(
   index: number,
   search: CauseSearcher,
 ): EventCause | null {
-  return search.causeOfNodeState(
-    'commit',
+  return search.causeOfNodeState({
+    kind: 'commit',
     node,
-    ({ commitIndex }) => commitIndex >= index,
-    'commitIndex',
-  );
+    holds: ({ commitIndex }) => commitIndex >= index,
+    field: 'commitIndex',
+  });
 }
 
 /** The step that recorded a client's sequence number in a node's sessions. */

@@ -20,7 +20,12 @@ export function findVoteRejectionCause(
     case 'already-voted': {
       const hasVoted = ({ votedFor, currentTerm }: RaftNode) =>
         votedFor === f.votedFor && currentTerm === f.term;
-      return search.causeOfNodeState('vote-in-the-way', f.node, hasVoted, 'votedFor');
+      return search.causeOfNodeState({
+        kind: 'vote-in-the-way',
+        node: f.node,
+        holds: hasVoted,
+        field: 'votedFor',
+      });
     }
     case 'has-leader':
       return f.leader === f.node
@@ -44,7 +49,7 @@ function findLeaderContactCause(id: NodeId, search: CauseSearcher): EventCause |
   const heardAt = findServer(search.before, id)?.node.leaderHeardAt ?? null;
   if (heardAt === null) return null;
   const holds = ({ leaderHeardAt }: RaftNode) => leaderHeardAt === heardAt;
-  return search.causeOfNodeState('last-contact', id, holds, 'leaderHeardAt');
+  return search.causeOfNodeState({ kind: 'last-contact', node: id, holds, field: 'leaderHeardAt' });
 }
 
 /** The event that brought a node into a term. */
@@ -54,18 +59,18 @@ export function findTermCause(
   search: CauseSearcher,
 ): EventCause | null {
   const holds = ({ currentTerm }: RaftNode) => currentTerm === term;
-  return search.causeOfNodeState('term-in-the-way', node, holds, 'currentTerm');
+  return search.causeOfNodeState({ kind: 'term-in-the-way', node, holds, field: 'currentTerm' });
 }
 
 /** Finds the election of a node that was leader before this event. */
 export function findLeadershipCause(node: NodeId, search: CauseSearcher): EventCause | null {
-  return search.causeOfNodeState(
-    'leader',
+  return search.causeOfNodeState({
+    kind: 'leader',
     node,
-    ({ leadership }) => leadership !== null,
-    'leadership',
-    search.before.events,
-  );
+    holds: ({ leadership }) => leadership !== null,
+    field: 'leadership',
+    atEvent: search.before.events,
+  });
 }
 
 /** Finds the event in which a message's sender became leader. */
@@ -76,7 +81,13 @@ export function findSenderLeadershipCause(
 ): EventCause | null {
   const holds = ({ leadership, currentTerm }: RaftNode) =>
     leadership !== null && currentTerm === term;
-  return search.causeOfNodeState('leader', leader, holds, 'leadership', search.sendEvent);
+  return search.causeOfNodeState({
+    kind: 'leader',
+    node: leader,
+    holds,
+    field: 'leadership',
+    atEvent: search.sendEvent,
+  });
 }
 
 /**
@@ -96,7 +107,7 @@ export function findStoredEntryCause(
   const entryTerm = term ?? termOrNullAt(log, index);
   if (entryTerm === null) return findCompactionCause(node, index, search, at);
   const holds = (other: RaftNode) => hasEntryOrSnapshotAt(other.log, index, entryTerm);
-  return search.causeOfNodeState(stateKind, node, holds, 'log', at);
+  return search.causeOfNodeState({ kind: stateKind, node, holds, field: 'log', atEvent: at });
 }
 
 export function findCommitInSameEvent(node: NodeId, search: CauseSearcher): EventCause | null {
@@ -112,7 +123,13 @@ export function findConfigurationCause(id: NodeId, search: CauseSearcher): Event
   if (node?.log.configured == null) return null;
   const members = formatConfiguration(configurationOf(node));
   const holds = (other: RaftNode) => formatConfiguration(configurationOf(other)) === members;
-  return search.causeOfNodeState('configuration', id, holds, 'configuration', search.before.events);
+  return search.causeOfNodeState({
+    kind: 'configuration',
+    node: id,
+    holds,
+    field: 'configuration',
+    atEvent: search.before.events,
+  });
 }
 
 /** The step in which a snapshot replaced a node's entry. */
@@ -122,5 +139,11 @@ export function findCompactionCause(
   search: CauseSearcher,
   at = search.event,
 ): EventCause | null {
-  return search.causeOfNodeState('snapshot', node, ({ log }) => log.start >= index, 'snapshot', at);
+  return search.causeOfNodeState({
+    kind: 'snapshot',
+    node,
+    holds: ({ log }) => log.start >= index,
+    field: 'snapshot',
+    atEvent: at,
+  });
 }

@@ -59,6 +59,18 @@ export type CausalStateKind =
 
 type FactKind = Fact['kind'];
 
+/** Describes a state of a node whose cause is wanted. */
+interface NodeStateQuery {
+  readonly kind: CausalStateKind;
+  readonly node: NodeId;
+  /** Returns true while the node is in the state. */
+  readonly holds: (node: RaftNode) => boolean;
+  /** The field of the node that stores the state. */
+  readonly field: ExplainableField;
+  /** The event from which the search goes back. By default, it is the event that is being explained. */
+  readonly atEvent?: number;
+}
+
 /** Searches for the causes of one event: its message or timer, and the origin of the state that its rules read. */
 export class CauseSearcher {
   readonly history: BranchWorldCache;
@@ -97,25 +109,22 @@ export class CauseSearcher {
     return fact === undefined ? null : { event: this.event, fact, way: { by: 'state', stateKind } };
   }
 
-  /**
-   * Finds the event since which `holds` has been true for a node, searching back from event `at`. Returns null if it
-   * was true from the start, or is false at `at`. `field` is the part of the node's state that `holds` tests.
-   */
-  causeOfNodeState(
-    stateKind: CausalStateKind,
-    node: NodeId,
-    holds: (node: RaftNode) => boolean,
-    field: ExplainableField,
-    at = this.event,
-  ): EventCause | null {
+  /** Finds the event that put a node into a state. Returns null if the state existed from the start, or does not exist. */
+  causeOfNodeState({
+    kind,
+    node,
+    holds,
+    field,
+    atEvent = this.event,
+  }: NodeStateQuery): EventCause | null {
     return this.causeOfWorldState(
-      stateKind,
+      kind,
       (world) => {
         const server = findServer(world, node);
         return server !== undefined && holds(server.node);
       },
       (world) => findFactWithTrait(world, node, `sets ${field}`),
-      at,
+      atEvent,
     );
   }
 

@@ -114,7 +114,14 @@ const CAUSE_FINDERS: {
     const wasPreVote = f.reason === 'asked-already';
     const hasStoppedAsking = (node: RaftNode) =>
       node.candidacy?.term !== f.requestTerm || isPreCandidate(node) !== wasPreVote;
-    return [search.causeOfNodeState('election-over', f.node, hasStoppedAsking, 'leaderId')];
+    return [
+      search.causeOfNodeState({
+        kind: 'election-over',
+        node: f.node,
+        holds: hasStoppedAsking,
+        field: 'leaderId',
+      }),
+    ];
   },
   'message-lost': (f, search) => [findLossCause(f, search)],
   'message-held': (f, search) => [
@@ -138,7 +145,12 @@ function findCandidacyCause(
 ): EventCause | null {
   const isCandidate = (other: RaftNode) =>
     other.candidacy?.term === term && isPreCandidate(other) === (isPreVote === true);
-  return search.causeOfNodeState('candidacy', node, isCandidate, 'candidacy');
+  return search.causeOfNodeState({
+    kind: 'candidacy',
+    node,
+    holds: isCandidate,
+    field: 'candidacy',
+  });
 }
 
 /** Finds the events in which the candidate counted its earlier votes. */
@@ -153,7 +165,13 @@ function findVoteCauses(
     .map((voter) => {
       const hasVote = ({ candidacy }: RaftNode) =>
         candidacy?.term === term && candidacy.granted.includes(voter);
-      return search.causeOfNodeState(stateKind, node, hasVote, 'granted', search.before.events);
+      return search.causeOfNodeState({
+        kind: stateKind,
+        node,
+        holds: hasVote,
+        field: 'granted',
+        atEvent: search.before.events,
+      });
     });
 }
 
@@ -195,8 +213,13 @@ function findReplicaCauses(
       currentTerm === leader.currentTerm && (leadership?.matchIndex[follower] ?? 0) >= to;
     const isLast = last?.fact?.kind === 'append-acknowledged' && last.fact.follower === follower;
     return (
-      search.causeOfNodeState('copy', node, holds, 'matchIndex', search.before.events) ??
-      (isLast ? last : null)
+      search.causeOfNodeState({
+        kind: 'copy',
+        node,
+        holds,
+        field: 'matchIndex',
+        atEvent: search.before.events,
+      }) ?? (isLast ? last : null)
     );
   });
 }
@@ -210,7 +233,13 @@ function findLeaderCommitCause(
   const { from } = trigger.way.flight;
   if (from === node) return null;
   const holds = ({ commitIndex }: RaftNode) => commitIndex >= to;
-  return search.causeOfNodeState('commit', from, holds, 'commitIndex', search.sendEvent);
+  return search.causeOfNodeState({
+    kind: 'commit',
+    node: from,
+    holds,
+    field: 'commitIndex',
+    atEvent: search.sendEvent,
+  });
 }
 
 function findAppendRejectionCause(
@@ -235,7 +264,13 @@ function findNextIndexCause(
   if (f.reason === 'stale-term') return null;
   const holds = ({ leadership, currentTerm }: RaftNode) =>
     currentTerm === f.term && leadership?.nextIndex[f.node] === f.prevLogIndex + 1;
-  return search.causeOfNodeState('next-index', f.leader, holds, 'nextIndex', search.sendEvent);
+  return search.causeOfNodeState({
+    kind: 'next-index',
+    node: f.leader,
+    holds,
+    field: 'nextIndex',
+    atEvent: search.sendEvent,
+  });
 }
 
 // The network
