@@ -44,15 +44,22 @@ export function parseLogs(text: string): ParsedLogs {
     const line = text.slice(0, text.indexOf(entry)).split('\n').length;
     return { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
-  if (!('problem' in parsed)) return parsed;
-  // `x=1` is a command wherever it can be one. Otherwise, x may be a server.
+  return 'problem' in parsed ? (readWithVariablesAsNames(text) ?? parsed) : parsed;
+}
+
+/**
+ * Reads `x=1 1 2` as the log of a server named x. Returns null if the text has no such servers. This is only a fallback,
+ * because `x=3 1` is also a command followed by its term.
+ */
+function readWithVariablesAsNames(text: string): ParsedLogs | null {
   const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');
-  const named = withColons === text ? parsed : readText(withColons);
-  if ('problem' in named) return parsed;
-  const { names = [] } = named.question;
-  // If the first server has a name such as S1 or A, `x=1` is a stray command and not a server.
-  if (!/^[u-z]$/.test(names[0] ?? '')) return parsed;
-  return { ...named, notes: [...named.notes, { kind: 'read-as-servers', names }] };
+  if (withColons === text) return null;
+  const parsed = readText(withColons);
+  if ('problem' in parsed) return null;
+  const { names = [] } = parsed.question;
+  // Below servers such as S1 or A, `x=1` is a stray command.
+  if (!/^[u-z]$/.test(names[0] ?? '')) return null;
+  return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
 }
 
 function readText(text: string): ParsedLogs {
