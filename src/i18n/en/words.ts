@@ -155,8 +155,8 @@ export const en = {
     countedBy: (leader: string) => `Counted by ${leader}`,
     asVotes: (votes: number) => `as ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
     clockAt: (rate: string) => `Clock ${rate}`,
-    linkQuality: (range: string, percent: number) =>
-      percent === 0 ? range : `${range}, ${percent}% loss`,
+    linkQuality: (texts: readonly string[]) => texts.join(', '),
+    linkLoss: (percent: number) => `${percent}% loss`,
     countedTwice: 'Counted twice',
     groupInWords: (title: string, ids: readonly string[]) => `${title}: ${ids.join(', ')}`,
     groups: 'Groups of servers',

@@ -26,41 +26,43 @@ export function faultLabels(world: World, words: Words): readonly NoteLabel[] {
 }
 
 function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel | null {
-  const [there, back] = [describeQuality(world, a, b, words), describeQuality(world, b, a, words)];
-  if (there === '' && back === '') return null;
-  const directions =
-    there === back
-      ? [there]
-      : [there && `→ ${b}: ${there}`, back && `→ ${a}: ${back}`].filter(Boolean);
+  const [there, back] = [qualityTexts(world, a, b, words), qualityTexts(world, b, a, words)];
+  if (there.length + back.length === 0) return null;
+  const isSymmetric = there.join() === back.join();
+  const directions = [
+    { arrow: `→ ${b}`, texts: there },
+    { arrow: `→ ${a}`, texts: back },
+  ].filter(({ texts }) => texts.length > 0);
+  const labelled = isSymmetric
+    ? [there]
+    : directions.map(({ arrow, texts: [latency, ...loss] }) =>
+        [`${arrow}: ${latency}`].concat(loss),
+      );
+  const widest = labelled.map((texts) => words.stage.linkQuality(texts));
+  // The narrowest form of a symmetric link shows only its loss, or its latency if it loses nothing.
+  const narrowest = isSymmetric
+    ? there.slice(-1)
+    : directions.flatMap(({ arrow, texts }) => [arrow].concat(texts));
   const isCut = world.cuts.includes(linkName(a, b)) || world.cuts.includes(linkName(b, a));
-  const brokenAt = (separator: RegExp) => directions.flatMap((text) => text.split(separator));
-  const parts = brokenAt(/[,:] |，/);
-  // The shortest form shows only the loss, or the latency if there is no loss.
-  const shortest = there === back ? [parts.slice(-1)] : [];
   return {
     kind: 'link',
     owner: { at: isCut ? 'cut-link' : 'link', ids: [a, b] },
-    forms: [directions, brokenAt(/, |，/), parts, ...shortest].map((lines) =>
-      noteFormOf(lines.map(plainLine)),
-    ),
+    forms: [widest, labelled.flat(), narrowest].map((lines) => noteFormOf(lines.map(plainLine))),
     className: 'link-quality',
-    description: directions.join(' · '),
+    description: widest.join(' · '),
   };
 }
 
-/**
- * Describes the latency and loss of one direction of a link. Returns an empty string if it uses the network's settings.
- */
-function describeQuality(
+/** Returns the texts for one direction's latency and loss. Returns none if it uses the network's settings. */
+function qualityTexts(
   { oddities, settings }: World,
   from: NodeId,
   to: NodeId,
   { stage }: Words,
-): string {
+): readonly string[] {
   const override = oddities.links[linkName(from, to)];
-  if (override === undefined) return '';
-  return stage.linkQuality(
-    `${formatMsRange(override.latency ?? settings.latency)} ms`,
-    Math.round(100 * (override.loss ?? settings.loss)),
-  );
+  if (override === undefined) return [];
+  const latency = `${formatMsRange(override.latency ?? settings.latency)} ms`;
+  const percent = Math.round(100 * (override.loss ?? settings.loss));
+  return percent === 0 ? [latency] : [latency, stage.linkLoss(percent)];
 }
