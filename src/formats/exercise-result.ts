@@ -12,12 +12,12 @@ import type { LessonResult } from './lesson-result.js';
 /** Adds scores to an exercise result, computed from its logs: 1 for a solved task, and 0 otherwise. */
 export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>(
   result: Result,
-): Result & Pick<LessonResult, 'first' | 'right'> {
+): Result & Pick<LessonResult, 'firstAnswers' | 'correctAnswers'> {
   const tasks = result.exercise?.tasks ?? [];
   return {
     ...result,
-    first: tasks.map((task) => Number(isTaskSolved(task))),
-    right: tasks.map(() => 1),
+    firstAnswers: tasks.map((task) => Number(isTaskSolved(task))),
+    correctAnswers: tasks.map(() => 1),
   };
 }
 
@@ -27,11 +27,16 @@ export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>
  */
 export type LogsOwnership = 'own' | 'foreign' | 'unchecked';
 
-export function checkLogsOwnership({ who, version = '', exercise }: LessonResult): LogsOwnership {
+export function checkLogsOwnership({
+  studentName,
+  version: assignmentCode = '',
+  exercise,
+}: LessonResult): LogsOwnership {
   if (exercise === undefined || exercise.generator > LATEST_GENERATOR) return 'unchecked';
-  const assignment = parseAssignment(version);
+  // An exercise has no version of its own, so its result stores the assignment's code in that field.
+  const assignment = parseAssignment(assignmentCode);
   if (assignment === null) return 'foreign';
-  const expected = generateExercise(assignment, who);
+  const expected = generateExercise(assignment, studentName);
   return withoutAnswers(expected) === withoutAnswers(exercise.tasks) ? 'own' : 'foreign';
 }
 

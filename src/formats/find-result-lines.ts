@@ -14,7 +14,7 @@ export interface SubmittedResultLine {
   /** The parsed result, or null if the line is damaged or incomplete. */
   readonly result: LessonResult | null;
   /** The student's name, as far as it is legible. */
-  readonly who: string | null;
+  readonly studentName: string | null;
 }
 
 /** Characters that e-mail inserts into a line: line breaks, `>` for quoting, and `=` for soft breaks. */
@@ -32,7 +32,12 @@ export function findResultLines(text: string): readonly SubmittedResultLine[] {
     if (found.has(line)) continue;
     const result = parseResultLine(line);
     const at = text.slice(0, start).split('\n').length;
-    found.set(line, { line, at, result, who: result?.who ?? findStudentName(line) });
+    found.set(line, {
+      line,
+      at,
+      result,
+      studentName: result?.studentName ?? findStudentName(line),
+    });
   }
   return [...found.values()];
 }

@@ -22,13 +22,13 @@ import { decodeRunLink } from './run-link.js';
 export interface LessonResult {
   /** The stable name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
   readonly about: string;
-  readonly who: string;
+  readonly studentName: string;
   /** A code word from the teacher. It is empty except in results from earlier releases. */
   readonly word: string;
   /** The id of the first answer to each question, indexed by question id; null if there was none. */
-  readonly first: readonly (number | null)[];
+  readonly firstAnswers: readonly (number | null)[];
   /** The ids of the correct answers; null if no question has this id. */
-  readonly right: readonly (number | null)[];
+  readonly correctAnswers: readonly (number | null)[];
   readonly minutes: number;
   /** The run that solves a challenge, in the format of a link. */
   readonly run: string | null;
@@ -72,9 +72,9 @@ export const RESULT_LINE_PREFIX = 'R1.';
 
 /** Formats a result as a line with a prefix, the content, and a checksum against damage. */
 export function formatResultLine(result: LessonResult): string {
-  const { about, who, word, first, right, minutes, run } = result;
+  const { about, studentName, word, firstAnswers, correctAnswers, minutes, run } = result;
   const { at, version, answerTexts, title, wrote, restarts, exercise } = result;
-  const required = [about, who, word, first, right, minutes, run];
+  const required = [about, studentName, word, firstAnswers, correctAnswers, minutes, run];
   const optional = [at, version, answerTexts, title, wrote, restarts, exercise];
   const packed = JSON.stringify([
     ...required,
@@ -91,19 +91,20 @@ export function parseResultLine(line: string): LessonResult | null {
   try {
     const packed: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
     if (!Array.isArray(packed)) return null;
-    const [about, who, word, first, right, minutes, run, ...optional] = packed as unknown[];
+    const [about, studentName, word, firstAnswers, correctAnswers, minutes, run, ...optional] =
+      packed as unknown[];
     const [at, version, answerTexts, title, wrote, restarts, packedExercise] = optional;
     const isResult =
-      [about, who, word].every((one) => typeof one === 'string') &&
-      isNumberList(first) &&
-      isNumberList(right) &&
+      [about, studentName, word].every((one) => typeof one === 'string') &&
+      isNumberList(firstAnswers) &&
+      isNumberList(correctAnswers) &&
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     const exercise = tryValidate((ctx) => submittedExerciseValidator(packedExercise, '', ctx));
     const needsExercise = about === EXERCISE_RESULT_NAME || packedExercise !== undefined;
     if (!isResult || (needsExercise && !exercise.ok)) return null;
     return {
-      ...({ about, who, word, first, right, minutes, run } as LessonResult),
+      ...({ about, studentName, word, firstAnswers, correctAnswers, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),
       ...(typeof version === 'string' && { version }),
       ...(isAnswerList(answerTexts) && { answerTexts }),
@@ -118,10 +119,14 @@ export function parseResultLine(line: string): LessonResult | null {
 }
 
 /** Number of correct answers, and number of questions. */
-export function scoreLessonResult({ first, right }: Pick<LessonResult, 'first' | 'right'>) {
-  const questions = right.filter((one) => one !== null).length;
+export function scoreLessonResult({
+  firstAnswers,
+  correctAnswers,
+}: Pick<LessonResult, 'firstAnswers' | 'correctAnswers'>) {
+  const questions = correctAnswers.filter((one) => one !== null).length;
   return {
-    right: first.filter((chosen, i) => chosen !== null && chosen === right[i]).length,
+    right: firstAnswers.filter((chosen, i) => chosen !== null && chosen === correctAnswers[i])
+      .length,
     questions,
   };
 }

@@ -23,10 +23,10 @@ const resultWith = (
   generator: number = LATEST_GENERATOR,
 ): LessonResult => ({
   about: EXERCISE_RESULT_NAME,
-  who: 'Ann',
+  studentName: 'Ann',
   word: '',
-  first: [1, 1],
-  right: [1, 1],
+  firstAnswers: [1, 1],
+  correctAnswers: [1, 1],
   minutes: 3,
   run: null,
   version: CODE,
@@ -51,13 +51,13 @@ describe('the result of an exercise', () => {
   });
 
   it.each([
-    ['own', { who: ' ANN' }],
+    ['own', { studentName: ' ANN' }],
     [
       'own',
       { ...resultWith(generateExercise(parseAssignment(OLD_CODE)!, 'Ann'), 1), version: OLD_CODE },
     ],
     ['foreign', { version: OLD_CODE }],
-    ['foreign', { who: 'Bob' }],
+    ['foreign', { studentName: 'Bob' }],
     ['foreign', { version: 'elect.safe-5-1-aaaa-v2' }],
     ['foreign', { version: 'nonsense' }],
     ['foreign', resultWith(annsTasks.slice(1))],

@@ -19,10 +19,10 @@ const countSolutionSteps = async (result: LessonResult): Promise<number | null> 
 
 const result: LessonResult = {
   about: 'More than half',
-  who: '王小明',
+  studentName: '王小明',
   word: 'cs101',
-  first: [1, null, 0],
-  right: [1, 2, 0],
+  firstAnswers: [1, null, 0],
+  correctAnswers: [1, 2, 0],
   minutes: 7,
   run: null,
 };
@@ -61,7 +61,10 @@ describe('A result', () => {
   });
 
   it('is found once in an e-mail that wraps, quotes or repeats it', () => {
-    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
+    const [one, two] = [
+      formatResultLine(result),
+      formatResultLine({ ...result, studentName: 'Bo' }),
+    ];
     const wrapped = one.replaceAll(/(.{40})/g, '$1\n> ');
     const mail = `Dear Ms Lang,\n\nhere it is: ${wrapped}\nRegards, Ada\n\n${two} ${two}`;
     expect(findResultLines(mail).map(({ line }) => line)).toEqual([one, two]);
@@ -79,7 +82,10 @@ describe('A result', () => {
   });
 
   it('is found despite soft line breaks, and when two lines run together', () => {
-    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
+    const [one, two] = [
+      formatResultLine(result),
+      formatResultLine({ ...result, studentName: 'Bo' }),
+    ];
     const text = `${one.replaceAll(/(.{70})/g, '$1=\r\n')}\n${one.slice(0, 50)}${two}`;
     const intact = findResultLines(text).filter((found) => found.result !== null);
     expect(intact.map(({ line }) => line)).toEqual([one, two]);
@@ -87,25 +93,29 @@ describe('A result', () => {
 
   it('is reported with its line number and student when it is damaged', () => {
     const names = ['Ann Lee', '王小明', 'Zoë'];
-    const lines = names.map((who) => formatResultLine({ ...result, who, at: 1_800_000_000 }));
+    const lines = names.map((studentName) =>
+      formatResultLine({ ...result, studentName, at: 1_800_000_000 }),
+    );
     const damage: readonly ((line: string) => string)[] = [
       (line) => line.slice(6),
       (line) => line.slice(7),
       (line) => line.slice(0, -9),
       (line) => line.slice(0, 70) + line.slice(73),
     ];
-    for (const [i, who] of names.entries()) {
+    for (const [i, studentName] of names.entries()) {
       for (const change of damage) {
         const text = lines.map((line, j) => (i === j ? change(line) : line)).join('\n');
         const found = findResultLines(text);
         expect(found).toHaveLength(3);
-        expect(found[i]).toMatchObject({ at: i + 1, result: null, who });
+        expect(found[i]).toMatchObject({ at: i + 1, result: null, studentName });
         expect(found.filter((one) => one.result !== null)).toHaveLength(2);
       }
     }
     for (const [first, second] of damage.flatMap((a) => damage.map((b) => [a, b] as const))) {
       const neighbours = [first(lines[0]!), second(lines[1]!), first(lines[2]!)];
-      expect(findResultLines(neighbours.join('\n')).map(({ who }) => who)).toEqual(names);
+      expect(findResultLines(neighbours.join('\n')).map(({ studentName }) => studentName)).toEqual(
+        names,
+      );
     }
     const wrapped = lines.map((line) => line.slice(6).replaceAll(/.{50}/g, '$&\n> '));
     expect(findResultLines(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);

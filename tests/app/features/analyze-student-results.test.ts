@@ -28,10 +28,10 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const result: LessonResult = {
   about: 'Who is next?',
-  who: 'Ann Lee',
+  studentName: 'Ann Lee',
   word: 'cs101',
-  first: [1, null],
-  right: [1, 0],
+  firstAnswers: [1, null],
+  correctAnswers: [1, 0],
   minutes: 3,
   run: null,
 };
@@ -41,16 +41,27 @@ const submissionWith = (
 ): CheckedSubmission => ({
   line: JSON.stringify(changes),
   at: 1,
-  who: null,
+  studentName: null,
   result: { ...result, ...changes },
   solution: task === null ? null : { steps: 1, task },
 });
 
 it('Only the latest attempt of each student counts, ignoring case and spacing in names', () => {
-  const all = [{ at: 20 }, { who: 'ann  lee ', at: 10 }, {}, { who: 'Bo' }, { word: 'cs102' }];
+  const all = [
+    { at: 20 },
+    { studentName: 'ann  lee ', at: 10 },
+    {},
+    { studentName: 'Bo' },
+    { word: 'cs102' },
+  ];
   const latest = latestSubmissions(all.map((one) => submissionWith(one)));
   expect(
-    latest.map(({ result: { who, word, at }, attempts }) => [who, word, at, attempts]),
+    latest.map(({ result: { studentName, word, at }, attempts }) => [
+      studentName,
+      word,
+      at,
+      attempts,
+    ]),
   ).toEqual([
     ['Ann Lee', 'cs101', 20, 3],
     ['Bo', 'cs101', undefined, 1],
@@ -88,8 +99,8 @@ it('Answers use the texts in the result line, and fall back to numbers when it h
 it('The spreadsheet has all answers, and then the correct answer and the score for each choice', () => {
   const { check } = enLessonUi;
   const changes: Partial<LessonResult>[] = [
-    { first: [1, 2], wrote: [['Why?', 'Because']] },
-    { about: 'Other', first: [0], right: [0] },
+    { firstAnswers: [1, 2], wrote: [['Why?', 'Because']] },
+    { about: 'Other', firstAnswers: [0], correctAnswers: [0] },
   ];
   const rows = changes.map((one) => ({
     title: 'T',
@@ -121,14 +132,18 @@ it('A run is flagged when its task differs from the original or from the most co
 });
 
 /** A student who waits before acting, and then lets the run play on. Both times are in ms. */
-async function solvedBy(who: string, waitMs: number, playMs: number): Promise<CheckedSubmission> {
+async function solvedBy(
+  studentName: string,
+  waitMs: number,
+  playMs: number,
+): Promise<CheckedSubmission> {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openRunDocument(raftarium, customChallenge());
   raftarium.seekBy(waitMs);
   raftarium.dispatch({ do: 'time-out', node: 'S2' });
   raftarium.seekBy(playMs);
   const line = submissionWith({
-    who,
+    studentName,
     about: 'A new leader',
     run: await encodeRunLink(toRunDocument(raftarium)),
   });
@@ -158,17 +173,19 @@ it('Students with the same actions are flagged wherever they paused, unless they
 
 it('Results are grouped by assignment and version, and sorted by name', () => {
   const changes = [
-    { who: 'Zoe' },
+    { studentName: 'Zoe' },
     { about: 'Other' },
-    { who: 'Émile' },
-    { who: 'Zu', version: '2' },
-    { who: 'bo' },
+    { studentName: 'Émile' },
+    { studentName: 'Zu', version: '2' },
+    { studentName: 'bo' },
   ];
   const rows = changes.map((one) => ({
     ...submissionWith(one),
     heading: one.about ?? result.about,
   }));
-  const names = groupByAssignment(rows, 'en').map((one) => one.rows.map((row) => row.result.who));
+  const names = groupByAssignment(rows, 'en').map((one) =>
+    one.rows.map((row) => row.result.studentName),
+  );
   expect(names).toEqual([['Ann Lee'], ['bo', 'Émile', 'Zoe'], ['Zu']]);
 });
 
@@ -188,7 +205,7 @@ it('A damaged line is matched with its intact copy, but never with another stude
     findResultLines(text).some((one) => findIntactCopy(one, intact) !== undefined);
   for (const text of [line.slice(0, -15), line.slice(10), line.slice(0, 50) + line.slice(53)])
     expect(hasCopy(text)).toBe(true);
-  for (const change of [{ who: 'Ann Leeds' }, { about: 'Other' }]) {
+  for (const change of [{ studentName: 'Ann Leeds' }, { about: 'Other' }]) {
     const other = formatResultLine({ ...result, ...change });
     for (let cut = 1; cut < other.length; cut++)
       expect([other.slice(0, cut), other.slice(cut)].filter(hasCopy)).toEqual([]);
@@ -197,7 +214,11 @@ it('A damaged line is matched with its intact copy, but never with another stude
 
 it('The correct answer to a custom question gets its text from a student who chose it', () => {
   const rows = ['S1', 'S2'].map((text, id) => {
-    const one = submissionWith({ first: [id], right: [1], answerTexts: [['Who?', text]] });
+    const one = submissionWith({
+      firstAnswers: [id],
+      correctAnswers: [1],
+      answerTexts: [['Who?', text]],
+    });
     return { ...one, answers: describeAnswers(one.result, undefined, String, enLessonUi.check) };
   });
   expect(withCorrectAnswerTexts(rows)[0]?.answers).toMatchObject([

@@ -144,7 +144,7 @@ describe('Progress saved by the first release', () => {
         answer: String,
       });
       const answered = listLessonQuestions(before).flatMap(({ answers }, id) => {
-        const answerId = result.first[id];
+        const answerId = result.firstAnswers[id];
         return answerId == null ? [] : [english(answers[answerId]!.say)];
       });
       expect(described.flatMap(({ answer }) => answer ?? [])).toEqual(answered);
@@ -205,7 +205,12 @@ describe('A built-in lesson that was rewritten', () => {
     const question = listLessonQuestions(subject.lesson!)[0]!;
     page.saveLessonAnswer(subject, question.step, 0);
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
-    const result = { ...buildLessonResult(subject, english), who: 'Ada', word: '', run: null };
+    const result = {
+      ...buildLessonResult(subject, english),
+      studentName: 'Ada',
+      word: '',
+      run: null,
+    };
     const latest = parseResultLine(formatResultLine(result))!;
     expect(latest.version).toBe('new');
     expect(describeResult(latest)[0]?.answer).toBe(english(question.answers[0]!.say));
@@ -230,7 +235,14 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
     const page = await loadPageWith('{}');
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
     const { version: _, ...unversioned } = buildLessonResult(subject, english);
-    const old = { ...unversioned, about, first: [1, 1, 1, 1], who: 'Ada', word: '', run: null };
+    const old = {
+      ...unversioned,
+      about,
+      firstAnswers: [1, 1, 1, 1],
+      studentName: 'Ada',
+      word: '',
+      run: null,
+    };
     const described = page.describeAnswers(old, subject, english, {
       question: String,
       answer: String,
@@ -253,8 +265,16 @@ describe.each([
 
   it('shows an earlier result with its original answer and score', async () => {
     const page = await loadPageWith('{}');
-    const right = Array.from({ length: id + 1 }, (_, i) => (i === id ? key : null));
-    const old = { about: name, first: right, right, minutes: 5, who: 'Ada', word: '', run: null };
+    const correctAnswers = Array.from({ length: id + 1 }, (_, i) => (i === id ? key : null));
+    const old = {
+      about: name,
+      firstAnswers: correctAnswers,
+      correctAnswers,
+      minutes: 5,
+      studentName: 'Ada',
+      word: '',
+      run: null,
+    };
     const described = page.describeAnswers(old, subject, english, {
       question: String,
       answer: String,
@@ -286,7 +306,7 @@ describe('A learner who starts over', () => {
       return parseResultLine(
         formatResultLine({
           ...buildLessonResult(subject, english),
-          who: 'Ada',
+          studentName: 'Ada',
           word: '',
           run: null,
         }),

@@ -49,7 +49,7 @@ export function latestSubmissions(
 ): readonly LatestSubmission[] {
   const byStudent = group(submissions, ({ result }) =>
     JSON.stringify([
-      normalizeName(result.who),
+      normalizeName(result.studentName),
       normalizeName(result.word),
       assignmentKeyOf(result),
     ]),
@@ -69,7 +69,7 @@ export function findStudentWithSameRun(
   { result, solution }: CheckedSubmission,
   submissions: readonly CheckedSubmission[],
 ): string | null {
-  const { about, who, run } = result;
+  const { about, studentName, run } = result;
   if (run === null) return null;
   const moves = solution?.moves;
   const hasSameRun = (other: CheckedSubmission) =>
@@ -78,9 +78,9 @@ export function findStudentWithSameRun(
     (other) =>
       other.result.about === about &&
       hasSameRun(other) &&
-      normalizeName(other.result.who) !== normalizeName(who),
+      normalizeName(other.result.studentName) !== normalizeName(studentName),
   );
-  return duplicate?.result.who ?? null;
+  return duplicate?.result.studentName ?? null;
 }
 
 /** A question and a student's answer, as text. */
@@ -118,7 +118,7 @@ const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
 
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
-  { about, first, right, version, answerTexts, wrote = [] }: LessonResult,
+  { about, firstAnswers, correctAnswers, version, answerTexts, wrote = [] }: LessonResult,
   subject: RunSubject | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
@@ -126,8 +126,8 @@ export function describeAnswers(
   const questions: readonly QuestionTexts[] =
     EARLIER_QUESTIONS.get(lessonVersionKey(stableLessonName(about), version)) ??
     (subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson));
-  const choices = right.flatMap((correct, id) => {
-    const given = first[id] ?? null;
+  const choices = correctAnswers.flatMap((correct, id) => {
+    const given = firstAnswers[id] ?? null;
     if (correct === null && given === null) return [];
     const lessonQuestion = questions.find((one) => one.id === id);
     const [submittedQuestion, submittedAnswer] = answerTexts?.[id] ?? [];

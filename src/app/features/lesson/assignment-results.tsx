@@ -100,7 +100,7 @@ function StudentRow({
   const words = useLessonWords().check;
   const language = useAppState((state) => state.preferences.language);
   const { result, solution, answers, note, attempts } = row;
-  const { who, word, at, run, minutes } = result;
+  const { studentName, word, at, run, minutes } = result;
   const { right, questions } = scoreLessonResult(result);
   const steps = solution?.steps ?? null;
   const stepCount = steps === null ? null : words.steps(steps);
@@ -109,9 +109,9 @@ function StudentRow({
     <tr>
       <td>
         {answers.length > 0 ? (
-          <AnswerList who={who} answers={answers} />
+          <AnswerList studentName={studentName} answers={answers} />
         ) : (
-          <span translate="no">{who}</span>
+          <span translate="no">{studentName}</span>
         )}
       </td>
       {hasCodeWord && <td translate="no">{word}</td>}
@@ -129,18 +129,18 @@ function StudentRow({
  * Shows a student's name, which expands to list each question with the chosen answer, its score and the correct answer.
  */
 function AnswerList({
-  who,
+  studentName,
   answers,
 }: {
-  readonly who: string;
+  readonly studentName: string;
   readonly answers: readonly DescribedAnswer[];
 }) {
   const words = useLessonWords();
   const { openLogs } = useCatalogWords(logExerciseWords).check;
   return (
     <details>
-      <summary translate="no" aria-label={words.check.answers(who)}>
-        {who}
+      <summary translate="no" aria-label={words.check.answers(studentName)}>
+        {studentName}
       </summary>
       <ol>
         {answers.map(({ key, question, answer, correctAnswer, isRight, logs }) => (

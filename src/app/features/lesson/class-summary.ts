@@ -18,7 +18,9 @@ export function groupByAssignment<
   Row extends { readonly heading: string; readonly result: LessonResult },
 >(rows: readonly Row[], language: string): readonly AssignmentGroup<Row>[] {
   const collator = new Intl.Collator(language, { numeric: true });
-  const byName = rows.toSorted((a, b) => collator.compare(a.result.who, b.result.who));
+  const byName = rows.toSorted((a, b) =>
+    collator.compare(a.result.studentName, b.result.studentName),
+  );
   return [...group(byName, ({ result }) => assignmentKeyOf(result))]
     .map(([key, members]) => ({ key, heading: members[0]?.heading ?? '', rows: members }))
     .toSorted((a, b) => collator.compare(a.heading, b.heading));
@@ -53,12 +55,12 @@ const countTexts = (texts: readonly string[]): [string, number][] =>
  * whole damaged line. That beginning must include the name, because all results for a lesson begin alike.
  */
 export function findIntactCopy(
-  { line: damaged, who }: SubmittedResultLine,
+  { line: damaged, studentName }: SubmittedResultLine,
   submissions: readonly CheckedSubmission[],
 ): CheckedSubmission | undefined {
   return submissions.find(({ line, result }) => {
     if (damaged.endsWith(line.slice(line.lastIndexOf('.')))) return true;
-    return who === result.who && line.startsWith(damaged);
+    return studentName === result.studentName && line.startsWith(damaged);
   });
 }
 

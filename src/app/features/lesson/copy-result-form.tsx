@@ -10,7 +10,7 @@ import { useDraft } from '../../ui/use-draft.js';
 import { useLessonWords } from './words.js';
 
 interface Props {
-  readonly result: Omit<LessonResult, 'who' | 'word'>;
+  readonly result: Omit<LessonResult, 'studentName' | 'word'>;
   /** The student's name, or undefined if the form has to ask for it. */
   readonly student: string | undefined;
 }
@@ -27,8 +27,8 @@ export function CopyResultForm({ result, student }: Props): Markup {
   const [copiedLine, setCopiedLine] = useState<string | null>(null);
   const [isCopyBlocked, setCopyBlocked] = useState(false);
   const lineField = useRef<HTMLInputElement>(null);
-  const who = (student ?? typedName).trim();
-  const line = formatResultLine({ ...result, at, who, word: '' });
+  const studentName = (student ?? typedName).trim();
+  const line = formatResultLine({ ...result, at, studentName, word: '' });
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(line);
@@ -55,14 +55,14 @@ export function CopyResultForm({ result, student }: Props): Markup {
       <button
         type="submit"
         className="primary"
-        disabled={who === ''}
+        disabled={studentName === ''}
         // If the name field lost the focus, the layout would change and move the button during the click.
         onMouseDown={(event) => event.preventDefault()}
       >
         <Copy size={16} /> {words.copy}
       </button>
       {isCopyBlocked && <p role="alert">{byHand}</p>}
-      {who !== '' && (
+      {studentName !== '' && (
         <input
           className="code-field"
           ref={lineField}

@@ -13,7 +13,7 @@ import type { DescribedAnswer } from './analyze-student-results.js';
  * student.
  */
 export function describeExerciseAnswers(
-  { about, version, first, exercise }: LessonResult,
+  { about, version, firstAnswers, exercise }: LessonResult,
   words: LogExerciseWords,
 ): readonly DescribedAnswer[] {
   const formatOptions = (options: readonly string[]) =>
@@ -27,7 +27,7 @@ export function describeExerciseAnswers(
       question: words.numbered(i + 1, question),
       answer: words.check.answer(formatOptions(task.ticked), logs),
       correctAnswer: formatOptions(correctOptions(task) ?? []),
-      isRight: first[i] === 1,
+      isRight: firstAnswers[i] === 1,
       topics: topics.map((topic) => `${question} ${topic}`),
       logs: questionOfTask(task),
     };

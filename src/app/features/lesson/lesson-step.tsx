@@ -83,7 +83,7 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
   const result = buildLessonResult(subject, useLocalizer());
   const { right, questions } = scoreLessonResult(result);
   const isSingleQuestion = subject.lesson?.test === false && countLessonSteps(subject.lesson) === 1;
-  const hasAnswered = result.first.some((answer) => answer !== null);
+  const hasAnswered = result.firstAnswers.some((answer) => answer !== null);
   const score = useAnnouncedRef<HTMLParagraphElement>();
   useEffect(() => saveResultSeen(subject), [subject]);
   return (

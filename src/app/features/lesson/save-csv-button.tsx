@@ -36,14 +36,14 @@ function toSpreadsheetRows(
   const columns = answerColumns(rows, words);
   const lines = rows.map(
     ({ result, solution, title, answers, note, attempts }): readonly CsvCell[] => {
-      const { who, word, minutes, run, at, restarts = 0 } = result;
+      const { studentName, word, minutes, run, at, restarts = 0 } = result;
       const { right, questions: count } = scoreLessonResult(result);
       const scoreCells =
         run === null ? [right, count, null] : [null, null, solution?.steps ?? null];
       const date = at === undefined ? null : new Date(at * 1000);
       const cells = columns.map(({ cellOf }) => cellOf(answers));
       const tries = [attempts, run === null ? restarts : null];
-      return [who, word, title, ...scoreCells, minutes, note, date, ...tries, ...cells];
+      return [studentName, word, title, ...scoreCells, minutes, note, date, ...tries, ...cells];
     },
   );
   return [[...words.saved, ...columns.map(({ heading }) => heading)], ...lines];

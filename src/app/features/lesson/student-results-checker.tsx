@@ -50,10 +50,10 @@ export function StudentResultsChecker() {
         {damaged.map((one) => {
           const intact = findIntactCopy(one, submissions);
           return intact === undefined ? (
-            <p key={one.line}>{words.damaged(one.at, one.who, one.line.slice(0, 12))}</p>
+            <p key={one.line}>{words.damaged(one.at, one.studentName, one.line.slice(0, 12))}</p>
           ) : (
             <p key={one.line} className="note">
-              {words.damagedCopy(one.at, intact.result.who, intact.at)}
+              {words.damagedCopy(one.at, intact.result.studentName, intact.at)}
             </p>
           );
         })}

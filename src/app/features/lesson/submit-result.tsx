@@ -32,25 +32,25 @@ const MAX_FREE_TEXT_LENGTH = 500;
 export function buildLessonResult(
   subject: RunSubject,
   localize: (wording: LocalizedText) => string,
-): Omit<LessonResult, 'who' | 'word' | 'run' | 'at'> {
+): Omit<LessonResult, 'studentName' | 'word' | 'run' | 'at'> {
   const { began, wrote = {}, restarts } = loadLessonProgress(subject);
-  const first: (number | null)[] = [];
-  const right: (number | null)[] = [];
+  const firstAnswers: (number | null)[] = [];
+  const correctAnswers: (number | null)[] = [];
   const texts: (QuestionAndAnswer | null)[] = [];
   const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
   for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(subject)) {
-    first[id] = answerId;
+    firstAnswers[id] = answerId;
     // If several answers are marked as correct, each of them counts.
     const correct = answers.filter((one) => one.right).map((one) => one.id);
-    right[id] = correct.find((one) => one === answerId) ?? correct[0] ?? null;
+    correctAnswers[id] = correct.find((one) => one === answerId) ?? correct[0] ?? null;
     texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
   }
   const about = lessonIdOf(subject);
   return {
     about,
     // Questions that no longer exist leave a gap.
-    first: Array.from(first, (one) => one ?? null),
-    right: Array.from(right, (one) => one ?? null),
+    firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
+    correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     minutes: Math.ceil((Date.now() - began) / 60_000),
     ...(restarts !== undefined && { restarts }),
     ...(subject.version !== undefined && { version: subject.version }),
@@ -91,7 +91,7 @@ export function SubmitResultForm({
   student,
   isFolded = false,
 }: {
-  readonly result: Omit<LessonResult, 'who' | 'word'>;
+  readonly result: Omit<LessonResult, 'studentName' | 'word'>;
   /** The name, if the result depends on it. The form then does not ask for one. */
   readonly student?: string;
   /** Keeps the form closed at first, even for a teacher's own lesson. */
@@ -143,7 +143,7 @@ export function SubmitChallengeForm({
   }, [raftarium]);
   if (run === undefined) return null;
   if (run === null) return <p className="note">{words.tooLong}</p>;
-  const result = { about, first: [], right: [], minutes: 0, run };
+  const result = { about, firstAnswers: [], correctAnswers: [], minutes: 0, run };
   return (
     <>
       {steps === 0 && <p className="note">{tooEasy}</p>}
