@@ -54,7 +54,7 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
       value={{ raftarium, frames, announcer: createAnnouncer(), root: undefined as never }}
     >
       <RequestInputProvider>
-        <div className="page">
+        <div className="page" data-actions-in-bar>
           <TopBar />
           <main className="regions">
             {kind === 'first' && (

@@ -32,6 +32,10 @@ export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
   return showsPrediction || showsCauses(state) ? 'explanation' : 'full';
 }
 
+/** Returns true if a phone in landscape moves the actions into the top bar. A lesson keeps them below its card. */
+export const canMoveActionsToBar = (state: AppState, isRecorded: boolean): boolean =>
+  !pageLayoutOf(state, isRecorded).startsWith('lesson');
+
 function lessonLayoutOf(state: AppState): PageLayout {
   const step = currentLessonStep(state) ?? {};
   if (state.subject?.lesson?.test === true || step.points !== undefined) return 'lesson-card';
