@@ -323,7 +323,7 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       ]);
       expect(box).toEqual([0, 0]);
       await page.locator('.evidence button').last().click();
-      await page.locator('.sentence .primary').first().click();
+      await page.locator('.headline-bar .primary').first().click();
       await expect(page.locator('.by-broken')).toHaveCount(0);
       await expectNoAxeViolations(page, 'the rerun');
     });

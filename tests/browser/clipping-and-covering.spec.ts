@@ -6,7 +6,7 @@ import { findClipped, gapTo } from './support/hidden-parts.js';
 
 const CONTROLS =
   ':is(.bar, .acts, .transport) :is(button:not(.skip, .timeline *), select, code), .mode-name';
-const ALWAYS_FREE = ['.sentence', '.transport > .buttons'];
+const ALWAYS_FREE = ['.headline-bar', '.transport > .buttons'];
 
 async function expectUncovered(popup: Locator, parts: readonly string[]): Promise<void> {
   await expect(popup).toBeInViewport({ ratio: 0.99 });

@@ -37,7 +37,9 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
     await expect(page.getByLabel(about.write)).toHaveValue(`etcdctl put x 5 --endpoints=${client}`);
     await expectNoAxeViolations(page, 'about etcd');
     const [simulated] = await Promise.all([page.waitForEvent('popup'), press(about.again)]);
-    await expect(simulated.locator('.sentence')).toContainText(about.againWatch(about.sameLeaders));
+    await expect(simulated.locator('.headline-bar')).toContainText(
+      about.againWatch(about.sameLeaders),
+    );
     await simulated.close();
     await expect(page.getByRole('button', { name: bar.etcd(version) })).toBeVisible();
     await page.getByRole('tab', { name: words.page.logView.names.values }).click();

@@ -14,7 +14,7 @@ test('Interactive names change neither the headline’s accessible name nor its 
   await expect(app.headline.locator('.object-name')).toHaveText(['S5', 'x = 3']);
   const text = (await app.headline.textContent()) ?? '';
   await expect(page.getByRole('heading', { name: text, exact: true })).toBeVisible();
-  await expectNoAxeViolations(page, 'the headline', '.sentence');
+  await expectNoAxeViolations(page, 'the headline', '.headline-bar');
   const { height } = await boundingBoxOf(app.headline);
   await app.headline.evaluate((heading, plain) => (heading.textContent = plain), text);
   expect((await boundingBoxOf(app.headline)).height).toBeCloseTo(height, 0);

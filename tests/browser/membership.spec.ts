@@ -136,7 +136,7 @@ test('A challenge that violates several properties explains the one in the headl
     await app.advance(35);
   }
   const violated = violatedAt(properties['election-safety']);
-  await expect(app.page.locator('.sentence')).toContainText(violated);
+  await expect(app.page.locator('.headline-bar')).toContainText(violated);
   await press(app, words.page.headline.ask);
   await expect(app.page.locator('.violated')).toContainText(violated);
   await expect(app.page.locator('.evidence .wrong')).toHaveText([/S1/]);

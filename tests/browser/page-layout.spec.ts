@@ -219,7 +219,7 @@ function findMisplacedRegions(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     // The actions can stand in the top bar, between its parts.
     const names =
-      '.brand .to-lessons .bar-end .bar .sentence .main-view .acts .log-view .details-panel .transport'.split(
+      '.brand .to-lessons .bar-end .bar .headline-bar .main-view .acts .log-view .details-panel .transport'.split(
         ' ',
       );
     const regions = names.flatMap((name) => {

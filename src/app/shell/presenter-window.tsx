@@ -163,7 +163,7 @@ function NowAndNext() {
   }
   if (tool === 'partition')
     return (
-      <header className="now-and-next sentence">
+      <header className="now-and-next headline-bar">
         <PartitionHeadline />
       </header>
     );

@@ -98,7 +98,7 @@ function placeMenu(menu: HTMLElement, button: HTMLElement): void {
 function highestTopOf(menu: HTMLElement): number {
   const page = menu.ownerDocument;
   const headline = page
-    .querySelector('main:not([inert]) > .sentence, .sheet header:has(h1)')
+    .querySelector('main:not([inert]) > .headline-bar, .sheet header:has(h1)')
     ?.getBoundingClientRect();
   if (headline === undefined || menu.offsetWidth < headline.width / 2) return 0;
   const room = page.documentElement.clientHeight - headline.bottom - 2 * GAP;

@@ -15,7 +15,7 @@ const MAX_STEPS = 400;
 /** Regions whose text a test can wait for. Only the first match is read. */
 const TEXT_SELECTORS = {
   headline: 'h1',
-  sentence: '.sentence',
+  sentence: '.headline-bar',
   clients: '.stage .in-words',
   cluster: '.stage',
 } as const;

@@ -236,7 +236,7 @@ const tourViolation: Tour = async (app, check) => {
   await app.advance(REPLICATED_MS);
   await page.locator('.by-broken').waitFor();
   await check('a violation', 'body');
-  await page.locator('.sentence .primary').click();
+  await page.locator('.headline-bar .primary').click();
   await expect(page.locator('.by-broken')).toHaveCount(0);
   await page.evaluate('raftarium.pause()');
   await check('the repaired run, on a branch', 'body');

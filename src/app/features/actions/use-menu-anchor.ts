@@ -17,7 +17,7 @@ const OBSTACLE_SELECTOR =
 
 /** The parts of the page that a menu should not cover, most important first. */
 const KEPT_FREE_SELECTORS = [
-  '.regions > .sentence',
+  '.regions > .headline-bar',
   '.page > .bar',
   '.transport > .buttons',
   '.transport',

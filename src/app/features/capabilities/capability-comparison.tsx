@@ -32,7 +32,7 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
   }, [runs, raftarium, results]);
   return (
     <div className="comparison" role="main">
-      <div className="sentence">
+      <div className="headline-bar">
         <HeadlineText title={words.headline(words.names[name])} why={setup} isAnnounced />
       </div>
       <section className="difference" aria-label={words.twice} ref={results} tabIndex={-1}>

@@ -55,7 +55,7 @@ export function PictureContent({
     >
       {note !== '' && <p className="note-on-picture">{note}</p>}
       {subject === 'all' && (
-        <section className="sentence">
+        <section className="headline-bar">
           <PictureHeadline />
           <FastForwardNote />
         </section>

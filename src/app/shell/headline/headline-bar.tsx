@@ -28,23 +28,23 @@ const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
  */
 export function HeadlineBar() {
   const { label } = useWords().headline;
-  const name = useAppState(chooseHeadlineKind);
+  const kind = useAppState(chooseHeadlineKind);
   const followsScenario =
     useAppState(({ subject }) => subject?.outline !== undefined) &&
-    ['description', 'stop', 'run'].includes(name);
+    ['description', 'stop', 'run'].includes(kind);
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();
   const sender = useAppState((state) =>
-    name === 'run' ? senderOfDropOffer(state, isRecorded) : null,
+    kind === 'run' ? senderOfDropOffer(state, isRecorded) : null,
   );
   return (
     <section
-      className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`}
+      className={`headline-bar by-${kind === 'stop' && isBroken ? 'broken' : kind}`}
       aria-label={label}
     >
-      <Suspense fallback={WRITTEN_KINDS.has(name) ? null : <CurrentEventHeadline />}>
-        <HeadlineOfKind name={name} />
+      <Suspense fallback={WRITTEN_KINDS.has(kind) ? null : <CurrentEventHeadline />}>
+        <HeadlineOfKind kind={kind} />
       </Suspense>
       <FastForwardNote />
       {sender !== null && <DropMessagesButton sender={sender} />}

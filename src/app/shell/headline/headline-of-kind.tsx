@@ -39,8 +39,8 @@ const HEADLINE_COMPONENTS = {
 };
 
 /** Shows the headline of the given kind. In a recorded run, a wrong step comes before the run's own headline. */
-export function HeadlineOfKind({ name }: { readonly name: HeadlineKind }) {
-  const Component = HEADLINE_COMPONENTS[name];
-  const mayShowWrongStep = useIsRecorded() && (name === 'run' || name === 'broken');
+export function HeadlineOfKind({ kind }: { readonly kind: HeadlineKind }) {
+  const Component = HEADLINE_COMPONENTS[kind];
+  const mayShowWrongStep = useIsRecorded() && (kind === 'run' || kind === 'broken');
   return mayShowWrongStep ? <WrongStepHeadline otherwise={<Component />} /> : <Component />;
 }
