@@ -27,10 +27,11 @@ export interface AppendEntries {
   readonly leaderCommit: number;
 }
 
-/** The reply to AppendEntries. `matchIndex` is the last index that the request confirmed, or 0 after a rejection. */
+/** The reply to AppendEntries. Figure 2 has only `term` and `success`. */
 export interface AppendEntriesReply {
   readonly term: number;
   readonly success: boolean;
+  /** The last index that the request confirmed, or 0 after a rejection. */
   readonly matchIndex: number;
   /** The length of the follower's log after a rejection, if it sends hints (§5.3, after Figure 7). */
   readonly lastLogIndex?: number;

@@ -40,7 +40,7 @@ export interface Candidacy {
 /** A log index for each other server. */
 export type LogIndexByNode = Readonly<Record<NodeId, number>>;
 
-/** State of a node while it leads (Figure 2, "Volatile state on leaders"). */
+/** State of a node while it leads: Figure 2's "Volatile state on leaders", its timer and some bookkeeping. */
 export interface LeaderVolatileState {
   readonly nextIndex: LogIndexByNode;
   readonly matchIndex: LogIndexByNode;

@@ -14,7 +14,8 @@ import {
 } from './node.js';
 
 /**
- * The decisions of Figure 2, grouped like its boxes. The procedures in this folder call them as `rules.NAME`.
+ * The decisions of Figure 2, grouped like its boxes, and two checks for late replies that the figure leaves out.
+ * The procedures in this folder call them as `rules.NAME`.
  *
  * A parameter that starts with `_` is not needed by correct Raft. It is passed for rules that replace this one.
  */
@@ -147,6 +148,8 @@ const FIGURE_2_DECISIONS = {
   ): number {
     // [capability: fast-backup] If the reply says where the follower's log ends, go straight there.
     const { lastLogIndex: followerLastIndex = prevLogIndex } = reply;
+
+    // Leaders 3: decrement nextIndex. The rejected request had prevLogIndex = nextIndex - 1.
     return Math.max(1, Math.min(prevLogIndex, followerLastIndex + 1));
   },
 

@@ -14,7 +14,7 @@ import type { StepContext } from './step-context.js';
 export const MAX_ENTRIES_PER_REQUEST = 100;
 
 /**
- * Sends each follower all entries from its nextIndex on, unless there are none or they are already in flight (Leaders
+ * Sends each follower the entries from its nextIndex on, unless there are none or they are already in flight (Leaders
  * 3).
  */
 export function sendEntries(ctx: StepContext, followers: readonly NodeId[]): void {

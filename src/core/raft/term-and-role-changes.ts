@@ -24,6 +24,7 @@ export function adoptNewerTerm(ctx: StepContext, term: number): void {
   // Only a former leader needs a new timer. If the others reset theirs, a candidate that cannot win could keep them
   // from ever starting an election.
   ctx.startElectionTimer();
+  // Convert to follower. Roles are not stored: a node without `candidacy` or `leadership` is a follower.
   follower.candidacy = null;
   clearLeaderState(ctx);
 }
