@@ -8,7 +8,7 @@ import type { ObjectName } from './use-pointed-name.js';
 /** A server, entry or term that a sentence names, with the data that determines its style. */
 export interface NamedObject {
   readonly name: ObjectName;
-  /** The term that gives it its colour. */
+  /** The term that determines the colour of the name. */
   readonly term: number;
   readonly state: RoleOrStatus | 'stored' | 'committed' | null;
 }
@@ -69,8 +69,8 @@ function findNamedTerm(term: number, { world }: Moment): NamedObject | null {
 }
 
 /**
- * Finds the log entry that has a command. Returns null if there is none, or if entries from several terms have it. If
- * it is at several indexes, it counts as committed only if all are.
+ * Finds the log entry that contains `command`. Returns null if no entry does, or if entries from several terms do. If
+ * the command is at several indexes, it counts as committed only if every copy is committed.
  */
 function findNamedEntry(command: string, { world, safety }: Moment): NamedObject | null {
   const copies = world.servers.flatMap(({ node: { log, commitIndex } }) => {

@@ -1,7 +1,7 @@
 import { Play, Square } from 'lucide-react';
 import type { StoryStop } from '../../teaching/story/story-items.js';
 
-/** A stop's number, or the sign for the start or the end. */
+/** Shows the number of a scenario stop, or an icon for the scenario's start or end. */
 export function StopSymbol({ stop }: { readonly stop: Pick<StoryStop, 'place' | 'number'> }) {
   if (stop.place === 'between') return <>{stop.number}</>;
   const Icon = stop.place === 'start' ? Play : Square;

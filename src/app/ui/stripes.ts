@@ -1,6 +1,9 @@
 import { pairs, range } from 'd3';
 
-/** Stripes and gaps of equal `width` in px, which alternate towards `degrees`, as in a CSS gradient. */
+/**
+ * A pattern of stripes and gaps, each `width` px wide. `degrees` is the direction across the stripes, as in a CSS
+ * gradient.
+ */
 export interface Stripes {
   readonly degrees: number;
   readonly width: number;

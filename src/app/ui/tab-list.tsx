@@ -4,7 +4,7 @@ import './tab-list.css';
 
 interface Props<Name extends string> {
   readonly label: string;
-  /** The id of each tab consists of this text, `-` and its name. */
+  /** The prefix of the tabs' element ids, which have the form `<id>-<name>`. */
   readonly id: string;
   /** The id of the open panel, if any. */
   readonly controls?: string | undefined;

@@ -8,7 +8,7 @@ export const SMALL_TEXT_EM = 0.865;
 
 const MEASURED_CHARACTERS = `${String.fromCharCode(...range(32, 127))}·×–−’`;
 
-/** The widths of those characters at a font size of 100, from a canvas's `measureText`. */
+/** The widths of `MEASURED_CHARACTERS` at a font size of 100, from a canvas's `measureText`. */
 const WIDTHS: Readonly<Record<Exclude<Font, 'mono'>, readonly number[]>> = {
   sans: [
     28, 29, 47, 63, 64, 98, 64, 30, 37, 37, 50, 66, 29, 46, 29, 36, 63, 41, 61, 62, 65, 59, 62, 57,

@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { useApp } from './app-context.js';
 
 /**
- * Blurs the focused input when the sheet changes or the page unloads, so that fields that save on blur keep their
- * value. Escape, Back and a reload would not fire that event.
+ * Blurs the focused input when the sheet changes or the page unloads. Some fields save their value on blur, and Escape,
+ * Back or a reload would not fire a blur event.
  */
 export function useBlurOnLeave(): void {
   const { raftarium, root } = useApp();
@@ -12,7 +12,7 @@ export function useBlurOnLeave(): void {
     const unsubscribe = raftarium.store.subscribe((state, before) => {
       if (state.sheet !== before.sheet) blur();
     });
-    // `beforeunload` fires before `pagehide`, on which the run is saved.
+    // Use `beforeunload`, so that the field is blurred before the run is saved on `pagehide`.
     window.addEventListener('beforeunload', blur);
     return () => {
       unsubscribe();

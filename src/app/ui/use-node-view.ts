@@ -2,7 +2,10 @@ import type { NodePerspective } from '../../teaching/explain/knowledge/node-pers
 import { findServer } from '../../core/simulation/world.js';
 import { useApp, useAppState } from './app-context.js';
 
-/** The cluster as the viewing node knows it; null in the normal view. */
+/**
+ * Returns what one server knows about the cluster, while the page shows that server's point of view. Returns null in
+ * the normal view.
+ */
 export function useNodeView(): NodePerspective | null {
   const { raftarium } = useApp();
   const viewpoint = useAppState((state) => state.viewpoint);

@@ -62,13 +62,14 @@ export function usePointedName(): PointedName | null {
 export function usePointingProps(name: PointedName | null): DOMAttributes<HTMLElement> {
   const setPointedName = useContext(SetterContext);
   const [isPointed, setIsPointed] = useState(false);
-  // The cleanup also runs if the text changes under the pointer, which fires no event.
+  // Use an effect, so that the highlight is also cleared if the text changes under the pointer, which fires no mouse
+  // event.
   useEffect(() => {
     if (!isPointed) return undefined;
     setPointedName(name);
     return () => setPointedName((pointed) => (pointed === name ? null : pointed));
   }, [isPointed, name, setPointedName]);
-  // A tap fires the mouse events too, and unlike pointer events they last until the next tap.
+  // Use mouse events instead of pointer events, so that on a touch screen the highlight lasts until the next tap.
   return {
     onMouseEnter: () => setIsPointed(true),
     onMouseLeave: () => setIsPointed(false),

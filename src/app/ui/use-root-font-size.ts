@@ -33,14 +33,15 @@ function observeTextSize(root: HTMLElement, onChange: () => void): () => void {
     sizeCache.delete(root);
     onChange();
   };
-  // The lecturer's window is resized on its own.
+  // Listen to the window that contains `root`, because the lecturer's window is resized separately from the main
+  // window.
   const view = root.ownerDocument.defaultView;
   const observer = new MutationObserver(invalidate);
   observer.observe(root, { attributeFilter: ['data-presenting', 'style'] });
   view?.addEventListener('resize', invalidate);
   const count = observerCounts.get(root) ?? 0;
   observerCounts.set(root, count + 1);
-  // The size may have changed while nothing observed it.
+  // Clear the cached size for the first observer, because the size may have changed while nothing observed it.
   if (count === 0) invalidate();
   return () => {
     observerCounts.set(root, (observerCounts.get(root) ?? 1) - 1);

@@ -49,7 +49,10 @@ function visibleStops(state: AppState): readonly StoryStop[] {
   return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
 }
 
-/** Pauses at an item. If the run has not reached a stop yet, it runs on to it. */
+/**
+ * Pauses playback at an event or scenario stop of the Story tab. If the simulation has not reached the stop yet, it
+ * first advances that far.
+ */
 export function goToStoryItem(raftarium: Raftarium, item: StoryItem): void {
   if (item.kind === 'stop') raftarium.goToStop(item);
   else raftarium.seekEvent(item.event);

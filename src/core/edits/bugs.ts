@@ -7,7 +7,10 @@ import type { Rules } from '../raft/rules.js';
 const FIGURE_2_BUG_EDITS = {
   // The five most likely bugs in a first Raft
 
-  /** §5.2: the leader waits for the random election timeout too, starting with that of its own election. */
+  /**
+   * §5.2: the leader sends heartbeats at the random election timeout instead of the heartbeat interval. A new leader
+   * also keeps the timer from its election running.
+   */
   'one-timer': { 'heartbeat-interval': 'electionTimeout', 'leader-timer': 'false' },
   /** §5.3: the leader counts entries from 0, its followers from 1. */
   'log-from-zero': { 'match-index': 'prevLogIndex + |entries| - 1' },
@@ -24,7 +27,7 @@ const FIGURE_2_BUG_EDITS = {
   'votes-for-anyone': { vote: 'true' },
   /** Figure 2, persistent state: votedFor is not saved to disk. */
   'vote-forgotten': { 'disk-vote': 'null' },
-  /** Figure 2, persistent state: currentTerm is not saved to disk. */
+  /** Figure 2, persistent state: neither currentTerm nor votedFor is saved to disk. */
   'term-forgotten': { 'disk-term': '0', 'disk-vote': 'null' },
   /** §5.2: half of the nodes count as a majority. */
   'half-is-majority': { majority: 'max(1, ⌊n / 2⌋)' },
@@ -85,7 +88,10 @@ const FIGURE_2_BUG_EDITS = {
   },
   /** §5.1: an acknowledgement from an earlier term moves matchIndex. */
   'late-acks-counted': { 'append-reply': 'true' },
-  /** §5.3: a success counts for everything that the leader's log contains by then. */
+  /**
+   * §5.3: a successful reply sets matchIndex to the leader's last index, even if the request did not include all those
+   * entries.
+   */
   'match-is-last-index': { 'match-index': 'lastLogIndex' },
   /** Figure 2, "Reinitialized after election": a leader keeps the matchIndex from its last time as leader. */
   'match-not-reset': { 'first-match': 'oldMatchIndex' },

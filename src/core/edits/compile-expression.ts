@@ -3,7 +3,7 @@ import { EXPRESSION_FUNCTIONS, type ExpressionTree } from './parse-expression.js
 import { ExpressionException } from './expression-error.js';
 import type { ExpressionType, ExpressionValueByType } from './expression-types.js';
 
-/** The names that an expression can use, in the order of their values. */
+/** The variables that an expression can use. The compiled expression receives their values in this order. */
 export type ExpressionScope = readonly (readonly [name: string, type: ExpressionType])[];
 
 /** Computes a value from the values of the names in scope. */
@@ -27,8 +27,8 @@ const CONSTANTS: ReadonlyMap<string, TypedValue> = new Map([
 const COUNT_VARIABLE = 'i';
 
 /**
- * Turns a tree into a function. Types are checked here, so that the function cannot fail, except for an entry that does
- * not exist. Throws an `ExpressionException` for a wrong type or an unknown name.
+ * Compiles a syntax tree into a function. Throws an `ExpressionException` for a wrong type or an unknown name. The
+ * compiled function can therefore fail only by reading a log entry that does not exist.
  */
 export function compileExpression<T extends ExpressionType>(
   tree: ExpressionTree,

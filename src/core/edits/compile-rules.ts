@@ -137,7 +137,7 @@ const RULE_BUILDERS: RuleBuilders = {
         lastLogIndex === undefined
           ? base.nextIndexAfterRejection(request, reply, log)
           : lastLogIndex + 1;
-      // A leader that goes back by more than one index also does so after a hint.
+      // If the edited rule lowers nextIndex by more than one without a hint, lower it at least as far after a hint.
       const highest = withoutHint < prevLogIndex ? withoutHint : log.length + 1;
       return clampToInteger(hinted(nextIndex, hint), 1, highest);
     };
@@ -147,7 +147,7 @@ const RULE_BUILDERS: RuleBuilders = {
     const commits = getLine('commit');
     return (commitIndex, matches, majority, log, term) => {
       const terms = termLookupOf(log);
-      // An edited matchIndex can be any number, and counting down from there would never end.
+      // Start at most one index past the log, because an edited matchIndex can be too large to count down from.
       let N = Math.min(Math.max(...matches), log.length + 1);
       while (
         N > commitIndex &&

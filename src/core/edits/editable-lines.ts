@@ -10,8 +10,8 @@ const termScope = { term: 'number', currentTerm: 'number' } as const;
 const replyScope = { requestTerm: 'number', currentTerm: 'number' } as const;
 
 /**
- * Every decision of Figure 2 as an expression. `compile-rules.ts` turns them into rules. Links and files contain the
- * names, so they never change.
+ * Every decision of Figure 2 as an expression. `compile-rules.ts` turns the expressions into rules. Never rename a key,
+ * because links and files contain the keys.
  */
 export const EDITABLE_LINES = {
   // Elections
@@ -113,7 +113,7 @@ export const EDITABLE_LINES = {
     i: 'number',
     lastLogIndex: 'number',
   }),
-  /** Evaluated for each new entry `i`. */
+  /** Decides whether to append the request's entry at index `i`. */
   append: defineFigure2Line('append new entry i if', 'boolean', 'i > lastLogIndex', {
     i: 'number',
     lastLogIndex: 'number',
@@ -147,7 +147,7 @@ export const EDITABLE_LINES = {
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
     missing: 'number',
   }),
-  /** Evaluated for each index `N` above commitIndex, the highest first. */
+  /** Decides whether the leader commits index `N`. Each index above commitIndex is tried, the highest first. */
   commit: defineFigure2Line(
     'commit the highest N with',
     'boolean',

@@ -23,7 +23,7 @@ export function activeBugsAt({ feed }: Moment): readonly ActiveBug[] {
     if (fact.kind === 'cluster-begun') active = [];
     if (fact.kind !== 'mistake-set') continue;
     const { mistake, node } = fact;
-    // A cluster-wide bug replaces those of single nodes.
+    // A bug set for the whole cluster replaces all earlier bugs. A bug set for one node replaces only that node's bug.
     active = active.filter((other) => node !== null && other.node !== node);
     if (mistake !== null) active = [...active, { mistake, node, event }];
   }
@@ -39,8 +39,9 @@ interface RunCorrection {
 }
 
 /**
- * Finds the correction for active bugs, for edited lines, or for nodes that save nothing to disk. Null if nothing is
- * wrong, or if such nodes began with data on their disks, which no command can restore.
+ * Finds the command that turns a faulty run into correct Raft, by removing bugs, edited lines or the memory-only
+ * preset. Returns null if nothing is wrong. Also returns null if memory-only nodes began with data on their disks,
+ * because no command can restore that data.
  */
 export function findCorrectionForRerun({ origin }: Run, broken: Moment): RunCorrection | null {
   const [first] = activeBugsAt(broken);
@@ -96,7 +97,7 @@ export function* rerunWithCorrectRaft(
       const command = commandToRepeat(before.world, original.world);
       if (command === null) continue;
       const { time } = original.world;
-      // Commands come first at their time, unless they were given after another event.
+      // Repeat the command before the other events of its millisecond, unless it originally followed such an event.
       const followsEvent = before.world.time === time && before.world.event.kind !== 'command';
       yield* advanceBranch(run, id, followsEvent ? time : time - 1, end);
       const now = run.branch(id).tip;
@@ -230,7 +231,10 @@ function factsAfter({ feed }: Moment, after: number): readonly TimedFact[] {
   return feed.slice(after + 1).filter(({ fact }) => !('by' in fact) && fact.kind !== 'deviated');
 }
 
-/** The most important fact of the first event in `list` that is missing in `reference`. */
+/**
+ * Finds the first event in `list` with a relevant fact that `reference` lacks. Returns that event's most important
+ * missing fact, or null if there is no such event.
+ */
 function firstMissingFact(
   reference: readonly TimedFact[],
   list: readonly TimedFact[],

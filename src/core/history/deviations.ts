@@ -10,7 +10,7 @@ import { compareConduct } from './server-conduct.js';
 export interface Deviations {
   /** The deviation in the last event, if it had one. */
   readonly current: DeviationFact | null;
-  /** The lines that were edited in any of these steps. */
+  /** The names of the lines that were edited at the time of any deviation so far. */
   readonly lines: readonly EditableLineName[];
   /** Each server's last deviation. */
   readonly latest: Readonly<Record<NodeId, DeviationFact>>;

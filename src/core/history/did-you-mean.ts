@@ -6,7 +6,10 @@ const MAX_NAME_LENGTH = 40;
 /** The minimum similarity for suggesting a name, on a scale from 0 to 1. */
 const MIN_SIMILARITY = 0.625;
 
-/** Names for the same thing in other commands. */
+/**
+ * Pairs of a written field name and the name to suggest instead. For example, some commands call their server `to`
+ * instead of `node`.
+ */
 const SYNONYMS = [['node', 'to']] as const;
 
 /** The known name that is most similar to an unknown one; null if none is similar enough. */
@@ -21,7 +24,7 @@ export function findSimilarName(
   if (other !== undefined) return other;
   const [nearest = null] = known
     .map((candidate) => [candidate, similarity(written, candidate.toLowerCase())] as const)
-    // Of two equally similar names, the longer one shares more letters.
+    // Break ties in favour of the longer name, because it shares more letters with the input.
     .toSorted(([candidate, a], [other, b]) => b - a || other.length - candidate.length);
   return nearest !== null && nearest[1] >= minSimilarity ? nearest[0] : null;
 }

@@ -17,7 +17,7 @@ interface FactTraits {
    * null if the fact neither starts nor advances an episode.
    */
   readonly episode: EpisodePart | null;
-  /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
+  /** The log entries that the fact is about. For a rejection, the range is the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** The roles that the fact can play in an explanation. */
   readonly does: readonly FactPurpose[];
@@ -65,11 +65,11 @@ export interface NodeEntryRange {
 export type FactPurpose =
   /** The fact is a server's decision about a request. An event has at most one such fact. */
   | 'decides'
-  /** Shows the reaction to a reply, or its consequences. */
+  /** The fact shows how a server reacted to a reply, or a consequence of the reaction. */
   | 'reacts'
   /** The fact shows a server acting on a reply's success or rejection. */
   | 'uses reply'
-  /** Leads to the reply to a client's request that another node forwarded. */
+  /** The fact leads to the reply to a forwarded client request. */
   | 'answers'
   /** The fact causes RPC requests to this path. */
   | `sends ${Exchange['path']}`
@@ -363,9 +363,9 @@ const TRAITS = {
     story: null,
     episode: null,
     priority: ({ answer }) => {
-      // A successful reply adds nothing to the fact about the commit.
+      // Give a successful reply no priority, because the fact about the commit already covers it.
       if ('index' in answer) return 0;
-      // This follows from stepping down or installing a snapshot.
+      // Rank an unknown outcome lower, because it is only a consequence of stepping down or installing a snapshot.
       return 'error' in answer && answer.error === 'outcome-unknown' ? 8 : 10;
     },
     does: ['reacts', 'serves clients'],

@@ -9,7 +9,10 @@ const hasStoryKind = (fact: Fact, ...kinds: readonly (StoryEventKind | null)[]):
 export const crashedNodeOf = (fact: Fact): NodeId | null =>
   hasStoryKind(fact, 'crash') && 'node' in fact ? fact.node : null;
 
-/** True if a fact lets a server hear from others again: it runs again, or links are healed. */
+/**
+ * True if the fact may let server `id` receive messages again, because the server restarts or resumes, or links are
+ * healed.
+ */
 export const canReconnect = (fact: Fact, id: NodeId): boolean =>
   hasStoryKind(fact, 'heal') ||
   (hasStoryKind(fact, 'restart', 'resume') && 'node' in fact && fact.node === id);

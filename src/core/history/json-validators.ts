@@ -23,7 +23,7 @@ export interface IgnoredField {
   readonly newer?: { readonly version: number; readonly isUsed: boolean };
 }
 
-/** The value, with any ignored fields; or all problems, at least one. */
+/** The result of a validation. A success has the value and any ignored fields. A failure has at least one problem. */
 export type ValidationResult<T> =
   | { readonly ok: true; readonly value: T; readonly ignored?: readonly IgnoredField[] }
   | { readonly ok: false; readonly problems: readonly ValidationProblem[] };
@@ -209,7 +209,7 @@ function findUnknownFields(
 ): readonly IgnoredField[] {
   const names = Object.keys(value).filter((name) => !known.has(name));
   const absent = [...known].filter((name) => !Object.hasOwn(value, name));
-  // One unknown and one missing name probably belong together.
+  // If exactly one field is unknown and exactly one is absent, suggest the absent name, which was probably meant.
   const missing = names.length === 1 && absent.length === 1 ? absent[0] : undefined;
   return names.map((name, i) => ({
     path: childJsonPath(path, formatUntrustedName(name)),
@@ -263,8 +263,8 @@ export const optionalFieldsValidator =
   };
 
 /**
- * Chooses a validator by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
- * validators are accepted.
+ * Creates a validator that calls `choose` to select one of `validators` for an object. If `choose` fails, a field is
+ * reported as unknown only if none of the validators knows it.
  */
 export const unionValidator =
   <T extends object>(

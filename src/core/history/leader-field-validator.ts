@@ -18,8 +18,9 @@ const leaderFieldValidator = optionalFieldsValidator<{ leader: NodeId }>({
 });
 
 /**
- * Adds the optional `leader` to a cluster, and rejects a server that cannot lead. A file of an earlier version is never
- * rejected for this field: it gets a note, and its leader is used only if possible.
+ * Extends a cluster validator with the optional `leader` field, and rejects a server that cannot lead. A file older
+ * than `LEADER_FIELD_VERSION` is never rejected for this field. Instead, the field is reported in a note, and is used
+ * only if the server can lead.
  */
 export const withOptionalLeaderField =
   <T extends Omit<Origin, 'seed'>>(

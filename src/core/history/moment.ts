@@ -44,7 +44,10 @@ export interface Moment {
   readonly clientFacts: PersistentList<TimedFact>;
   /** The number of clients' requests so far. */
   readonly requestCount: number;
-  /** The ids of open exchanges that were duplicated on purpose, and of their copies. */
+  /**
+   * The ids of unfinished exchanges (a request and its reply) that were duplicated on purpose, and the ids of their
+   * copies.
+   */
   readonly duplicated: readonly number[];
   readonly deviations: Deviations;
 }
@@ -124,7 +127,7 @@ export function momentFromWorldAndSafety(
   const deviations = withDeviation(moment.deviations, moment.world, world);
   if (deviations.current?.isRepeat === false)
     feed = feed.append(toTimedFact(world, deviations.current, isDuplicated));
-  // Routine heartbeats change no role or term.
+  // Skip the timeline update for routine heartbeats, because they change no role or term.
   if (!isRoutine) timeline = withUpdatedLanes(timeline, world);
   const commits = startsNewCluster(world)
     ? initialCommitHistory(world)
@@ -146,8 +149,8 @@ export function momentFromWorldAndSafety(
 }
 
 /**
- * Returns the ids of open exchanges that were duplicated on purpose. Duplicates from random faults are too numerous to
- * track.
+ * Returns the ids of unfinished exchanges that were duplicated on purpose. Duplicates from random faults are left out,
+ * because they are too numerous to track.
  */
 function duplicatedExchanges(before: Moment, { event, exchanges }: World): readonly number[] {
   const fact = event.facts.find((one) => one.kind === 'message-duplicated');

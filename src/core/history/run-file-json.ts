@@ -37,7 +37,10 @@ export interface RunWithSavedView {
   readonly view: SavedPlaybackPosition;
 }
 
-/** The first release's file format. A file without anything newer is written in it, so that release can open it. */
+/**
+ * The first release's file version. A run that uses no newer feature is saved with this version, so that the first
+ * release can open it.
+ */
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
@@ -251,7 +254,10 @@ function checkBranches(branches: readonly BranchData[]): void {
     throwValidationProblems({ kind: 'too-many', path: 'branches', of: 'actions', count, most });
 }
 
-/** Rejects a branch whose events are out of order: shared events first, then its actions with one event each. */
+/**
+ * Rejects a branch whose event numbers are out of order. The actions must lie between the fork and the branch's end, in
+ * order, and each action takes one event.
+ */
 function checkEventOrder({ fork, actions, events }: BranchData, path: string): void {
   let min = fork;
   for (const [i, { after }] of actions.entries()) {

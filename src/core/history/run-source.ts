@@ -17,8 +17,8 @@ export interface Branch {
   readonly parent: number | null;
   readonly fork: number;
   /**
-   * The time in ms of the command that separates it from its parent, or of the last shared event; 0 for the first
-   * branch.
+   * The time in ms at which the branch leaves its parent: the time of the command that started the branch, or else of
+   * the last shared event. It is 0 for the first branch.
    */
   readonly forkAt: number;
   readonly actions: readonly UserCommandAtEvent[];

@@ -225,8 +225,8 @@ export class Run implements RunSource {
   }
 
   /**
-   * Deletes a branch. Its children stay: the one that shares most with it inherits the shared part. The first branch
-   * cannot be deleted.
+   * Deletes a branch, but keeps its children. The child that forks last takes over the events before its fork, and
+   * becomes the parent of the other children. The first branch cannot be deleted.
    */
   remove(id: number): void {
     const branch = this.#get(id);
@@ -238,7 +238,7 @@ export class Run implements RunSource {
     if (heir === undefined) return;
     const inherited = branch.checkpoints.filter(({ world }) => world.events < heir.fork);
     heir.checkpoints = [...inherited, ...heir.checkpoints];
-    // In a hand-written run, a branch can fork earlier than its parent does.
+    // Take the earlier fork, because in a hand-written run a branch can fork earlier than its parent does.
     heir.fork = Math.min(heir.fork, branch.fork);
     heir.parent = branch.parent;
     for (const other of others) other.parent = heir;
@@ -320,7 +320,10 @@ export class Run implements RunSource {
     );
   }
 
-  /** The next recorded moment, or the same one at the end; null on simulated branches. */
+  /**
+   * Returns the next recorded moment, or `moment` itself at the end of the recording. Returns null if the next moment
+   * must be simulated.
+   */
   #nextRecordedMoment(branch: MutableBranch, moment: Moment): Moment | null {
     const { events } = moment.world;
     if (this.#recording === null || !this.#isRecorded(branchOwningEvent(branch, events + 1)))

@@ -116,7 +116,7 @@ export class SavedRunReplayer {
       yield this.#countEvent();
     }
     const replayed = { id, saved: [...saved, ...actions] };
-    // Recorded events are processed when they are needed.
+    // Do not advance the recorded branch to its end, because its events are processed on demand.
     if (run.isRecorded && parent === null) return replayed;
     const end = events + shift;
     const { tip } = run.branch(id);
@@ -149,7 +149,7 @@ export class SavedRunReplayer {
     return this.run.at(id, Math.max(0, Math.min(shifted, maxEvents)));
   }
 
-  /** Advances from a moment to a position, or up to an event. */
+  /** Advances a branch from moment `from` to position `to`. Stops earlier if the event count reaches `maxEvents`. */
   *#advanceTo(
     id: number,
     from: Moment,
@@ -169,7 +169,8 @@ export class SavedRunReplayer {
   }
 
   /**
-   * Returns how many events later the last completed action came than in the saved run, or 0 before the first action.
+   * Returns the offset between replayed and saved event numbers at the last completed action. For example, it is 2 if
+   * an action saved after event 10 was replayed after event 12. It is 0 before the first action.
    */
   #shiftOf({ id, saved }: ReplayedBranch, actionsDone: number): number {
     const before = saved[actionsDone - 1];
@@ -183,8 +184,8 @@ export class SavedRunReplayer {
   }
 
   /**
-   * Counts a replayed event and returns the progress. Throws past the event limit, which a saved time can require
-   * exceeding.
+   * Counts a replayed event and returns the progress from 0 to 1. Throws if the event limit is exceeded, which can
+   * happen when a saved time lies far ahead.
    */
   #countEvent(): number {
     if (++this.#playedEvents > this.#maxEvents)

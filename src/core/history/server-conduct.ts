@@ -201,7 +201,7 @@ function findAppendReply({ event, exchanges }: World): AppendEntriesReply | null
 
 const reportedMatch: Aspect = ({ after }) => {
   const body = findAppendReply(after);
-  // A negative index confirms no entry, just as 0 does.
+  // Ignore a negative matchIndex, because it confirms no entry, just as 0 does.
   return body?.success && body.matchIndex >= 0
     ? { does: 'report-match', index: body.matchIndex }
     : null;

@@ -3,8 +3,8 @@ import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './vote-history.js';
 
 /**
- * True if no candidate can win the term without the absent nodes. `nodes` and `needed` are the cluster size and
- * majority, for candidates whose voters are all nodes.
+ * True if no candidate can win the term without the absent nodes. `nodes` is the cluster size and `needed` is its
+ * majority. A candidate with an entry in `voters` is checked against those voters instead.
  */
 export function isSplitVote(
   { ballots, leader, voters, absent = [] }: TermVotes,
@@ -13,7 +13,8 @@ export function isSplitVote(
 ): boolean {
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counts = countBallotsByCandidate(granted);
-  // A lone candidate, or one without a running majority, fails for another reason than a split.
+  // Count absent nodes as unavailable only if there are several candidates and a majority is running. Otherwise, their
+  // absence would be mistaken for a split vote.
   const missing = counts.size > 1 && nodes - absent.length >= needed ? absent : [];
   const unavailable = new Set([...granted.map(({ voter }) => voter), ...missing]);
   const canWin = ([candidate, count]: readonly [NodeId, number]) => {

@@ -11,7 +11,10 @@ interface AnsweredRead {
   readonly result: string | null;
 }
 
-/** D§6.4: true if a write of another value had been confirmed to a client before the read began, and the read missed it. */
+/**
+ * True if a read returned an outdated value (dissertation §6.4). This means that it missed a write of another value,
+ * although the write was confirmed to a client before the read began.
+ */
 export function isStaleRead({ answers, safety }: Moment, read: AnsweredRead): boolean {
   const parsedRead = parseKvCommand(read.command);
   if (!parsedRead.ok) return false;
@@ -27,7 +30,7 @@ export function isStaleRead({ answers, safety }: Moment, read: AnsweredRead): bo
     if (index <= read.index || !isFromThisCluster) return false;
     if (parsed.command.key !== parsedRead.command.key) continue;
     if (parsed.command.do === 'DEL') return read.result !== null;
-    // An ADD without a result has changed nothing.
+    // Skip an ADD without a result, because it changed nothing.
     if (result !== null) return result !== read.result;
   }
   return false;

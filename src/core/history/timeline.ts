@@ -18,7 +18,10 @@ export interface RolePeriod {
   readonly role: RoleOrStatus | 'absent';
 }
 
-/** A period in which the term reached by most nodes, and its leader, stayed the same. */
+/**
+ * A span of time in which the cluster's term and leader stayed the same. The cluster's term is the highest term that a
+ * majority has reached.
+ */
 export interface TermPeriod {
   readonly from: number;
   readonly term: number;
@@ -74,10 +77,11 @@ function extendTermPeriods(
   const { servers, time } = world;
   const last = periods.at(periods.length);
   const isNewCluster = startsNewCluster(world);
-  // A majority has voted for each leader, even if the servers disagree about who the voters are.
+  // Count every leader's term as reached, because a majority voted in it, even if the servers disagree about who the
+  // voters are.
   const wonTerms = findAllLeaders(world).map(({ node }) => node.currentTerm);
   const reached = Math.max(majorityTerm(servers), ...wonTerms);
-  // A process that forgets its term does not lower the others' term.
+  // Never lower the cluster's term, even if a restarted server has forgotten its own term.
   const term = isNewCluster ? reached : Math.max(last.term, reached);
   const leaders = servers
     .filter((server) => isServerRunning(server) && server.node.leadership !== null)
@@ -86,7 +90,7 @@ function extendTermPeriods(
   const leader = leaders.find((id) => id === last.leader) ?? leaders[0] ?? null;
   if (term > last.term || isNewCluster) return periods.append({ from: time, term, leader });
   if (leader === last.leader) return periods;
-  // The first node to win the term is the leader of the period that its election began.
+  // Record the term's first winner in the period that began with the election. Any later change starts a new period.
   const isFirst = periods.length === 1 || periods.at(periods.length - 1).term < term;
   return last.leader === null && isFirst
     ? periods.truncate(periods.length - 1).append({ ...last, leader })
@@ -95,7 +99,7 @@ function extendTermPeriods(
 
 /** The highest term that a majority of the known voters has reached. An isolated node may be in a later one. */
 function majorityTerm(servers: readonly RaftServer[]): number {
-  // The node that has committed most has a recent list of voters.
+  // Take the voters from the node with the highest commitIndex, because its configuration is recent.
   const [mostCommitted] = servers.toSorted(
     (a, b) =>
       b.node.commitIndex - a.node.commitIndex || numberOfVoters(b.node) - numberOfVoters(a.node),
