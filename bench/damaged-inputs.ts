@@ -23,8 +23,8 @@ const MAX_FAULTS = 20;
 type Outcome = 'opened' | 'refused' | 'stopped' | 'lost' | 'thrown';
 
 /**
- * Gives the page damaged links and files, made by changing values in valid ones. It must open or refuse each, stay
- * responsive, and keep its run unless it opens another.
+ * Gives the page damaged links and files, made by changing values in valid ones. The page must open or refuse each
+ * input, and stay responsive. If an input does not open, the page must keep its current run.
  */
 export async function measureDamagedInputs(
   bench: BenchBrowser,
@@ -73,10 +73,11 @@ async function openWatchedTab({
   const page = await browser.newPage();
   const error = new Promise<string>((resolve) => {
     page.on('pageerror', ({ stack, message }) => resolve(stack ?? message));
-    // React only logs an error that a boundary has caught.
+    // Treat console errors as failures too, because React does not rethrow an error that an error boundary has caught.
     page.on('console', (message) => message.type() === 'error' && resolve(message.text()));
   });
-  // The first lesson moves to its step only when its code has arrived, which would look like a lost run.
+  // Open a lesson first, to load the lesson code. Otherwise the first lesson among the inputs would change the run
+  // late, once that code has loaded, and the benchmark would report a lost run.
   await page.goto(`${url}#lesson=leader`);
   await waitForConsole(page);
   const thrown = error.then((text) => {
@@ -215,7 +216,8 @@ async function openInput({ isFile, text }: DamagedInput): Promise<Outcome> {
   while (raftarium.world() === before && (find(DISMISS_REFUSAL) ?? findStop()) === null)
     await waitFor(setTimeout);
   if (raftarium.world() !== before) {
-    // A lesson moves to its step in a later task. Without this wait, that would count for the next input.
+    // Wait until the page is idle, because a lesson moves to its step in a later task. Otherwise that change would be
+    // attributed to the next input.
     await waitFor(requestIdleCallback);
     await raftarium.advance(300);
     await waitFor(requestAnimationFrame);

@@ -9,7 +9,7 @@ const WORKLOADS: readonly Workload[] = [3, 5, 9].flatMap((nodes) => [
   writeEvery70Ms(nodes),
 ]);
 
-/** Measures the engine: CPU time of a run per delivered message, where a request and its reply are two. */
+/** Measures the simulation's CPU time per delivered message. A request and its reply count as two messages. */
 export function measureEngine(size = FULL_SIZE): readonly Measurement[] {
   return [...WORKLOADS.map((workload) => measureMessages(workload, size)), measureLongLog(size)];
 }

@@ -70,7 +70,7 @@ async function runLoad(clients: number, duration: number, url: string): Promise<
       const sentAt = performance.now();
       const status = await post(agent, url, JSON.stringify({ command: `SET k${number} = ${i}` }));
       if (status === 200) latencies.push(performance.now() - sentAt);
-      // A cluster replies with 503 during an election.
+      // Tolerate status 503, because a cluster replies with it during an election.
       else if (status !== 503) throw new Error(`${url} replied with status ${status}`);
     }
   };

@@ -12,7 +12,10 @@ import { nextEventAt, type Origin } from '../src/core/simulation/world.js';
 import { encodeNodeState } from '../src/node/http/event-encoding.js';
 import { cpuTimeOf, medianOfRounds, type Measurement } from './measurements.js';
 
-/** Measures the CPU time with many keys, or many keys and clients, relative to the same work with one of each. */
+/**
+ * Measures how CPU time grows with the number of keys and clients. Each result is relative to the same work with a
+ * single key and a single client.
+ */
 
 const FULL_SIZE = { keyCounts: [10_000, 100_000], commands: RUN_FILE_LIMITS.actions as number };
 const ROUNDS = 3;

@@ -20,7 +20,10 @@ interface Tab {
   readonly raftarium: JSHandle<ConsoleApi>;
 }
 
-/** Compares what the page costs after a run and after one ten times as long, and its memory before and after a reload. */
+/**
+ * Compares the CPU time of page operations after a short run and after a run ten times as long. Also compares the
+ * page's memory use before and after a reload.
+ */
 export async function measureLongRuns(
   bench: BenchBrowser,
   { ms, rounds, frames } = FULL_SIZE,

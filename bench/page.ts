@@ -210,7 +210,7 @@ async function writeEntries(raftarium: ConsoleApi, entries: number): Promise<voi
     throw new Error('the writes were not appended');
 }
 
-/** Runs in the page: lets heartbeats pass, five events each, and pauses. */
+/** Runs in the page: simulates about `events` events, and pauses. Each 100 ms heartbeat interval has five events. */
 async function simulateEvents(raftarium: ConsoleApi, events: number): Promise<void> {
   await raftarium.advance((events / 5) * 100);
 }

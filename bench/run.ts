@@ -53,7 +53,7 @@ const measurements: Measurement[] = [];
 for (const [name, measure] of Object.entries(groups)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
   reportProgress(name);
-  // Groups that ran at the same time would slow each other down.
+  // Run one group at a time, so that the groups do not slow each other down.
   const measured = await measure();
   console.log(`${formatMeasurements(measured)}\n`);
   measurements.push(...measured);

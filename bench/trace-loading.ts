@@ -7,8 +7,8 @@ import { cpuTimeMicros, cpuTimeOf, median, type Measurement } from './measuremen
 import { runWorkload, writeEvery70Ms } from './workload.js';
 
 /**
- * Measures opening a long recorded run: CPU time until it is visible, read and judged, and until its last event has
- * been processed. It is compared with decoding the JSON of its lines.
+ * Measures the CPU time to open a long recorded run. The first figure ends when the run is parsed, judged and visible.
+ * The second ends when the last event has been processed. The baseline is `JSON.parse` on every line.
  */
 
 const FULL_SIZE = { lines: 100_000, rounds: 3 };

@@ -12,13 +12,13 @@ const [entry = '', ...args] = argv.slice(2);
 const userCommand = args.includes('--') ? args.splice(args.indexOf('--')) : [];
 const file = await buildProgram(entry);
 
-// A checkout has no built page, so the link that `cluster` and `etcd` print opens one that is served from the sources.
+// Start a development server for the link that `cluster` and `etcd` print, because a checkout has no built page.
 const needsPage =
   entry === CLI_ENTRY &&
   (args[0] === 'cluster' || args[0] === 'etcd') &&
   !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
 if (needsPage) args.push('--page', await startDevServer());
-// If `npm start` has the usual port, its page can watch the cluster too.
+// Also allow requests from the default port, so that a page served by `npm start` can watch the cluster.
 if (needsPage && args[0] === 'cluster' && userCommand.length === 0)
   args.push('--cors', `http://localhost:${PAGE_PORT}`);
 

@@ -27,8 +27,8 @@ export function formatFailedUnitTests() {
 }
 
 /**
- * Returns a line such as `12 passed, 0 failed, 3 skipped`. A script that failed without a failing test, such as the
- * linter, counts as one failure, so that a failed run never ends with `0 failed`.
+ * Returns a line such as `12 passed, 0 failed, 3 skipped`. A script such as the linter can fail without a failing test.
+ * That counts as one failure, so that a failed run never ends with `0 failed`.
  */
 export function formatTotals(/** @type {readonly string[]} */ failedScripts) {
   const [unit, slow] = VITEST_REPORTS.map(readReport);

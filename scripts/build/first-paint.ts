@@ -19,7 +19,7 @@ const prerenderPlugin: Plugin = {
   transformIndexHtml: {
     order: 'pre',
     async handler(html) {
-      // Components check whether the page is in a frame.
+      // Provide a stub `window`, because components read `window.parent` to check whether the page is in an iframe.
       const window = { parent: {} };
       window.parent = window;
       Object.assign(globalThis, { window });

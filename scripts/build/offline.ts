@@ -34,7 +34,7 @@ export const offlinePlugin: Plugin = {
       const built = Object.keys(bundle).filter((name) => name.startsWith('assets/'));
       const files = ['index.html', ...built, 'manifest.webmanifest', 'icon.svg', 'icon.png'];
       const pages = Object.keys(bundle).filter((name) => name.endsWith('index.html'));
-      // Built files have a hash in their name; the page itself always has the same name.
+      // Hash the file names and the HTML. The names of built files contain a content hash, but `index.html` does not.
       const version = createHash('sha256')
         .update(`${files.join()} ${String(page.source)}`)
         .digest('hex')

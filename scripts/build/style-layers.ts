@@ -27,12 +27,12 @@ export const styleLayersPlugin: Plugin = {
     const layers = Object.keys(LAYERS).map(
       (params) => new AtRule({ name: 'layer', params, nodes: [] }),
     );
-    // After `@import`, one root holds the rules of several files.
+    // Choose the layer for each rule separately, because after `@import` one root holds the rules of several files.
     root.each((node) => {
       const name = layerOf(node.source?.input.file ?? '');
       layers.find(({ params }) => params === name)?.append(node);
     });
-    // An empty layer still declares its place, so it does not matter which sheet loads first.
+    // Append even the empty layers. Every style sheet then declares the full layer order, so any sheet can load first.
     root.append(layers);
   },
 };

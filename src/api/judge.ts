@@ -17,7 +17,7 @@ export interface TraceFile {
   readonly text: string;
 }
 
-/** A step that Figure 2 does not allow, or would not take. */
+/** A recorded step in which a server did something other than what Figure 2 prescribes. */
 export interface WrongStep {
   readonly file: string;
   /** The line number, counted from 1. */

@@ -36,7 +36,10 @@ export type Request =
 
 export type Reply = RequestVoteReply | AppendEntriesReply;
 
-/** A request that a node wants sent, and when it was made. Pass it back with the reply. */
+/**
+ * A request that the caller must send for the node, with its creation time. When the reply arrives, pass this object to
+ * `step` together with the reply.
+ */
 export type Send = Request & { readonly to: string; readonly sentAt: number };
 
 /** Everything that can happen to a node. */

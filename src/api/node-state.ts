@@ -21,6 +21,6 @@ export interface NodeState {
   /** The next index to send to each follower. Like `matchIndex`, it is null unless this node is a leader. */
   readonly nextIndex: Readonly<Record<string, number>> | null;
   readonly matchIndex: Readonly<Record<string, number>> | null;
-  /** When its next timer runs out, in ms; Infinity if none runs. */
+  /** The time at which the node's next timer expires, in ms. It is Infinity if no timer is running. */
   readonly deadline: number;
 }

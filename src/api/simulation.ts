@@ -67,7 +67,10 @@ export interface ServerState extends NodeState {
   /** The index and term of the last entry that the snapshot replaces. Both are 0 if there is no snapshot. */
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The voters in its latest configuration: one set, or the old and the new one. */
+  /**
+   * The voters in the server's latest configuration. There is normally one set. Joint consensus has the old set and the
+   * new set.
+   */
   readonly voters: readonly (readonly string[])[];
   readonly learners: readonly string[];
 }
@@ -113,7 +116,7 @@ export interface World {
   step(): World;
   /** The world after this many ms. */
   advance(ms: number): World;
-  /** The world after a command. Throws a TypeError that says what is wrong with it. */
+  /** Returns the world after a command. If the command is invalid, throws a TypeError that says why. */
   dispatch(command: Command): World;
 }
 

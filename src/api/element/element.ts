@@ -20,8 +20,9 @@ export interface RunState {
 const URL_PARAMETERS = ['lang', 'theme', 'speed', 'play', 'present', 'parts'] as const;
 
 /**
- * Below a width of 500 px, the spacer makes the element 620 px high, which the phone layout needs. Unlike `min-height`,
- * it has no effect if the author sets a height. A percentage in its padding refers to the element's width.
+ * The element's CSS. Below a width of 500 px, `.spacer` makes the element 620 px high, which the phone layout needs.
+ * Unlike `min-height`, the spacer has no effect if the embedding page sets a height. The percentage in the spacer's
+ * padding refers to the element's width.
  */
 const STYLE = `
   :host { position: relative; display: block; aspect-ratio: 800 / 580; max-width: 100%; }

@@ -64,8 +64,9 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
 }
 
 /**
- * Returns the world after the event that a paused headline describes. That is the highlighted event, unless a notable
- * one has happened since. Returns null if there is no such event.
+ * Returns the world after the event that a paused headline describes. If the latest event is notable or shows an edited
+ * rule at work, the headline describes that event. Otherwise it describes the highlighted event. Returns null if no
+ * event is highlighted either.
  */
 export function headlineEventOf({ moment, beat }: AppState): World | null {
   if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;

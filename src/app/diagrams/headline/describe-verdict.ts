@@ -5,14 +5,14 @@ import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { headlineEventOf } from './current-headline.js';
 
 /**
- * Describes the verdict on a paused headline's event, with the compared values, for users who cannot see the logs.
- * Returns an empty string if there is no verdict.
+ * Describes a server's decision in the event at which the run is paused, with the values that the server compared. The
+ * text is for users who cannot see the logs. Returns an empty string if the logs show no such decision.
  */
 export function describeVerdict(state: AppState, words: Words): string {
   if (state.playing) return '';
   const events = headlineEventOf(state)?.events;
   const verdict = visibleVerdicts(state).find(({ event }) => event.after.events === events);
-  // The headline of a safety violation already names both of the things that conflict.
+  // Skip safety violations, because their headline already names the two things that conflict.
   if (verdict === undefined || verdict.tone === 'violation') return '';
   const phrases = [verdict.phrase, verdict.compared ?? []].flat();
   return words.headline.verdict(phrases.map((item) => formatPhrase(words.verdicts, item)));

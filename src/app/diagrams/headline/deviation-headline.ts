@@ -11,7 +11,10 @@ import {
   type Phrase,
 } from '../../../i18n/phrases.js';
 
-/** Actions that only accompany an event. For these, the headline describes the event's main fact first. */
+/**
+ * Server actions that are side effects of an event, such as adopting a term. If an edited rule changes such an action,
+ * the headline still describes the event's main fact first.
+ */
 const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
   'lose-term',
   'adopt-term',

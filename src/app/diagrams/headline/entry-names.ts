@@ -4,9 +4,9 @@ import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/p
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 
 /**
- * Makes a phrase name its entry as the log cell does: by index if the cell shows no command. This applies to phrases
- * with a `command` and an `index`. `keepsCommand` uses both names, for an answer to a question that named a client's
- * command.
+ * Makes a phrase name a log entry the way the entry's cell does: by index if the cell shows no command. This applies to
+ * phrases with a `command` and an `index`. `keepsCommand` uses both names. It is for a headline that answers the
+ * previous headline's question about a client's command.
  */
 export function withEntryAsShown(
   table: PhraseTemplates,

@@ -72,7 +72,10 @@ export function episodePhrases(report: EpisodeReport, isFast: boolean): Headline
   };
 }
 
-/** These reasons explain a surprising title, so a side effect follows them instead of replacing them. */
+/**
+ * The keys of reasons that stay in the headline's second line, because they explain a surprising title. News of a side
+ * effect, such as a deletion, is appended to these reasons. It normally replaces any other reason.
+ */
 const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
   'forced-election',
   'waits-for-new-write',
@@ -102,7 +105,8 @@ function secondLinePhrases(
   const news = sideEffects.flatMap<Phrase>(sideEffectPhrases);
   if (electionCause !== null) return [electionCausePhrase(electionCause), ...news];
   const kind = sideEffects[0]?.kind;
-  // Most lost elections also depose the leader, which must not hide why the server lost.
+  // Keep the reason for a lost election even if a leader stepped down. Most lost elections depose the leader, so that
+  // news would usually hide the reason.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
   const keepsReason =
     kind === undefined || kind === 'client-gave-up' || (isLost && kind === 'stepped-down');

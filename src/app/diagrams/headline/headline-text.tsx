@@ -31,12 +31,12 @@ export function HeadlineText({
     if (element === null) return undefined;
     const refit = () => fitHeadline(element);
     refit();
-    // Fitting can change the observed height, which an observer's callback must not do.
+    // Refit in the next frame, because a ResizeObserver callback must not change the height that it observes.
     const resizeObserver = createResizeObserver(element, () => requestAnimationFrame(refit));
     const mutationObserver = new MutationObserver(refit);
     const region = element.parentElement ?? element;
     resizeObserver.observe(region);
-    // A button beside the headline leaves it less room.
+    // Also refit when a button appears beside the headline, because the button takes some of the width.
     mutationObserver.observe(region, { childList: true });
     mutationObserver.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {
@@ -60,7 +60,7 @@ export function HeadlineText({
 
 const ABBREVIATION = /\b(?:i\.e|e\.g|vs|cf|approx|et al|fig|prof|dr)\.\s+$/i;
 
-/** Matches abbreviations that can end a sentence. They do so unless the next word is in lower case. */
+/** Matches abbreviations such as "etc.", which count as the end of a sentence unless the next word is in lower case. */
 const FINAL_ABBREVIATION = /\b(?:etc|incl|resp|[a-z]\.[a-z])\.\s+$/i;
 
 /**

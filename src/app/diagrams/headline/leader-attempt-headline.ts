@@ -37,8 +37,8 @@ function lossHeadline(state: AppState, candidate: NodeId, words: Words): Headlin
   if (lost?.candidate === candidate) {
     const headline = presentHeadline(moment, words, state.cellsShowCommands);
     if (!isLogTooOld || lost.reason === 'log-behind') return playing ? null : headline;
-    // Also mention the outdated log. Voters check the term first, so their rejections can hide why another timeout
-    // would not help.
+    // Also say that the candidate's log is outdated, which is why another timeout would not help. The rejections may
+    // not show this, because voters check the term before the log.
     return { ...headline, why: joinSentences(words.facts, [headline.why ?? '', logReason]) };
   }
   // Another election or a commit has begun a new episode, but playback paused to show the result of this attempt.

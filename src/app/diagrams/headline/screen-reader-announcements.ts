@@ -21,14 +21,15 @@ import { userActionLabel } from '../../ui/user-action-label.js';
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
 
 /**
- * Describes the moment that the user went to or paused at, or the user's action while the run plays. Returns null if
- * nothing is new, or an empty string to cancel a pending announcement.
+ * Returns the screen reader text after a seek or a pause, which describes the new moment. During playback, it describes
+ * only the user's own actions. Returns null if nothing is new, or an empty string to cancel a pending announcement.
  */
 export function describeMomentChange(now: AppState, before: AppState, words: Words): string | null {
   const { moment, playing } = now;
   const hasMoved = moment !== before.moment;
   const isUserAction = hasMoved && isAtUserAction(now);
-  // The run of a lesson's next step opens shortly before the step itself.
+  // Stay silent while a lesson narrates. When the narration begins, cancel any pending announcement, because a lesson
+  // step's run opens shortly before the step itself.
   if (isNarratedByLesson(now) && !isUserAction) return isNarratedByLesson(before) ? null : '';
   // During playback, only the user's own actions are announced immediately.
   const shouldAnnounce = playing ? isUserAction : hasMoved || playing !== before.playing;
@@ -47,7 +48,7 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
 export function describeNewHeadline(before: AppState, now: AppState, words: Words): string | null {
   if (isNarratedByLesson(now) || hasSameHeadline(before, now)) return null;
   const [old, { title, why }] = [currentHeadline(before, words), currentHeadline(now, words)];
-  // The line about the next stop is hidden while the run lingers at a stop.
+  // Treat the title as new when playback leaves a scenario stop, because the title was hidden during the stop.
   const hasLeftStop = before.isAtStop && !now.isAtStop;
   const isNewTitle = title !== old.title || hasLeftStop;
   if (now.isAtStop || (!isNewTitle && why === old.why)) return null;
@@ -95,7 +96,7 @@ export function describeSelectionChange(
       const { exchange } = selection;
       const previous = before.selection;
       const isSame = previous?.kind === 'message' && previous.exchange.id === exchange.id;
-      // In Predict, the question already names the message.
+      // Do not announce the message in Predict mode, because the question to the user already names the message.
       return isSame || predictionStateOf(tool) !== undefined
         ? null
         : describeMessageInFlight(exchange, world.time, words);

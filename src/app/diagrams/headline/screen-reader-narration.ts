@@ -50,7 +50,7 @@ export function startScreenReaderNarration(
       announcer.announceNow(hints().back);
     announcer.announceNow(describeUndoOrRedo(now, before, words()) ?? '');
     const hasMoved = now.moment !== before.moment;
-    // Queued announcements are outdated once the user leaves their moment.
+    // Discard queued announcements when the user moves to another moment, because they are now outdated.
     if (hasMoved && !now.playing) announcer.clearQueue();
     announcer.announceNow(describeSelectionChange(now, before, words()) ?? '');
     const stop = currentStop(now);
@@ -71,7 +71,7 @@ export function startScreenReaderNarration(
       return;
     }
     if (reply !== null) announcer.enqueue('reply', reply);
-    // After an action of the user, the new headline has just been announced.
+    // Queue the new headline only if `momentText` has not just announced it, as happens after a user action.
     const headline = momentText === null ? describeNewHeadline(before, now, words()) : null;
     if (headline !== null) announcer.enqueue('headline', headline);
   });

@@ -8,8 +8,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [across: number, down: number
 };
 
 /**
- * Moves the focus within the logs on an arrow key. The logs are one tab stop, from which the arrows lead to the newest
- * entry, from cell to cell, and to the legend below the last row.
+ * Moves the focus within the logs when an arrow key is pressed. All logs together are a single tab stop. From there, an
+ * arrow key focuses the newest entry. Further presses move between cells, and to the legend below the last row.
  */
 export function focusAdjacentCell(event: KeyboardEvent<HTMLElement>): void {
   const direction = DIRECTIONS[event.key];

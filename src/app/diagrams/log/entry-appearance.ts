@@ -40,7 +40,8 @@ export function entryAppearancesOf(
       return { className, text, description: command };
     }
     if (configuration !== undefined) {
-      // A server that joined later does not know the first members.
+      // Fall back to any server's initial configuration, because a server that joined later does not know the original
+      // members.
       const candidates = [
         configurationOf(node, index - 1),
         ...moment.world.servers.map((item) => configurationOf(item.node, 0)),

@@ -16,8 +16,8 @@ const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode 
 });
 
 /**
- * Returns labels with the highlighted servers' values of the Figure 2 indexes that the current scenario stop or lesson
- * step mentions.
+ * Returns a label such as "commitIndex 3" for each highlighted server. A label lists only the Figure 2 variables that
+ * the text of the current scenario stop or lesson step mentions.
  */
 export function namedIndexValues(state: AppState): readonly VerdictText[] {
   const beat = visibleBeat(state);

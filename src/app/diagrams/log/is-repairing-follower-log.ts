@@ -1,7 +1,10 @@
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { firstConflictOf } from './log-landmarks.js';
 
-/** True while a leader brings a follower's log in line with its own, as opposed to sending it the newest entries. */
+/**
+ * Returns true while the leader is repairing a follower's log, because that log conflicts or lacks older entries.
+ * Ordinary replication of the newest entries does not count.
+ */
 export function isRepairingFollowerLog(
   { node: leader }: RaftServer,
   follower: RaftServer,

@@ -49,8 +49,8 @@ const SPARE_EM = { wide: 2, narrow: 1.45, above: 0.44 } as const;
 const smallWidthEm = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono');
 
 /**
- * Chooses a cell's CSS class and command text. The command goes beside the term, above it, or is hidden, which leaves
- * the term or only its number.
+ * Chooses a cell's CSS class and command text. The command goes beside or above the term if there is room. Otherwise
+ * the cell shows only the term, as "t2" or just "2".
  */
 export function layOutCell(
   text: string,
@@ -70,7 +70,7 @@ export function layOutCell(
   if (fitsBeside) return { className: 'beside small-text', text };
   const fitsTerm = widthEm >= Math.max(MIN_WIDTH_EM.term, smallWidthEm(`t${term}`));
   if (!isWide) return { className: fitsTerm ? 'term-only' : 'term-only number-only', text };
-  // Names such as “old+new” have narrower letters and no value, so they are left to the browser's ellipsis.
+  // Shorten only assignments here. Names such as “old+new” have narrower letters and no value, so CSS truncates them.
   const maxChars = text.includes('=')
     ? (isTall ? aboveEm : besideEm) / smallWidthEm('0')
     : Infinity;

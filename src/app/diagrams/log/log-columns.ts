@@ -14,7 +14,7 @@ export interface LogColumns {
   readonly key: string;
 }
 
-/** The parts of the logs that matter when not everything fits. */
+/** The log indexes that decide which entries to collapse when the logs do not fit in their rows. */
 export interface LogLandmarks {
   /** Length of the longest log. */
   readonly length: number;

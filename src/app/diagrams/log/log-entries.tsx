@@ -19,7 +19,10 @@ interface Props {
   readonly server: RaftServer;
   readonly columns: LogColumns;
   readonly isTall: boolean;
-  /** These replace the server's own log and states, to show what another server knows of them. */
+  /**
+   * `log` and `stateAt` override the server's real log and cell states, to show what another server knows about this
+   * log.
+   */
   readonly log?: Log;
   readonly stateAt?: (index: number) => CellState;
   /** The content of a column after the end of the log. */

@@ -7,7 +7,10 @@ import type { LogLandmarks } from './log-columns.js';
 /** The maximum number of term boundaries to find. No screen has room for more collapsed ranges. */
 const MAX_TERM_BREAKS = 12;
 
-/** Finds the entries that must stay in view, besides those at the `mentioned` indexes. */
+/**
+ * Finds the indexes that decide which entries may be collapsed, such as conflicts between logs. Entries at the
+ * `mentioned` indexes always stay visible.
+ */
 export function findLogLandmarks(
   servers: readonly RaftServer[],
   mentioned: readonly number[],
@@ -43,7 +46,7 @@ export function findLogLandmarks(
 /** The first index at which two logs have different entries, or null. */
 export function firstConflictOf(a: Log, b: Log): number | null {
   const end = Math.min(a.length, b.length) + 1;
-  // By the Log Matching Property, everything after a difference differs, too.
+  // A binary search works, because by the Log Matching Property all entries after a difference also differ.
   const index = binarySearch(
     Math.max(a.start, b.start) + 1,
     end,

@@ -44,7 +44,7 @@ export interface PlacedBeat {
   readonly events: readonly (DrawnMarks & { readonly event: number; readonly isLatest: boolean })[];
 }
 
-/** If more comparisons than this are at one index, they are drawn as one yellow column. */
+/** The most comparisons at one log index that are drawn individually. Any more are drawn as a single yellow column. */
 const MAX_JOINED_CHECKS = 3;
 /**
  * The minimum cell width for a badge at the side, in em. In a narrower cell it would cover the text, so it moves to the
@@ -83,13 +83,14 @@ const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
 function badgeAt(box: Box, sign: Badge['sign'], { em, rows }: LogGeometry): Badge {
   const point = rightMiddleOf(box);
   if (sign === 'dot') return { ...point, sign, radius: BADGE_RADIUS_EM.dot * em };
-  // In a low row, a long name or a deleted entry can reach the edge of the slot.
+  // Put the badge at the side only in a tall, wide cell. In a short row, a long name or a deleted entry can reach that
+  // edge.
   if (rows.isTall && box.width >= WIDE_CELL_EM * em)
     return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
   return { x: point.x, y: box.y + 0.1 * em, sign, radius: BADGE_RADIUS_EM.corner * em };
 }
 
-/** A line from one box to another, down the right edge of the one that reaches further. */
+/** Returns the points of a line that joins two boxes. Its vertical part follows the rightmost edge of the two. */
 function lineBetween(from: Box, to: Box): readonly Point[] {
   const [start, end] = [rightMiddleOf(from), rightMiddleOf(to)];
   const x = Math.max(start.x, end.x);
@@ -113,7 +114,8 @@ function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
 }
 
 /**
- * Positions the annotations that an event draws on the logs. Those that move an entry are rendered by its row instead.
+ * Positions the annotations that an event draws on the logs. Annotations that move an entry are omitted, because the
+ * log row renders them.
  */
 function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
   // If there is a contradiction, draw only that, because the verdicts would not explain any other annotation.
