@@ -33,7 +33,7 @@ import { loadNavigation } from './app/navigation/lazy.js';
 import './app/ui/styles/fonts.css';
 import './app/shell/index.css';
 
-// In a browser that is too old, `index.html` has replaced the root with a notice.
+// Do not start without the root element. In a browser that is too old, `index.html` has replaced it with a notice.
 if (document.getElementById('root') !== null) void startApp();
 
 /**
@@ -102,7 +102,10 @@ async function openSavedRun(raftarium: Raftarium): Promise<boolean> {
   return hasRunToOpen() && (await loadNavigation()).openInitialRun(raftarium);
 }
 
-/** Resolves once the run is open, so that the default run does not flash first, or once its progress is shown. */
+/**
+ * Resolves when the saved run has opened, or when it starts to report loading progress. Waiting for this keeps the
+ * default run from flashing on screen first.
+ */
 function waitForRunOrProgress(runOpened: Promise<boolean>, { store }: Raftarium): Promise<void> {
   return new Promise((resolve) => {
     const unsubscribe = store.subscribe(({ loadProgress }) => {

@@ -49,7 +49,8 @@ function diagnoseError(
     return { at: before.length - 1, mistake: 'extra-comma' };
   }
   if (expected.startsWith(',') && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
-  // A string that is closed with a curly quote continues up to the next straight one.
+  // Look for a curly closing quote in the line. It does not end a JSON string, so the parser fails only at the next
+  // straight quote.
   const lineStart = text.lastIndexOf('\n', at - 1) + 1;
   const curlyQuoteAt = (text.slice(lineStart).split('\n', 1)[0] ?? '').search(
     /[“”„＂](?=\s*(?:[,:}\]，：]|$))/,

@@ -83,11 +83,17 @@ function intactLineAt(text: string, at: number): { line: string; end: number } |
   return null;
 }
 
-/** Matches a line break inserted by e-mail wrapping, which follows at most 80 characters and no checksum. */
+/**
+ * Matches a line break that e-mail wrapping inserted into a result line. A break does not count as wrapping if it
+ * follows the checksum, or more than 80 unbroken characters.
+ */
 const EMAIL_LINE_BREAK = String.raw`(?<![\w.-]{81}|\.\w{1,7})=?[^\S\n]*\n(?:>|[^\S\n])*(?!R1\.)`;
 const LINE_FRAGMENT = String.raw`[\w-]{24,}(?:\.\w{1,7})?`;
 
-/** A result's prefix or a word too long for prose, with its continuation on further lines. */
+/**
+ * Matches a possibly damaged result line, which may be wrapped over several lines. It starts with `R1.`, or with a word
+ * that is too long for prose.
+ */
 const DAMAGED_LINE = new RegExp(
   String.raw`(?:R1\.[\w.-]*|${LINE_FRAGMENT})(?:${EMAIL_LINE_BREAK}${LINE_FRAGMENT})*`,
   'g',
@@ -99,7 +105,7 @@ function decodeDamagedLine(line: string): readonly string[] {
   return [0, 1, 2, 3].map((shift) => {
     const encoded = packed.slice(shift);
     try {
-      // A single character at the end encodes nothing.
+      // Drop a leftover character at the end, because one base64 character is less than a byte and cannot be decoded.
       const decodable = encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded;
       return new TextDecoder().decode(fromBase64Url(decodable));
     } catch {
@@ -113,8 +119,8 @@ const isResultFragment = (line: string): boolean =>
   decodeDamagedLine(line).some((text) => /","|",\[|\],\[/.test(text));
 
 /**
- * Recovers the student's name from a damaged line. It is the second JSON string, which is also the second to last
- * before the first array.
+ * Recovers the student's name from a damaged line. The line decodes to `["lesson","name","code word",[…`, so the name
+ * is found from the opening bracket or, if that is missing, from the nested array.
  */
 function findStudentName(line: string): string | null {
   const name = /^\["[^"]*","([^"\uFFFD]+)"|"([^"\uFFFD]+)","[^"]*",\[/;

@@ -156,15 +156,16 @@ export interface ReplayedChallengeSolution {
   /** Identifies the starting point and goals of a challenge from a file, which the run itself contains. */
   readonly task: string | null;
   /**
-   * The solving actions and their times, for detecting copied solutions. It excludes where the student paused, and is
-   * omitted if all actions were at the opening moment, where students often coincide.
+   * The solving actions and their times, for detecting copied solutions. Pauses are not included. The field is omitted
+   * if the student took every action at the start of the challenge, because independent solutions are then often
+   * identical.
    */
   readonly moves?: string;
 }
 
 /**
- * Replays a submitted run. It only counts if it starts like its challenge and reaches the goal. Null if there is no such
- * challenge.
+ * Replays a student's submitted run, or returns null if its challenge is unknown. The run counts as a solution only if
+ * it has the challenge's starting state and reaches the goal.
  */
 export async function replayChallengeSolution({
   about,

@@ -27,7 +27,7 @@ export function parseRunFile(text: string, size: number): ValidationResult<Scena
   return { ok: false, problems: [{ kind: isQuoted ? 'quoted-version' : 'no-version' }] };
 }
 
-/** Fields of a run, by which one without a version can be recognized. */
+/** The fields that identify a JSON object as a run file, even if its version number is missing. */
 const RUN_FILE_FIELDS = ['raftarium', 'seed', 'agenda', 'branches', 'steps'];
 
 const hasRunFields = (value: unknown): value is object =>

@@ -154,7 +154,10 @@ function deltaListCodec(item: Codec, ...deltaFields: readonly string[]): Codec {
   };
 }
 
-/** Converts the numbers in these fields to differences from the previous one, or back. */
+/**
+ * Replaces each number in the fields `keys` with its difference from the previous item's number. Unpacking reverses
+ * this.
+ */
 function convertDeltas(
   items: readonly unknown[],
   keys: readonly string[],

@@ -12,7 +12,7 @@ export function commandLabel(labels: CommandLabels, command: SimulationCommand):
   return label(command);
 }
 
-/** A change to a run that its commands do not describe. */
+/** Names an undoable change that cannot be labeled by its simulation commands, such as renaming a branch. */
 type RunEditName =
   | 'start-over'
   | 'new-cluster'

@@ -14,8 +14,9 @@ export interface StoryLine {
 }
 
 /**
- * Formats a row of the Story. Most events reuse their headline, and frequent ones have a shorter sentence. If the run's
- * `editedLines` can make a server miscount, its count is described as its belief.
+ * Formats a row of the Story tab. Most events reuse their headline, but frequent events have a shorter sentence. If the
+ * edited rules in `editedLines` can make a server miscount votes or copies, the row presents the count as that server's
+ * belief.
  */
 export function formatStoryEvent(
   item: StoryEvent,

@@ -23,8 +23,8 @@ export const mayMiscountVotes = (lines: Lines): boolean =>
   lines.some((line) => VOTE_COUNT.includes(line));
 
 /**
- * Maps each text that states a Raft rule to the editable lines that can make it false. `all` means that an edit to any
- * line can, as with a safety guarantee.
+ * Maps each text that states a Raft rule to the lines of Figure 2 that the rule depends on. Editing one of those lines
+ * can make the text false. `all` marks a text that depends on every line, such as a safety guarantee.
  */
 const LINES_BY_RULE = {
   'vote-rule': [...ONE_VOTE, 'up-to-date', 'lease-after-restart'],

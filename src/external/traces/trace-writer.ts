@@ -123,7 +123,7 @@ function recordedStateOf(
 function actionsOf(id: NodeId, before: World | null, world: World): readonly Action[] {
   if (before === null || startsNewCluster(world)) return [{ ev: 'start' }];
   const { event } = world;
-  // The network makes the copy, not the sender.
+  // Record nothing for a duplicated message, because the network makes the copy and the sender does not.
   if (event.kind === 'command' && event.command.do === 'duplicate') return [];
   const { facts } = event;
   const ownFacts = facts.flatMap((fact) => ('node' in fact && fact.node === id ? fact : []));

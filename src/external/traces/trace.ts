@@ -37,7 +37,10 @@ export interface TraceNodeState {
   readonly log: Log | undefined;
   /** The last index whose entry is known to exist but has unknown content, or 0 if all entries are known. */
   readonly unknownUpTo: number;
-  /** The index after which a line repeated an unchanged log, so that a snapshot may end there. */
+  /**
+   * Set when a trace line listed the entries after this index again without changing them. The server may have taken a
+   * snapshot that ends at this index.
+   */
   readonly repeatedAfter?: number;
   readonly commitIndex: number | undefined;
   readonly lastApplied: number | undefined;
@@ -91,10 +94,13 @@ export interface TraceStep {
   readonly node: NodeId;
   /** Identifies the server's process. It changes each time the server starts. */
   readonly incarnation: string;
-  /** True if an unreadable line since this server's previous step may have been about it. */
+  /**
+   * True if the file has an unreadable line since this server's previous step, so one of the server's steps may be
+   * missing.
+   */
   readonly isAfterGap: boolean;
   readonly event: TraceEventName;
-  /** The other server: the caller, the receiver, or for `other` one that is no longer reachable. */
+  /** The other server in the RPC. In an `other` step, this is a server that is no longer reachable. */
   readonly peer: NodeId | null;
   /** The RPC request that the step concerns, or null if it is unknown or of an unsupported kind. */
   readonly request: TraceRpcRequest | null;
@@ -130,8 +136,9 @@ export interface SingleClusterTrace {
 }
 
 /**
- * Anything that a trace can record: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
- * that was observed from outside, and `replyWithoutTerm` one whose replies do not all have a term.
+ * Names something that a trace can record: a kind of line, a state field or a message field. Two names are flags
+ * instead. `estimates` means that the system was observed from outside, and `replyWithoutTerm` means that some replies
+ * have no term.
  */
 export type TraceFieldName =
   | TraceEventName

@@ -9,7 +9,7 @@ export const logExerciseWords: Readonly<Record<Language, LogExerciseWords>> = {
   zh: zhLogExercise,
 };
 
-/** The label of something that a student can tick: see `ExerciseTask.ticked`. */
+/** Returns the label of an answer that a student can select in a task (see `ExerciseTask.ticked`). */
 export function formatTaskOption(words: LogExerciseWords, option: string): string {
   if (option === 'yes' || option === 'no') return words[option];
   const [, index, term] = /^(\d+):(\d+)$/.exec(option) ?? [];

@@ -4,8 +4,8 @@ import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
 /**
- * Describes an action and its repeats in a short past-tense sentence. Returns null if the title of the action's fact is
- * already such a sentence.
+ * Describes an action and its repeats in a short past-tense sentence, such as "You crashed S1." Returns null if the
+ * regular headline for `fact` can be used instead.
  */
 export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
   const nodes = [

@@ -104,8 +104,8 @@ export type BriefFormOf<Full extends Phrase> =
 
 /** Replaces the full phrases about a fact with their brief forms for the headline. */
 export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly Phrase[] {
-  // Keep the full phrases for a bug: its verdict gives no reason, and the server did not follow the rule that the brief
-  // form states.
+  // Keep the full phrases if a bug caused the fact. The brief form would state a rule that the server did not follow,
+  // and the verdict label beside the server's log gives no reason.
   if ('despite' in fact && fact.despite !== undefined) return phrases;
   const forms: Partial<Record<string, readonly string[]>> = BRIEF_FORMS;
   const brief = phrases.flatMap(({ text, values }) =>

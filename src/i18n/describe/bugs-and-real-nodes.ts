@@ -2,7 +2,7 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import { deviationPhrases } from './deviations.js';
 
-/** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
+/** Phrases about nodes with edited rules, nodes with bugs, and real nodes. */
 export const bugAndRealNodePhrases = {
   deviated: deviationPhrases,
   'lines-edited': (fact: FactOfKind<'lines-edited'>) => {

@@ -37,7 +37,7 @@ function verdictOnLogs(fact: VoteDecision, { marks }: MarkedEvent) {
   const { own, candidate } = mark.logEnds;
   const compared = comparedLogEnds(fact, own, candidate);
   const isBehind = (candidate.term - own.term || candidate.index - own.index) < 0;
-  // A server with a bug can decide against the comparison, which is then not its reason.
+  // Do not give the log comparison as the reason if both logs are empty, or if a buggy server voted contrary to it.
   if (compared.text === 'both-empty' || isBehind === mark.passes) return [phrase(alone), compared];
   const behind = candidate.index === 0 ? 'log-empty' : 'log-behind';
   return [phrase(withReason, { reason: phrase(isBehind ? behind : 'not-behind', fact) }), compared];

@@ -24,7 +24,10 @@ function heartbeatNewsPhrases(node: NodeId, event: EventSummary) {
   return title && [title, timer, phrase('resends-until-confirmed', { node })];
 }
 
-/** Names the receivers of some requests, and their entries if all get the same. Returns null without requests. */
+/**
+ * Describes which followers the AppendEntries requests go to. Also names the range of entries if every request has the
+ * same range. Returns null if there are no requests.
+ */
 function sentEntriesPhrase(node: NodeId, requests: readonly AppendExchange[]) {
   const [range, ...others] = requests.map(({ request: { prevLogIndex, entries } }) =>
     entryRangePhrase(prevLogIndex + 1, prevLogIndex + entries.length),

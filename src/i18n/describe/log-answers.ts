@@ -158,7 +158,7 @@ export function logVotePhrase(question: LogQuestion, vote: LogVote) {
     candidate: nameOf(question, vote.candidate),
     voter: nameOf(question, vote.voter),
   };
-  // An empty log has no last entry whose term could be named.
+  // Use separate phrases for an empty log, because it has no last entry whose term could be named.
   if (vote.reason === 'later-term' && own.length === 0) return phrase('vote-empty-voter', names);
   if (vote.reason === 'earlier-term' && offered.length === 0)
     return phrase('vote-empty-candidate', names);
@@ -172,7 +172,8 @@ export function logVotePhrase(question: LogQuestion, vote: LogVote) {
 }
 
 /**
- * Names the candidates that must reach a later term to win, because their voters would reject them in their next term.
+ * Names the candidates that can win only after raising their term further. In such a candidate's next term, the voters
+ * would still reject it.
  */
 function termToReachPhrases(question: Named, elections: readonly LogElection[]) {
   const terms = new Set(elections.flatMap(({ termToReach }) => termToReach ?? []));
@@ -198,8 +199,8 @@ export function logElectionPhrases(question: LogQuestion, election: LogElection)
 }
 
 /**
- * States the term that the displayed votes assume, if the servers' terms differ. The votes hold only in a term that no
- * voter has passed.
+ * States which election term the displayed votes assume, because a voter in a later term would reject the candidate.
+ * Returns no phrase if all servers have the same term.
  */
 export const electionTermPhrases = ({ currentTerms }: LogQuestion, { nextTerm }: PossibleLogs) =>
   new Set([currentTerms].flat()).size > 1 ? [phrase('votes-in-term', { term: nextTerm })] : [];
@@ -274,8 +275,8 @@ export function entryVerdictPhrases(
 }
 
 /**
- * Returns the note shown beside the answers about entries: why the other servers do not affect them, and what they
- * assume.
+ * Returns the note beside the answers about which entries are safe. It names the servers that cannot become leader and
+ * so do not affect the answers, and then states the answers' assumption.
  */
 export function safetyNotePhrases(question: LogQuestion, { futureLeaders }: PossibleLogs) {
   const others = namesOf(
@@ -288,8 +289,8 @@ export function safetyNotePhrases(question: LogQuestion, { futureLeaders }: Poss
 }
 
 /**
- * Returns the headline for the logs, which is the first that applies: they are impossible, an entry on a majority is
- * not safe, or who can be elected.
+ * Returns the headline for the logs that the user entered. It reports impossible logs first. Otherwise it reports an
+ * entry that is unsafe although a majority has it. If there is no such entry, it says who can be elected.
  */
 export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   if (!answer.possible) return impossiblePhrases(question, answer);
@@ -324,7 +325,7 @@ export function logNotePhrase(note: LogNote) {
   });
 }
 
-/** Lists the names that the servers get in a simulated run (S1, S2, …), if the question uses custom names. */
+/** Lists the names that the servers get in a simulated run (S1, S2, …), if the user entered logs with other names. */
 export const runNamePhrases = ({ names }: LogQuestion) =>
   names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : [];
 

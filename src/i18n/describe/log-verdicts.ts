@@ -12,7 +12,8 @@ function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }
 }
 
 function acceptedVerdict(fact: FactOfKind<'append-accepted'>, event: MarkedEvent, beat: Beat) {
-  // Only the latest event gets a heartbeat verdict. An earlier one would distract from the highlighted decision.
+  // Label an accepted heartbeat only if it is the latest event. A label for an earlier heartbeat would distract from
+  // the highlighted decision.
   if (fact.entries === 0) return event === beat.latest ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
   const { marks, exchange } = event;
@@ -49,7 +50,7 @@ function refusedVerdict(fact: FactOfKind<'append-refused'>) {
   const { ownTerm, prevLogTerm } = fact;
   if (ownTerm === null) return [phrase('entry-missing', fact)];
   const verdict = phrase('entry-differs', fact);
-  // In a recording, a negative number stands for an unknown one.
+  // Omit the compared terms if prevLogTerm is negative, which in a recording means that it is unknown.
   if (prevLogTerm < 0) return [verdict];
   return [verdict, phrase('entry-terms', { leader: fact.leader, own: ownTerm, sent: prevLogTerm })];
 }

@@ -59,7 +59,7 @@ export const membershipPhrases = {
     phrase('refuses-change', fact),
     phrase(`change-${fact.reason}`, fact),
   ],
-  // A learner that has caught up already is promoted in the same event.
+  // This wording must also fit a learner that has already caught up, and so is promoted in the same event.
   'catch-up-started': (fact: FactOfKind<'catch-up-started'>) => [
     phrase('promotes-once-caught-up', withLearnerCount(fact)),
     phrase('learners-do-not-count', fact),

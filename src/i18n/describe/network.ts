@@ -126,7 +126,7 @@ export const networkPhrases = {
   ],
   'call-failed': (fact: FactOfKind<'call-failed'>) => [
     phrase('call-failed', withCallNames(fact)),
-    // A real server that sends an unreadable reply is neither down nor late.
+    // Add no reason for an unreadable reply from a real server, because that server is neither down nor late.
     ...(fact.failure === 'bad-answer' ? [] : [phrase(FAILURE_REASONS[fact.failure], fact)]),
   ],
 };

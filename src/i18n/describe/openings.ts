@@ -47,6 +47,6 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
   }
 }
 
-/** Says why a question is asked, if the question does not show that itself. */
+/** Returns the reason for the headline's question. Only the question about an outdated leader needs a reason. */
 export const openingReasons = (opening: Opening) =>
   opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];

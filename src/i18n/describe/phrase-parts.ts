@@ -63,7 +63,7 @@ export const withLogEnds = <F extends Extract<Fact, { reason: 'log-behind' }>>(f
 
 /**
  * Describes when a node last heard from a leader. With leases, the node's own start counts as a message from an unknown
- * leader. `ago` is infinite if it has never heard from a leader, which only an edited rule counts as recent.
+ * leader. `ago` is infinite if the node has never heard from a leader. That case is reached only with an edited rule.
  */
 export const lastHeardPhrase = ({ leader, ago }: { leader: string | null; ago: number }) => {
   if (!Number.isFinite(ago)) return phrase('heard-by-edit');

@@ -74,7 +74,7 @@ export const replicationPhrases = {
         }),
       ];
     }
-    // etcd's heartbeats compare no logs (src/external/trace-replay/etcd-heartbeats.ts).
+    // Omit the log check for etcd's heartbeats, which compare no logs (src/external/trace-replay/etcd-heartbeats.ts).
     if ('uncompared' in fact) return [title];
     if (fact.despite === 'no-match') return [title, phrase('no-match-wrong', fact)];
     if (fact.despite === 'stored-already') return [title, phrase('stored-already-wrong', fact)];
@@ -93,7 +93,8 @@ export const replicationPhrases = {
         phrase(fact.despite ? 'no-op-term-wrong' : 'no-op-commits', fact),
       ];
     const title = phrase('stores-command', withShortCommand(fact));
-    // Other systems store entries of their own, which no client has sent.
+    // Do not describe an unknown command as a client's request, because other Raft implementations also append internal
+    // entries.
     if (fact.rule === 'leaders-2' && !/^(SET|GET|DEL|ADD) /.test(fact.command)) return [title];
     if (fact.despite) return [title, phrase('stores-in-transfer-wrong', fact)];
     const left = fact.others - fact.sent;

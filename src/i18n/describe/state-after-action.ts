@@ -14,7 +14,7 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
       return [phrase('too-few-run')];
     case 'still-leads':
     case 'committing':
-      // The explanations of why a leader still leads assume a fault, so they do not fit these actions.
+      // Omit "still leads" after a client request or a forced timeout, because its explanations assume a fault.
       return fact.kind === 'client-asked' || fact.kind === 'timed-out-by-hand'
         ? []
         : [phrase('still-leads', subject)];

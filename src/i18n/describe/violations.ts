@@ -1,7 +1,10 @@
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
 import { phrase } from '../phrases.js';
 
-/** The title key for each property, used when the violation has no pair of differing values to show. */
+/**
+ * Maps each safety property to the template key of its headline title. The title is used when the violation has no pair
+ * of differing values to show.
+ */
 const TITLE_KEYS = {
   'election-safety': 'two-leaders',
   'leader-append-only': 'rewrote-log',

@@ -38,7 +38,7 @@ export interface BugLabWords {
   readonly breaks: (property: string) => string;
   /** The symptoms of bugs that break no safety property of Figure 3. */
   readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
-  /** Other words with which implementers describe a symptom or a bug. Only the search reads them. */
+  /** Synonyms that implementers use for a symptom or a bug. They are searched, but not displayed. */
   readonly symptomKeywords: Readonly<Record<BugSymptom, string>>;
   readonly bugKeywords: Readonly<Partial<Record<BugName, string>>>;
   readonly wrong: string;

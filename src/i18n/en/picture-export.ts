@@ -12,7 +12,10 @@ export const enPictureExport = {
   copied: 'Copied. Paste it into a slide.',
   failed: 'The export failed in this browser.',
   clip: {
-    /** The period, speed, length and size of a clip, below the title. */
+    /**
+     * Formats a video clip's range of simulated time. It is shown below the title, with the clip's speed, length and
+     * size.
+     */
     range: (from: string, to: string) => `From ${from} to ${to} ms.`,
     length: (seconds: string, size: string | null) =>
       `${seconds} s, ${size === null ? 'size …' : `about ${size} MB`}`,

@@ -4,7 +4,7 @@ interface QuestionText {
   readonly question: string;
   /** The answer, in one or two sentences. */
   readonly answer: string;
-  /** Other words with which learners ask this. Only the search reads them. */
+  /** Other wordings of this question. They are searched, but not displayed. */
   readonly keywords: string;
 }
 

@@ -46,8 +46,8 @@ export interface TraceFindingWords {
   /** Reports that a file has too little detail to be checked. */
   readonly tooLittleDetail: (steps: number) => string;
   /**
-   * Describes something that could not be checked, and which fields to record for it. The advice is omitted for the
-   * logs of other programs, which the user cannot extend.
+   * Describes something that could not be checked, and advises which fields to record so that it can be. The advice is
+   * omitted for third-party log formats, because the user cannot add fields to them.
    */
   readonly gap: (
     of: UncheckedAspect,
@@ -72,7 +72,7 @@ const formatEntry = (entry: Entry | null) =>
     ? 'nothing'
     : `${entry.command === '' ? 'an entry' : entry.command} from term ${entry.term}`;
 
-/** A change without a known reason has two possible explanations. */
+/** The sentence for a recorded state change that no logged step explains. It names the two possible causes. */
 const UNEXPLAINED =
   'Either the lock was released in between and a step went unlogged, or the state was changed without the lock.';
 

@@ -42,12 +42,12 @@ export const KNOWN_WORDS = splitIntoWords(
 export function searchTermsOf(words: readonly string[]): readonly string[] {
   const terms = singleTermsOf(words);
   const pairs = terms.slice(1).map((term, i) => `${terms[i]} ${term}`);
-  // The whole text is a term too, so that a title of filler words can be found.
+  // Add the whole text as one term, so that a title made only of stop words can still be found.
   const whole = words.length === 0 ? [] : [`“${words.join(' ')}”`];
   return [...terms.filter((term) => !isChinese(term)), ...pairs, ...whole];
 }
 
-/** A good match has this many of a query's words, and this share of a long query. */
+/** The minimum number and the minimum fraction of a query's words that a good match must contain. */
 const GOOD_MATCH = { words: 2, share: 1 / 3 } as const;
 
 /** Returns the length in words. A Chinese character counts as half a word. */

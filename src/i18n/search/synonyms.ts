@@ -1,6 +1,6 @@
 /**
- * Words and phrases that mean the same, each under the word that the search uses for all of them. English ones match
- * in any word form. The longest phrase wins, so "log compaction" is not also a "log".
+ * Maps each search term to its synonyms, separated by commas. English synonyms match in any word form. The longest
+ * phrase takes precedence, so "log compaction" does not also match "log".
  */
 export const SYNONYMS: Readonly<Record<string, string>> = {
   server: 'node, replica, peer, machine, instance, host, 服务器, 伺服器, 节点, 机器, 结点',

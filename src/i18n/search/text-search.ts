@@ -104,7 +104,7 @@ function createCorrector(vocabulary: readonly string[]): (word: string) => strin
 const sortedLetters = (word: string): string => word.split('').toSorted().join('');
 
 function isTypingError(word: string, meant: string, distance: number): boolean {
-  // Two swapped letters are one error, but have a distance of two.
+  // Count two swapped letters as one error, although their edit distance is two.
   const errors = sortedLetters(word) === sortedLetters(meant) ? 1 : distance;
   return word.length >= (errors === 1 ? MIN_LENGTH.oneError : MIN_LENGTH.twoErrors);
 }

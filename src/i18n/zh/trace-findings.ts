@@ -15,7 +15,7 @@ const formatVote = (votedFor: string | null) => votedFor ?? 'null';
 const formatEntry = (entry: Entry | null) =>
   entry === null ? '空' : `任期 ${entry.term} 的 ${entry.command === '' ? '条目' : entry.command}`;
 
-/** A change without a known reason has two possible explanations. */
+/** The sentence for a recorded state change that no logged step explains. It names the two possible causes. */
 const UNEXPLAINED = '要么代码中途释放过锁却没有记录，要么没加锁就修改了状态。';
 
 const formatMissingIndex = (index: number | null, node: string) =>

@@ -47,8 +47,9 @@ export class CaseDecider {
   }
 
   /**
-   * Runs a case, with retries if needed, and returns its outcome. A follower's timeout may differ greatly from a
-   * candidate's, so a timing-dependent failure counts only after both are measured.
+   * Runs a case, with retries if needed, and returns its outcome. A node's election timeout as a follower may differ
+   * greatly from its timeout as a candidate. So after a timing-dependent failure, the follower timeout is measured and
+   * the case runs again.
    */
   async decide(testCase: Play): Promise<CaseOutcome> {
     const failureIsInDoubt = testCase.dependsOnTiming && this.#electionTimeouts.length > 0;
@@ -74,7 +75,7 @@ export class CaseDecider {
     const undecided: Attempt[] = [];
     let failures = 0;
     while (failures + undecided.length < MAX_ATTEMPTS) {
-      // On a busy machine, starting the other cases' nodes takes long enough to disturb a case.
+      // Retry an undecided case alone, because on a busy machine, starting other cases' nodes can disturb its timing.
       const isAlone = undecided.length > 0;
       const play = () => this.#attempt(testCase, followerTimeouts);
       const attempt = await this.#queue.run(play, { isAlone });
@@ -82,7 +83,7 @@ export class CaseDecider {
       if (attempt.isFinal || failures === maxFailures) return attempt;
       if (attempt.outcome.verdict === 'broken') continue;
       undecided.push(attempt);
-      // Repeating long attempts alone would hold up all other cases for minutes.
+      // Stop retrying if the attempts are slow, because running them alone would block all other cases for minutes.
       const lostTime = undecided.reduce((sum, { duration }) => sum + duration, 0);
       if (isAlone && lostTime > LONGEST_STALL) break;
     }

@@ -13,7 +13,10 @@ import type { StartNode } from './node-under-test.js';
 
 interface Decision {
   readonly outcome: CaseOutcome;
-  /** The title of the case that blocks this case's dependents until it is fixed, or null if they can run. */
+  /**
+   * The title of the case that must be fixed before any case that depends on this one can run. It is null if nothing
+   * blocks them.
+   */
   readonly obstacle: string | null;
 }
 

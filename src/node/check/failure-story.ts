@@ -37,7 +37,7 @@ export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDo
   return {
     run: { origin: { ...origin, agenda }, branches: [RUN_FILE_DEFAULTS.branch] },
     view: RUN_FILE_DEFAULTS.view,
-    // The commands at 0 ms only set the clocks.
+    // Start at 1 ms, to skip the commands at 0 ms that only set up the clocks.
     from: 1,
     subject: {
       name: null,

@@ -26,7 +26,10 @@ export interface HttpNodeContext {
   readonly notes: Map<string, string>;
 }
 
-/** These statuses say that the route or the body is wrong. Others may only mean "not the leader". */
+/**
+ * The HTTP statuses that show that a client command had the wrong route or body. Other error statuses may only mean
+ * "not the leader".
+ */
 const WRONG_SUBMIT_STATUSES = new Set([400, 404, 405, 415, 422]);
 const MAX_NOTES = 5;
 
@@ -67,7 +70,8 @@ export class HttpNode implements NodeUnderTest {
    */
   async waitForCall(ms: number): Promise<void> {
     if (this.#failure === null) {
-      // After a pause of this process, timers run before the sockets are read. The immediate runs after both.
+      // Use `setImmediate` so that pending requests are read before the wait ends. After this process has stalled,
+      // Node.js runs expired timers before it reads sockets.
       const timer = setTimeout(() => setImmediate(() => this.#events.emit('wake')), ms);
       await once(this.#events, 'wake');
       clearTimeout(timer);
@@ -145,7 +149,7 @@ export class HttpNode implements NodeUnderTest {
     const reply = (message: RequestVoteReply | AppendReply) =>
       sendJson(response, translator.writeReply(message, request, to, addresses));
     if (kind === 'pre-vote') {
-      // A pre-vote names the term that the node would start.
+      // Reply with the preceding term, because a pre-vote request names a term that has not started yet.
       reply({ term: Math.max(0, request.term - 1), voteGranted: true });
       return;
     }

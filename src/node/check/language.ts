@@ -24,8 +24,8 @@ export interface Language {
   readonly voteExtras: ReplyExtras;
   readonly successExtras: ReplyExtras;
   /**
-   * The extra fields of a rejection, learned from a node with an empty log. Such a hint is safe for any follower,
-   * because the leader restarts from the first entry.
+   * The extra fields of a rejected AppendEntries, such as a conflict index. They are learned from a node with an empty
+   * log. These values are safe for any follower to send, because they make the leader retry from the first entry.
    */
   readonly rejectionExtras: ReplyExtras;
 }

@@ -110,7 +110,7 @@ export class NodeProcess {
     const program = this.#program;
     this.#program = null;
     await program?.kill();
-    // A request from the dead process must not count as one from the next.
+    // Close the connections, so that a late request from the killed process is not attributed to the restarted process.
     for (const peer of this.#peers) peer.closeAllConnections();
   }
 

@@ -26,8 +26,9 @@ export interface NodeUnderTest {
 }
 
 /**
- * Starts a node with an empty disk in a cluster of `servers`, and resolves when it listens. `onCall` gets each of its
- * RequestVote and AppendEntries requests, possibly before that. Pre-votes are granted without asking.
+ * Starts a node with an empty disk in a cluster of `servers`, and resolves when the node listens. `onCall` receives
+ * each RequestVote and AppendEntries that the node sends, possibly before the promise resolves. Pre-votes are granted
+ * without calling `onCall`.
  */
 export type StartNode = (
   servers: 3 | 5,

@@ -54,8 +54,8 @@ export class ProgramUnderTest implements HttpNodeContext {
     (this.#probing ??= agreeOnLanguage(this.#withFreshNode, this, this.#sampleEntry));
 
   /**
-   * Appends the first process's output to a sentence. That process had time to start elections, so its output may
-   * explain why it did not.
+   * Appends the output of the program's first process to a sentence. That process ran long enough to time out, so its
+   * output may explain why no election started.
    */
   withFirstOutput(sentence: string): string {
     return this.#processes[0]?.withOutput(sentence) ?? sentence;

@@ -27,9 +27,11 @@ function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
 }
 
 /**
- * Infers from two sample replies how to generate the node's extra reply fields. Each number of `numbersOf` must change
- * by a different amount between the samples. A field that changes by the same amount is derived from that number, and
- * any other field is constant. `ownId` is the id of the node that replied.
+ * Infers from two sample replies how to generate the node's extra reply fields. For example, a field that grew by as
+ * much as prevLogIndex is derived from prevLogIndex. A field that follows no number in `numbersOf` is constant.
+ *
+ * Each of those numbers must change by a different amount between the samples. `ownId` is the id of the node that
+ * replied.
  */
 export function learnReplyExtras(
   first: ReplySample,

@@ -34,7 +34,9 @@ export class Translator {
     return this.language.dialect;
   }
 
-  /** Sets a language that the probes have proved. The program's requests no longer change it. */
+  /**
+   * Sets the routes and JSON format that the probes have confirmed. Later requests from the program do not change them.
+   */
   adopt(language: Language): void {
     this.language = language;
     this.#isProbed = true;

@@ -96,7 +96,8 @@ function waitUntilApplied(
 ) {
   return pollUntil(httpNodeTexts.demo.commandApplied(command), async () => {
     const states = await cluster.fetchStates();
-    // After another election, the leader commits the entry only with one of its own term (§5.4.2).
+    // If a new leader has no entry from its own term, send it a command. It cannot commit the older entry otherwise
+    // (§5.4.2).
     const idleLeader = states.find(
       ({ role, commitIndex, log, currentTerm }) =>
         role === 'leader' && commitIndex < index && log.at(-1)?.term !== currentTerm,

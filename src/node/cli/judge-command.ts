@@ -45,7 +45,7 @@ export async function runJudgeCommand(args: readonly string[], output: CliOutput
   try {
     return await judgeArguments(args, output);
   } catch (error) {
-    // An uncaught error would exit with 1, which means that the recorded run is wrong.
+    // Catch every error, because an uncaught error exits with code 1, which here means that the recorded run is wrong.
     output.err(error instanceof Error ? (error.stack ?? error.message) : String(error));
     return EXIT_UNREADABLE;
   }

@@ -141,7 +141,7 @@ async function servePageFor(args: readonly string[]): Promise<readonly string[]>
 }
 
 function openOutput(): CliOutput {
-  // A reader such as `head` closes the pipe early.
+  // Exit quietly if a reader such as `head` closes the pipe early.
   stdout.on('error', () => process.exit());
   return { out: printLine, err: printError };
 }
@@ -160,5 +160,6 @@ async function main(args: readonly string[]): Promise<void> {
   }
 }
 
-// Not awaited: the bundler puts shared code into this file, and a subcommand that imports it would wait forever.
+// Do not await this call. The bundler puts shared code into this file, so a top-level `await` would deadlock with a
+// subcommand that imports that code.
 void main(argv.slice(2));

@@ -116,9 +116,11 @@ const isIndex = (name: string, value: unknown) =>
   isInteger(value) && /index$|idx$|^id$/i.test(name);
 
 /**
- * Returns entry formats that copy the fields of `sample`, the likeliest first. Raft never inspects commands, so they
- * may all be the same. The format without an index comes first only if neither `sample` nor `ownEntry`, which the node
- * itself sent, has one.
+ * Returns two entry formats that copy the fields of `sample`, one with an index field and one without. Every entry gets
+ * the same command, because Raft never inspects commands.
+ *
+ * `ownEntry` is an entry that the node itself sent. The format with an index normally comes first. It comes second if
+ * `ownEntry` is given and neither entry has an index.
  */
 export function entryFormatsLike(
   sample: JsonObject,
@@ -269,9 +271,9 @@ export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Diale
 const COMMAND_FIELDS = ['command', 'cmd', 'data', 'payload', 'operation', 'op', 'value'];
 
 /**
- * Extracts an entry's command. Figure 2 does not name an entry's fields, so all are searched for a client's command.
- * Other content is taken only from `COMMAND_FIELDS`, because a field such as `committed` differs between copies of one
- * entry.
+ * Extracts an entry's command. Figure 2 does not name an entry's fields, so every field is searched for a client
+ * command. If none is found, only the fields in `COMMAND_FIELDS` are used. Other fields, such as `committed`, can
+ * differ between copies of one entry.
  */
 function commandOf(entry: JsonObject): string {
   const named = COMMAND_FIELDS.map((name) => fieldOf(entry, name)).find((value) => value != null);
@@ -337,7 +339,7 @@ class BodyFields {
     const value = fieldOf(this.#body, name);
     if (value === undefined && !this.#mayOmitZeros)
       throw new UnreadableBodyError(`has no field "${name}"`);
-    // Go writes an empty slice as null.
+    // Treat null as the zero value, because Go serializes a nil slice as null.
     if (value === undefined || value === null) return zero;
     if (!isValid(value)) throw new UnreadableBodyError(`has a "${name}" that is not ${expected}`);
     return value as T;

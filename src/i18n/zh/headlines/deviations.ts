@@ -1,4 +1,7 @@
-/** Texts about a step that an edit has changed. Each `to-` text fits both what a server does and what it would do. */
+/**
+ * Texts about a step in which a server deviates from Raft because of an edited rule. Each `to-` template is used both
+ * for what the server does and for what a correct server would do.
+ */
 export const zhDeviationHeadlines = {
   deviates: '{node} {does}',
   'correct-would': '在正确的 Raft 中，它会{would}。',

@@ -35,8 +35,8 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
 }
 
 /**
- * S3 replaces the node's log. The node then leads again, and gets a second entry that only S3 stores. S2 hears nothing
- * of all this. Resolves with the new term.
+ * Makes S3 leader so that it overwrites the tested node's log. Then elects the tested node again, and submits a second
+ * entry that is replicated only to S3. S2 receives no messages throughout. Resolves with the new term.
  */
 async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Promise<number> {
   node.sent.actionFor = () => 'drop';
@@ -100,8 +100,8 @@ export const COMMIT_CASES: readonly Case[] = [
       const [first] = node.sent.appends(term) as [SentAppend];
       node.sent.show(first);
       const { leaderCommit } = first.request;
-      // Only index 1, the end of the node's old log, proves the bug. A correct node that waited until its log matched
-      // can report 2.
+      // Fail only if leaderCommit is 1, the end of the node's old log. A correct node can report 2, if it waited until
+      // its log matched the leader's.
       node.expect(
         leaderCommit !== 1,
         'Your node committed an entry that differed from the leader’s. The check then elected it, because only a leader’s requests show commitIndex.',

@@ -102,7 +102,8 @@ export const DISK_CASES: readonly Case[] = [
       const term = await node.lead(onlyTo('S2'));
       const [first] = node.sent.appends(term) as [SentAppend];
       const index = lastIndexOf(await node.submit(term, lastIndexOf(first)));
-      // A leader may send an entry before it saves it (D§10.2.1). To commit it with S2 alone, it must count its own copy.
+      // Wait for the commit, because a leader may send an entry before saving it (D§10.2.1). To commit with only S2's
+      // confirmation, the leader must count its own copy, so that copy must be on disk.
       if (!(await announces(node, term, index)))
         throw new Disturbed('Your node did not commit the command that this case starts with.');
       node.sent.show(node.sent.appends(term).at(-1) as SentAppend);

@@ -23,7 +23,8 @@ export async function measureFollowerTimeouts(
     if (election === undefined) throw new Undecided('As a follower, your node did not time out.');
     return election;
   };
-  // The first sample must start with a fresh timer too, in case heartbeats do not reset it.
+  // Wait for an election first, so that the first sample starts with a fresh timer even if heartbeats do not reset the
+  // timer.
   await electionAfter(node.term);
   const timeouts: number[] = [];
   while (timeouts.length < SAMPLES) {

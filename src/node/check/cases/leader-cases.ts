@@ -22,7 +22,7 @@ async function expectToLead(node: TestedNode, observed: string): Promise<void> {
   const { term } = node;
   const hasLed = () => node.sent.firstAfter(term, isAppend) !== undefined;
   await node.runForLeader(() => 'drop');
-  // On a busy machine, the votes can arrive after the node's next timeout, several times in a row.
+  // Try again before failing, because on a busy machine the votes can repeatedly arrive after the node's next timeout.
   if (!hasLed()) {
     const termBefore = node.term;
     await node.runForLeader(() => 'drop');
@@ -86,7 +86,8 @@ export const LEADER_CASES: readonly Case[] = [
         );
       }
       const silence = (election()?.at ?? Infinity) - (heartbeats().at(-1)?.at ?? 0);
-      // A leader may step down if replies are late (D§6.2), but it then waits for a whole timeout.
+      // Retry instead of failing if a long silence preceded the election. A correct leader may step down when replies
+      // are late (D§6.2), and then waits a whole timeout before it starts an election.
       if (election() !== undefined && silence > 0.6 * usualTimeout) throw new StoppedLeading();
       node.expect(
         election() === undefined,
@@ -94,14 +95,15 @@ export const LEADER_CASES: readonly Case[] = [
         'A leader has no election timer. It leads until it sees a higher term.',
       );
       const gaps = gapsBetween(heartbeats());
-      // A busy machine stretches some gaps, but neither the shortest ones nor the median.
+      // Use the lower quartile and the median of the heartbeat intervals, because a busy machine lengthens only some
+      // intervals.
       const isSlow = quantile(gaps, 0.25) > 0.6 * usualTimeout;
       node.expect(
         !isSlow || chanceOfTimeout(timeouts, [quantile(gaps, 0.5)]) < 0.2,
         `Your node’s heartbeats are about ${Math.round(quantile(gaps, 0.5))} ms apart, and as a follower it times out after about ${Math.round(usualTimeout)} ms.`,
         'Heartbeats have their own interval, well below the shortest election timeout. Otherwise followers depose a healthy leader.',
       );
-      // A late measurement changes individual gaps, but not their mean.
+      // Compare the means, because a late measurement changes individual heartbeat intervals but not their mean.
       if (mean(gaps) > 0.75 * mean(timeouts) && chanceOfTimeout(timeouts, gaps) > 0.05)
         throw new Disturbed('Some heartbeats were late, which could be due to this machine.');
     },

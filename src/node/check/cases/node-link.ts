@@ -7,8 +7,8 @@ import type { AppendReply } from '../../dialect/dialect.js';
 export type RequestToNode = VoteExchange | AppendExchange;
 
 /**
- * Connects the other servers to the node that a case is played on: the user's (`real-link.ts`), or the simulator's own
- * S1 for a story (`simulated-link.ts`).
+ * Connects the simulated peers to the tested node. In a check, that is the user's program (`real-link.ts`). In a
+ * scenario that explains a failure, it is a correct simulated S1 (`simulated-link.ts`).
  */
 export interface NodeLink extends Omit<
   NodeUnderTest,

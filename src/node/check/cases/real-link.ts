@@ -50,7 +50,7 @@ function toSentRequest(call: NodeCall, others: OtherServers): SentRequest {
     const input = { kind: 'request' as const, ...({ path, body: request } as RaftRequest) };
     const reply = action === 'deliver' ? others.inject(to, input) : null;
     if (reply === null) return call.drop();
-    // The reply has the type that belongs to the call's path.
+    // The cast is safe, because the reply's type always matches the call's path.
     const body = toFigure2Reply(reply as AppendReply) as AppendReply & RequestVoteReply;
     if (call.reply(body)) sent.reply = body;
   }

@@ -9,7 +9,7 @@ import {
 } from './node-link.js';
 import { OtherServers } from './other-servers.js';
 
-/** Runs a correct S1 in the same simulation as the other servers, so that their script is the whole run. */
+/** Runs a correct S1 in the same simulation as the other servers, so that `others.script` records the whole run. */
 export class SimulatedLink implements NodeLink {
   readonly termGap = 1;
   readonly others: OtherServers;

@@ -87,8 +87,8 @@ export class TestedNode {
   }
 
   /**
-   * Returns the node's timeouts as a follower, or its timeouts as a candidate until those are measured. Throws
-   * `Undecided` if measuring failed.
+   * Returns the node's election timeouts as a follower. If they have not been measured yet, returns its timeouts as a
+   * candidate instead. Throws `Undecided` if measuring failed.
    */
   requireFollowerTimeouts(): readonly number[] {
     if (this.#followerTimeouts?.length === 0)
@@ -170,8 +170,8 @@ export class TestedNode {
   // The node as a candidate
 
   /**
-   * Waits for the node's next election and returns its RequestVote. The request shows where the node's log ends, and
-   * that it no longer waits for a leader (§6).
+   * Waits for the node's next election and returns its RequestVote, which shows where the node's log ends. After this
+   * timeout, the node no longer ignores candidates on account of a recent leader (§6).
    */
   async timeOut(): Promise<SentVoteRequest> {
     if (this.#electionTimeouts.length === 0)
@@ -271,7 +271,7 @@ export class TestedNode {
       const before = replies();
       if (!(await this.waitFor(() => isReached() || replies() > before)))
         throw new StoppedLeading();
-      // Requests that arrive in a burst count as one round.
+      // Wait briefly, so that a burst of requests counts as one round.
       if (await this.waitFor(isReached, this.shortestTimeout / 8)) return true;
     }
     return false;

@@ -12,7 +12,7 @@ export async function timesOutDespite(
 ): Promise<boolean> {
   const { term } = node;
   const interval = node.shortestTimeout / 4;
-  // Counting requests instead of time gives a stalled node as long as it needs.
+  // Limit the number of requests instead of the elapsed time, so that a stalled node does not fail the case.
   for (let waited = 0; waited < 5 * node.longestTimeout; waited += interval) {
     const reply = await node.receive(nextRequest(), { isReplyLost: true, mayTimeOut: true });
     if (reply.term > term || node.term > term) return true;
@@ -147,7 +147,7 @@ export const VOTE_CASES: readonly Case[] = [
       const requests = () =>
         node.sent.all.filter(({ to, request }) => to === 'S2' && request.term === term);
       await node.waitFor(() => requests().length > 1 || node.term > term);
-      // A node that asks only once per term cannot get a vote twice.
+      // Pass the case if the node asks only once per term, because it then cannot receive the same vote twice.
       if (requests().length < 2) return;
       for (const sent of requests()) node.release(sent);
       node.expect(

@@ -11,9 +11,9 @@ import { agreeOnVotes, WAIT_FOR_ELECTION } from './vote-probes.js';
 const WAIT_FOR_LEADER = 3000;
 
 /**
- * Determines the rest of the program's routes and JSON format, and verifies them with probe requests whose correct
- * replies cannot be mistaken for default values. Rejects with a `ProgramError` that says what the program did not
- * understand.
+ * Determines the program's remaining routes and JSON format, and verifies them with probe requests. The probes are
+ * chosen so that a correct reply differs from a reply made of default values. Rejects with a `ProgramError` that says
+ * what the program did not understand.
  */
 export async function agreeOnLanguage(
   withFreshNode: WithFreshNode,

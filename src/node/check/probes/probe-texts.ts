@@ -1,6 +1,9 @@
 import type { JsonObject } from '../../dialect/dialect.js';
 
-/* The reasons why `raftarium check` gives no verdict. Each names the bug that would look the same. */
+/*
+ * Messages for when a program seems not to understand the requests of `raftarium check`. Each message also names the
+ * Raft bug that would cause the same symptom.
+ */
 
 const MAX_BODY_CHARS = 300;
 

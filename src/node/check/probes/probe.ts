@@ -52,7 +52,7 @@ export async function firstThatWorks<Guess, T>(
     failures.push(result);
     if (result instanceof NoReplyError && ['no-route', 'timed-out'].includes(result.reason)) break;
   }
-  // A node that replied has understood more than one that did not.
+  // Prefer a doubtful reply to a missing reply, because the node understood more of that request.
   return failures.find((one) => one instanceof DoubtError) ?? (failures[0] as ProbeFailure);
 }
 

@@ -31,8 +31,8 @@ const voteIn = (term: number, candidateId: NodeId): RequestVote => ({
 });
 
 /**
- * Finds the format in which the node accepts RequestVote. `own` is the program's first RequestVote, if it has sent one.
- * If that gives no candidate id, the common dialects are tried.
+ * Finds the JSON format in which the node accepts RequestVote. `own` is the first RequestVote that the program sent, if
+ * any. If `own` is missing or has no candidate id, the common formats are tried in turn.
  */
 export function agreeOnVotes(
   withFreshNode: WithFreshNode,
@@ -52,8 +52,8 @@ export function agreeOnVotes(
 }
 
 /**
- * Checks that the node understands RequestVote in this format. If its own request has shown the fields (`isShown`), a
- * wrong vote is a bug, which the test cases report.
+ * Checks that the node understands RequestVote in this format. `isShown` means that the format was copied from the
+ * node's own request. A wrong vote is then a Raft bug, and is left for the test cases to report.
  */
 async function probeVotes(
   node: NodeProcess,
@@ -66,7 +66,7 @@ async function probeVotes(
   });
   let first = await sendProbe(node, language, voteIn(FIRST_TERM, 'S2'));
   if (first.term < FIRST_TERM && own !== undefined) {
-    // A node may ignore candidates until its first timeout (§6).
+    // Probe again after the node's first election timeout, because it may ignore candidates until then (§6).
     await Promise.race([hasCalled, delay(WAIT_FOR_ELECTION, null, { ref: false })]);
     first = await sendProbe(node, language, voteIn(FIRST_TERM, 'S2'));
   }
