@@ -43,8 +43,9 @@ export function wasMarkedCommitted(
 }
 
 /**
- * Decides if an entry is committed (§5.3), even if no server knows it. Null if that depends on something the page has
- * not seen, or if a safety rule is broken: an index can then have been committed with several entries.
+ * Returns whether an entry is committed (§5.3), even if no server knows that yet. Returns null if the answer depends on
+ * unobserved logs or leaders. It can also return null after a safety violation, because different entries may then have
+ * been committed at one index.
  */
 export function isEntryCommitted(state: CommitState, index: number, entry: Entry): boolean | null {
   const { world, safety, commits } = state;
@@ -117,7 +118,7 @@ export function hasAllReplicatedEntries({ safety, commits }: CommitState, log: L
   return findLastReplication(commits, isMissing) === null;
 }
 
-/** True if an entry that is not committed conflicts with one that is, so that it never will be. */
+/** True if an uncommitted entry conflicts with a committed entry, and so can never be committed. */
 function conflictsWithCommitted(state: CommitState, index: number, entry: Entry): boolean {
   const last = lastCommittedEntry(state);
   return index <= last.index || entry.term < (last.entry?.term ?? 0);
@@ -169,7 +170,10 @@ export function isPlainRaft(state: CommitState): boolean {
   );
 }
 
-/** True if Raft's guarantee holds for what is committed: the rules are correct, and lost disks have not put it at risk. */
+/**
+ * True if committed entries cannot be lost: the servers run correct Raft, and no disk loss has endangered a committed
+ * entry.
+ */
 export const areCommitsSafe = (state: CommitState): boolean =>
   followsCorrectRules(state) && areCommitsIntact(state);
 

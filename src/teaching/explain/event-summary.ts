@@ -47,7 +47,10 @@ export interface StoredEntries {
   readonly node: NodeId;
   readonly from: number;
   readonly to: number;
-  /** Its commitIndex before and after the event; null if that stays the same. */
+  /**
+   * The follower's commitIndex before and after the event. It is null if commitIndex did not advance, or if a bug was
+   * involved.
+   */
   readonly learned: { readonly from: number; readonly to: number } | null;
   /** True if the follower lacked committed entries and now has them all. */
   readonly isCatchUp: boolean;

@@ -15,7 +15,7 @@ export interface MessageArrival {
 
 /** The state of an exchange at a moment. */
 export interface ExchangeStatus {
-  /** Its current state, or its last one before it ended. */
+  /** The exchange as it is at that moment. If the exchange has ended, this is its last state. */
   readonly exchange: Exchange;
   readonly status: 'not-sent' | 'open' | 'over';
   /** The end of the request: it arrived, was lost, or reached nobody. Null while it is in flight. */
@@ -89,7 +89,7 @@ class ExchangeTracker {
 
   #recordArrival(arrived: Exchange, arrival: MessageArrival): void {
     const isSameId = arrived.id === this.exchange.id;
-    // The reply to a duplicated request has the ID of the original exchange.
+    // Also accept the same request under a lower ID, because the reply to a duplicate has the original exchange's ID.
     if (arrived.id > this.exchange.id || !isSameRequest(arrived, this.exchange)) return;
     if (arrivalTimeOf(arrived) > arrival.at) return;
     if (arrival.facts.some(({ kind }) => kind === 'message-held')) return;
@@ -128,7 +128,10 @@ export function createExchangeStatusCache(): typeof replayExchangeStatus {
   };
 }
 
-/** A finished exchange never changes. An open one changes only when its next event is due. */
+/**
+ * True if a status computed at `since` still holds at `now`. A finished exchange never changes, and a message in flight
+ * does not change until its next event is due.
+ */
 function isCacheValid({ exchange, status }: ExchangeStatus, since: Moment, now: Moment): boolean {
   if (now === since) return true;
   if (now.world.events < since.world.events) return false;

@@ -35,7 +35,7 @@ function isRepeated(fact: Fact, before: Fact): boolean {
 export interface FeedLine {
   readonly position: number;
   readonly timedFact: TimedFact;
-  /** How often it happened without anything new in between. */
+  /** How many repetitions of the fact are merged into this line. */
   readonly times: number;
 }
 
@@ -46,8 +46,8 @@ export interface FeedPage {
 }
 
 /**
- * The newest matching items. Both their number and the length of the search are limited. Repetitions share the line of
- * the latest one.
+ * Returns up to `maxLines` of the newest feed items that match the filter, scanning at most `maxScanned` items.
+ * Repetitions of a fact are merged into one line.
  */
 export function newestFeedLines(
   feed: PersistentList<TimedFact>,

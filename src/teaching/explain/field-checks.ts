@@ -7,8 +7,8 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { findRpcDecision, listRpcRuleChecks, type RpcRuleCheck } from './rpc-rule-checks.js';
 
 /**
- * For each field of a message that its receiver checked, whether it passed. In the checks of a reply, `request.term` is
- * the term of the request that it answers.
+ * Maps each message field that the receiver checked to whether the check passed. For a reply, the key `request.term`
+ * refers to the term of the original request.
  */
 export type FieldChecks = Readonly<Record<string, boolean>>;
 
@@ -47,7 +47,7 @@ function fieldsOfRule(check: RpcRuleCheck, log: Log): FieldChecks {
       return { prevLogIndex: holds };
     case 'new-snapshot':
       return { lastIncludedIndex: holds };
-    // No value of a field can make these reject the request.
+    // Report no field checks for these rules, because they never reject a request over a field's value.
     case 'conflict':
     case 'new-entries':
     case 'commit':

@@ -2,11 +2,11 @@ import { arrivalTimeOf, withArrivalTime, type Exchange } from '../../core/simula
 import type { World } from '../../core/simulation/world.js';
 
 /**
- * The exchange that an event was about, as it was at that time: its message arrived, was lost or was held, or its
- * caller gave up. Null if the event was about no message.
+ * Returns the exchange whose message arrived, was lost, was held or timed out in an event. Returns null if the event
+ * involved no message.
  */
 export function findExchangeOfEvent(before: World, { event, time }: World): Exchange | null {
-  // Messages held for a paused process arrive before their usual turn.
+  // A message held for a paused process is delivered late, so replace its scheduled arrival time with the event's time.
   if (event.kind === 'message') {
     const { exchange } = event;
     return arrivalTimeOf(exchange) < time ? withArrivalTime(exchange, time) : exchange;

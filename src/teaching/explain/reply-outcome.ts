@@ -5,7 +5,10 @@ import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './knowledge/rpc-interpreters.js';
 import { findRpcDecision } from './rpc-rule-checks.js';
 
-/** The expected reaction of a request's sender, from the reply itself and from the facts of the request's arrival. */
+/**
+ * Returns what the reply will mean to the request's sender, or why there is no reply. `facts` are from the event in
+ * which the request arrived.
+ */
 export function expectedReplyOutcome(
   exchange: Exchange,
   facts: readonly Fact[],
@@ -29,7 +32,9 @@ function expectedRpcOutcome<Path extends RpcPath>({
   return RPC_INTERPRETERS[path].expected(body, request);
 }
 
-/** The reaction to a reply; empty if the reply contained nothing new. */
+/**
+ * Returns the facts that describe a node's reaction to a reply. The list is empty if the reply contained nothing new.
+ */
 export function reactionsToReply(facts: readonly Fact[]): readonly Fact[] {
   return facts.filter(
     (fact) =>

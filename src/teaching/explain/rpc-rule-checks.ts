@@ -17,7 +17,10 @@ export type RpcRuleCheck = { readonly rule: RuleId; readonly holds: boolean } & 
   | {
       readonly asks: 'entry-before';
       readonly prev: IndexAndTerm;
-      /** The term of its own entry at that index and the end of its log, if they decided the result. */
+      /**
+       * `ownTerm` is the term of the receiver's entry at `prev.index`, and `ownLast` is the receiver's last index. Each
+       * is null unless it decided the result.
+       */
       readonly ownTerm: number | null;
       readonly ownLast: number | null;
     }
@@ -123,7 +126,7 @@ function voteChecks(
   facts: readonly Fact[],
 ): readonly RpcRuleCheck[] {
   const reason = 'reason' in decision ? decision.reason : null;
-  // An ignored request never gets as far as these rules.
+  // List no checks, because a node that still hears from a leader ignores the request before checking any rule.
   if (reason === 'has-leader') return [];
   const term = termCheck('request-vote-1', decision, facts);
   if (!term.holds || reason === 'not-a-voter') return [term];

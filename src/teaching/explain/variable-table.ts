@@ -28,7 +28,7 @@ const LEADER_VARIABLES = [
 ] as const;
 
 type Variable = (typeof SERVER_VARIABLES | typeof LEADER_VARIABLES)[number] & {
-  /** The leader that keeps this variable for each of the others. */
+  /** The leader that owns this nextIndex or matchIndex variable, which has one value per follower. */
   readonly leader?: NodeId;
 };
 
@@ -41,7 +41,10 @@ export interface VariableCell {
 
 export type VariableRow = Variable & { readonly cells: readonly VariableCell[] };
 
-/** A row for each variable, with a cell for each server. A server that leads in either world has two rows of its own. */
+/**
+ * Returns the table's rows: one per variable, with a cell per server. Each server that leads in `before` or `after`
+ * adds a nextIndex row and a matchIndex row.
+ */
 export function variableRowsOf(
   before: World,
   after: World,

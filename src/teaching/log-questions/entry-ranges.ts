@@ -1,6 +1,9 @@
 import type { EntryVerdict } from './log-question.js';
 
-/** Neighbouring entries from one term with the same answers. The servers and `termWonWithout` are those of the first entry. */
+/**
+ * Consecutive entries with the same `term`, `safety` and `mayBeCommitted`. The other inherited fields describe the
+ * first entry.
+ */
 export interface EntryRange extends EntryVerdict {
   readonly lastIndex: number;
 }

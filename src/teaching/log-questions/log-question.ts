@@ -19,7 +19,10 @@ export interface LogQuestion {
   readonly logs: readonly TermLog[];
   /** One currentTerm for all servers, or one for each. Without it, any terms are allowed. */
   readonly currentTerms?: number | readonly number[];
-  /** This server won the election for its currentTerm; without `currentTerms`, for the lowest term that works. */
+  /**
+   * The current leader, which won the election for its currentTerm. If `currentTerms` is omitted, the solver uses the
+   * lowest possible term.
+   */
   readonly leader?: number;
   /** These servers do not vote in the next election. They keep their disks and may return later. */
   readonly crashed?: readonly number[];
@@ -50,7 +53,10 @@ export interface LogCell {
   readonly index: number;
 }
 
-/** The leader of `term` began with `log`, when `newerLogs` must already have existed. */
+/**
+ * An election that could not have been won. The leader of `term` had `log` as a candidate, but other servers must
+ * already have had `newerLogs`.
+ */
 export interface LostElection {
   readonly term: number;
   readonly log: TermLog;
@@ -105,7 +111,10 @@ export interface ImpossibleLogs {
   readonly pairs: readonly LogPair[];
 }
 
-/** The first four reasons grant the vote. The terms and lengths compare the candidate's log with the voter's. */
+/**
+ * Why a vote is granted (the first four values) or not. Comparisons describe the candidate: `longer-log` means that the
+ * candidate's log is longer than the voter's.
+ */
 export type VoteReason =
   | 'own-vote'
   | 'later-term'
@@ -131,7 +140,8 @@ export interface LogElection {
   readonly granted: number;
   readonly wins: boolean;
   /**
-   * The lowest term in which the candidate wins, if its next term is too low for a majority of voters; otherwise null.
+   * The lowest term in which the candidate can win, given the voters' current terms. It is null if the candidate's next
+   * term is high enough, or if the candidate cannot win.
    */
   readonly termToReach: number | null;
 }
@@ -213,7 +223,10 @@ export type LogNote =
   | { readonly kind: 'header-kept'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
   | { readonly kind: 'pairs-as-logs' | 'outer-empty-log' | 'margin-skipped' }
-  /** The logs are named with free words, so a remark such as `Note: 2` may be among them. */
+  /**
+   * The row labels are arbitrary words and were read as server names. A remark such as `Note: 2` may therefore have
+   * been read as a log.
+   */
   | { readonly kind: 'read-as-servers'; readonly names: readonly string[] }
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }

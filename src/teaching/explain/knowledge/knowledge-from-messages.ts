@@ -11,19 +11,19 @@ import { termOrNullAt } from '../log-lookup.js';
 /** One node's knowledge about another, from the newest message and its implications. Times in ms. */
 export interface PeerKnowledge {
   readonly id: NodeId;
-  /** When that message arrived and when it was sent; null if there was none. */
+  /** When the peer's newest message arrived and was sent; null if no message has arrived. */
   readonly heard: { readonly at: number; readonly sentAt: number } | null;
   readonly term: number | null;
-  /** The role in which it was sent; null if the message does not show it. */
+  /** The peer's role when it sent its newest message; null if the message does not reveal the role. */
   readonly role: Role | null;
-  /** Its vote in that term. */
+  /** The candidate that the peer voted for in `term`, if known. */
   readonly votedFor: NodeId | null;
   /** The known part of its log, from the first entry. Logs with a common entry are equal up to that entry (§5.3). */
   readonly log: Log;
-  /** The known length of its log, or a minimum. */
+  /** The length of the peer's log. It is only a lower bound unless `exactly` is true. */
   readonly reaches: { readonly index: number; readonly exactly: boolean } | null;
   readonly commitIndex: number | null;
-  /** The last failed call to it, if that was after the last message. Time in ms. */
+  /** The last failed call to the peer, with its time in ms. It is null if a message from the peer has arrived since. */
   readonly silent: { readonly at: number; readonly failure: ExchangeFailure } | null;
 }
 
@@ -186,7 +186,10 @@ function withTermAndRole(peer: PeerKnowledge, term: number, role: Role | null): 
   return { ...peer, term, role, votedFor: isSameTerm ? peer.votedFor : null };
 }
 
-/** The prefix up to this index of the first log whose entry there has this term; null if there is none. */
+/**
+ * Finds the first of `logs` that has `term` at `index`, and returns that log up to `index`. Returns null if no log
+ * matches.
+ */
 function findLogPrefix(index: number, term: number, ...logs: readonly Log[]): Log | null {
   if (index === 0) return Log.empty;
   const log = logs.find((candidate) => termOrNullAt(candidate, index) === term);

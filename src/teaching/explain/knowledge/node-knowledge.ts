@@ -20,7 +20,7 @@ export interface NodeKnowledge {
    * replay.
    */
   readonly since: number;
-  /** True if the node received no messages before that. */
+  /** True if no message from before `since` is missing from this knowledge. */
   readonly isComplete: boolean;
   readonly others: readonly PeerKnowledge[];
 }

@@ -20,7 +20,10 @@ export type ExpectedReplyOutcome =
       readonly says: 'later-term' | 'vote' | 'no-vote' | 'support' | 'no-support';
       readonly term: number;
     }
-  /** The logs match up to this index. A request that starts further on will be rejected. */
+  /**
+   * `match`: the logs match up to `index`. `no-match`: the follower rejects the request because the logs do not match
+   * there.
+   */
   | { readonly says: 'match' | 'no-match'; readonly index: number }
   | { readonly says: 'done' | 'nothing' | 'not-committed' | 'not-confirmed' | 'not-passed-on' };
 

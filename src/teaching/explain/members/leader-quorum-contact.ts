@@ -12,7 +12,10 @@ interface Countdown {
 
 /** A leader's latest contact with a majority, and the two timeouts that depend on it. */
 export interface LeaderQuorumContact {
-  /** The majority that it has heard from most recently, and within how many ms; null if there is none yet. */
+  /**
+   * The servers of the majority that the leader heard from most recently. All were heard within the last `ago` ms. It
+   * is null until a majority has been heard.
+   */
   readonly majority: { readonly ids: readonly NodeId[]; readonly ago: number } | null;
   /** The time left on the lease; null without lease reads. */
   readonly lease: Countdown | null;

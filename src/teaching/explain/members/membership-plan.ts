@@ -12,7 +12,10 @@ import { isSameNodeSet, withoutNodes, type NodeIds } from './voter-change.js';
 
 export type MembershipChangeMethod = 'joint' | 'single';
 
-/** One configuration entry of a planned change, the servers that it is about, and the sets that must commit it. */
+/**
+ * One phase of a planned membership change. `ids` are the affected servers, and `voters` are the voter sets that must
+ * commit the phase's configuration entry.
+ */
 export interface MembershipPlanPhase {
   readonly kind: 'copy' | 'learners' | 'joint' | 'new' | 'add' | 'remove';
   readonly ids: NodeIds;
@@ -23,9 +26,12 @@ export interface MembershipPlan {
   readonly phases: readonly MembershipPlanPhase[];
   /** The members to request now. With single-server changes, that is only the first step. */
   readonly next: TargetMembers;
-  /** The first phase that would not end, by its position, with the servers that it waits for; null if there is none. */
+  /**
+   * The first phase that could not finish, or null. `at` is its index in `phases`, and `silent` lists the unresponsive
+   * servers that block it.
+   */
   readonly stuck: { readonly at: number; readonly silent: NodeIds } | null;
-  /** Followers without which one of the majorities would be missing. */
+  /** The followers that the plan depends on: if any one of them failed, a required majority would be lost. */
   readonly vital: NodeIds;
 }
 
@@ -57,7 +63,8 @@ export function planMembershipChange(
   const phases: MembershipPlanPhase[] = [];
   const addCatchUpPhase = (ids: NodeIds, voters: NodeIds) => {
     if (ids.length === 0 || !catchUp || !rules.hasLearners()) return;
-    // Servers that are learners already need no entry for that.
+    // Leave `voters` empty if these servers are already learners, because no configuration entry then has to be
+    // committed.
     phases.push({
       kind: 'copy',
       ids,

@@ -4,7 +4,9 @@ import { nodesWithEntry } from '../../../core/raft/quorum.js';
 import { isServerRunning } from '../../../core/server/raft-server.js';
 import { isSameNodeSet, type NodeIds } from './voter-change.js';
 
-/** A leader's count of the copies of the entry at `index` or, if that is null, a node's count of its votes. */
+/**
+ * The progress of node `by` towards a majority. It counts copies of the entry at `index`, or votes if `index` is null.
+ */
 export interface QuorumProgress {
   readonly by: NodeId;
   readonly index: number | null;
@@ -13,8 +15,10 @@ export interface QuorumProgress {
 }
 
 /**
- * The first entry whose copies would commit a leader's configuration, or anything after it. It must be from the
- * leader's own term (§5.4.2). If nothing waits, this is the last entry. Null if only older entries wait.
+ * Returns the index of the entry whose copies the leader is counting. This is the first uncommitted entry from the
+ * leader's term (§5.4.2), searching from the latest configuration entry.
+ *
+ * Returns the last index if everything is committed, and null if only entries from older terms are uncommitted.
  */
 export function indexAwaitingCommit({ log, commitIndex, currentTerm }: RaftNode): number | null {
   const from = Math.max(commitIndex + 1, log.start + 1, log.configured?.index ?? 0);
@@ -47,7 +51,7 @@ export function quorumProgressIn(
   const { id: by, candidacy, currentTerm } = node;
   if (candidacy !== null)
     return { by, index: null, ids: candidacy.granted, refused: candidacy.refused };
-  // With two leaders in one term, their votes matter more than their entries.
+  // If two leaders share a term, count the votes that elected this leader instead of the copies of an entry.
   const isRival = (other: RaftNode) =>
     other !== node && other.leadership !== null && other.currentTerm === currentTerm;
   if (active.some(isRival)) {

@@ -56,7 +56,10 @@ export function quizExampleGroups({ leader, change }: QuorumQuiz): readonly Node
   return groups.filter((ids) => shown.includes(ids));
 }
 
-/** The event after which only the leader had the entry: it appended the configuration, or its no-op when it won. */
+/**
+ * Returns the number of the event in which the leader appended the quiz's entry: either the configuration, or the no-op
+ * after its election. No follower has the entry at that point.
+ */
 export function quizStartEvent({ leader }: QuorumQuiz, { feed, world }: Moment): number {
   for (let i = feed.length; i > 0; i--) {
     const { fact, event } = feed.at(i);
@@ -75,7 +78,7 @@ export function commandsToTryQuizAnswer(
     const status = findServer(world, node)?.status;
     return status === 'up' ? [] : [{ do: status === 'paused' ? 'thaw' : 'restart', node }];
   });
-  // The leader would only send a lost entry again after two heartbeats.
+  // Redeliver lost requests between the selected servers, because the leader would take two heartbeats to resend them.
   const redeliveries = world.exchanges
     .filter(
       ({ phase, lost, from, to }) =>

@@ -6,7 +6,7 @@ import type { SimulationCommand, TimedCommand } from '../../../core/simulation/c
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
-/** A repeated run, with the branch and the moment that match the given ones. */
+/** The replayed run, with the branch and moment that correspond to the user's position in the original run. */
 export interface RunWithSpareServer {
   readonly run: Run;
   readonly branch: Branch;
@@ -14,9 +14,11 @@ export interface RunWithSpareServer {
 }
 
 /**
- * Repeats all branches of a run with one more server, which has waited outside the moment's cluster from its start. Random
- * values are drawn for each server and link, so the others do the same as before. Returns `differs` if they don't up to that
- * moment, as with random faults, which choose among all servers. Yields the progress from 0 to 1.
+ * Replays all branches of a run with one extra server that is not a member of the cluster. Yields the progress from 0
+ * to 1.
+ *
+ * Each server and link has its own random values, so the original servers normally behave as before. Returns `differs`
+ * if their state at the given moment has changed. Random faults can cause this, because they choose among all servers.
  */
 export function* replayWithSpareServer(
   original: Run,
@@ -32,7 +34,8 @@ export function* replayWithSpareServer(
   const withSpare = (command: SimulationCommand): SimulationCommand => {
     if (command.do === 'cluster') return { ...command, ...larger };
     if (command.do !== 'partition') return command;
-    // The new server must be on the leader's side. Unnamed nodes form a group.
+    // Add the spare server to the leader's group. Otherwise it would be grouped with the servers that the command does
+    // not list.
     const groups = command.groups.map((group) =>
       group.includes(leader) ? [...group, `S${larger.nodes}`] : group,
     );
@@ -66,7 +69,10 @@ export function* replayWithSpareServer(
   return isSame ? { run, branch, moment } : 'differs';
 }
 
-/** The last action that started a cluster within a number of events. Branches share the object up to their fork. */
+/**
+ * Returns the last `cluster` command within a branch's first `events` events. Branches that fork after that command
+ * return the same object.
+ */
 const lastClusterAction = ({ actions }: Branch, events: number): UserCommandAtEvent | undefined =>
   actions.findLast(({ after, timed }) => after < events && timed.command.do === 'cluster');
 

@@ -68,7 +68,7 @@ function uncommittedChangeOf(node: RaftNode, { world, safety }: Moment): VoterCh
   const { index, configuration, previous } = log.configured;
   if (index <= commitIndex || !log.has(index) || wasEverCommitted(safety, index, log.at(index)))
     return null;
-  // A server that joined later does not know the first members.
+  // Search all servers for the initial configuration, because a server that joined later does not have it.
   const first = world.servers
     .map((one) => configurationOf(one.node, 0))
     .find((one) => one !== EMPTY_CONFIGURATION);

@@ -117,7 +117,7 @@ function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
   if (read === undefined || reply === undefined) return null;
   if (world.event.kind !== 'message' || nodeAfter.leadership === null) return null;
   const { follower } = reply;
-  // Further replies from one follower change nothing.
+  // Ask no question about a repeated reply from the same follower, because it does not help to confirm the read.
   const hasReplied = (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt;
   if (hasReplied && !confirmed) return null;
   const given = {
@@ -243,7 +243,8 @@ function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   const ms = stepsDown ? fact.within : maxTimeout;
   const overdueMs = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
   const silent = otherVotersOf(nodeBefore).filter((id) => overdueMs(id) >= 0);
-  // etcd counts ticks instead of ms, so after a pause it can decide otherwise than the silence suggests.
+  // Ask no question if the decision contradicts the elapsed time and no bug explains it. This happens with etcd after a
+  // pause, because etcd counts ticks instead of ms.
   const hasMajority = hasQuorum(voterSetsOf(nodeBefore), votersExcept(nodeBefore, silent));
   const contradictsSilence = hasMajority === stepsDown;
   if (contradictsSilence && oddities.mistakes[nodeBefore.id] === undefined) return null;

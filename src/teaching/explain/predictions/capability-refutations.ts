@@ -24,7 +24,7 @@ type SimpleRefutationKind =
   | 'only-higher-term'
   | 'invited';
 
-/** The reasons that capabilities add against a predicted outcome. */
+/** The reasons why a user's prediction was wrong, for decisions that involve a capability such as snapshots. */
 export type CapabilityRefutation =
   | { readonly kind: SimpleRefutationKind }
   | {
@@ -51,7 +51,7 @@ export function refuteCapabilityPrediction(
   predicted: DecisionOutcome,
 ): CapabilityRefutation | null {
   const { decision, outcome, given, fact } = question;
-  // Edited code can decide wrongly without a named bug.
+  // Give no reason if the node broke a rule. User-edited code can do that even when no named bug is enabled.
   if ('despite' in fact) return null;
   switch (decision) {
     case 'noOp':

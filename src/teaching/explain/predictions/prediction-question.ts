@@ -120,7 +120,7 @@ function decisionOnRequest(facts: readonly Fact[], world: World): MessageDecisio
     case 'append-accepted': {
       const deleted = facts.find(({ kind }) => kind === 'entries-deleted');
       if (deleted !== undefined) return { decision: 'append', outcome: 'replaced', fact: deleted };
-      // A heartbeat decides nothing, except for the first one, which shows whom to follow.
+      // Ask no question about an empty heartbeat, unless the follower learns from it who the leader is.
       const matters = fact.entries > 0 || facts.some(({ kind }) => kind === 'leader-recognised');
       return matters ? { decision: 'append', outcome: 'accepted', fact } : null;
     }
@@ -187,8 +187,8 @@ function decisionOnReply(
 }
 
 /**
- * Why a leader does not commit although a follower has more entries than before. Null if it commits, or if nothing
- * is waiting.
+ * Returns the reason why a leader cannot commit after a follower has acknowledged new entries. Returns null if the
+ * reply confirms nothing new, or if those entries are committed.
  */
 function decisionToWait(
   fact: Extract<Fact, { kind: 'append-acknowledged' }>,

@@ -94,7 +94,8 @@ function refuteRequestPrediction(
       if (term <= node.currentTerm)
         return outcome === 'stale-term' ? null : { kind: 'only-higher-term' };
       if ('transfer' in exchange.request) return { kind: 'invited' };
-      // A real node that counts ticks may reply a little before the timeout.
+      // Give no reason if the leader was heard within the minimum election timeout. A real node counts ticks, so it may
+      // treat the leader as gone slightly early.
       const silenceMs = exchange.arrivesAt - (node.leaderHeardAt ?? -Infinity);
       return silenceMs < settings.electionTimeout[0] ? null : { kind: 'no-recent-leader' };
     }

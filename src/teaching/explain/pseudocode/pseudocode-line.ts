@@ -7,7 +7,10 @@ import type { Fact } from '../../../core/simulation/facts.js';
 type RaftFactKind = RaftFact['kind'];
 type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
 
-/** How a node executed a line: whether it did what the line says, and any values, with the names of Figure 2. */
+/**
+ * How a node executed a line of pseudocode. `asWritten` is false if the node deviated from the line. `values` is the
+ * text shown with the line, such as `term = 3`.
+ */
 export interface LineExecution {
   readonly asWritten: boolean;
   readonly values: string;
@@ -84,7 +87,7 @@ export function lineExecution(asWritten: boolean, values: string): LineExecution
   return { asWritten, values };
 }
 
-/** Compares a count with a majority, and in a joint configuration also that of the old voters. */
+/** Formats a count against the majority needed, such as `2 ≥ 2`. A joint configuration gives `old 1 < 2, new 2 ≥ 2`. */
 export function formatMajorityCheck(
   count: number,
   needed: number,

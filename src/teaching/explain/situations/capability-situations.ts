@@ -140,7 +140,7 @@ function leaderlessSituation(
       const down = downVotersNeededForQuorum(world, tallyPerVoterSet(node, []));
       if (down.length > 0) return { kind: 'voters-down', rule, node: node.id, down };
     }
-    // The voters run, but do not know that they are voters.
+    // Report no server as down: the voters are running, but do not know that they are voters.
     return { kind: 'voters-down', rule, node: running[0]?.id ?? '', down: [] };
   }
   const candidate = candidates.find((node) => !isPreCandidate(node));

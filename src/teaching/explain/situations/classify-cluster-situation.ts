@@ -135,6 +135,6 @@ function electionSituation(world: World, needed: number): ClusterSituation {
       ? { ...split, without }
       : { kind: 'campaign', ...election };
   }
-  // A candidate won this term but has crashed since.
+  // If a candidate got a majority, it won and has since crashed, so report a missing leader instead of a split vote.
   return votes.some((id) => votesFor(id) >= needed) ? { kind: 'no-leader' } : split;
 }

@@ -94,7 +94,10 @@ export type ClusterSituation =
       readonly needed: number;
       readonly nodes: number;
     }
-  /** An entry from an earlier term must wait for one from the leader's own term (§5.4.2). Of several, the last is named. */
+  /**
+   * An entry from an earlier term cannot be committed until an entry from the leader's term is (§5.4.2). If several
+   * entries are waiting, `index` is the last of them.
+   */
   | (HasTerm & {
       readonly kind: 'withheld';
       readonly index: number;
@@ -121,6 +124,9 @@ export type ClusterSituation =
       readonly nodes: number;
     });
 
-/** True if non-members are forcing repeated elections. That cause then matters more than each winner. */
+/**
+ * True if servers outside the configuration keep forcing elections. Explaining this takes priority over announcing each
+ * new leader.
+ */
 export const isCausedByNonMembers = ({ kind }: ClusterSituation): boolean =>
   kind === 'removed' || kind === 'change-undone';

@@ -14,7 +14,7 @@ export type EvidenceStep =
       readonly node: NodeId;
       readonly candidate: NodeId;
       readonly term: number;
-      /** Its previous vote in this term. */
+      /** The candidate that this node had already voted for in this term, or null. */
       readonly before: NodeId | null;
     }
   | {
@@ -73,7 +73,7 @@ export type EvidenceStep =
       readonly nodes: number;
       readonly fact?: FactOfKind<'committed'>;
     })
-  /** A follower commits and applies an entry; null if it has none. */
+  /** A follower commits and applies `index`. `entry` is null if the follower's log has no entry there. */
   | (NodeAndIndex & { readonly kind: 'apply'; readonly entry: Entry | null });
 
 export interface NodeAndIndex {

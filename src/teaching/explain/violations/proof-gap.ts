@@ -83,7 +83,7 @@ function findElectionGap(
 ): ProofGap {
   const steps = evidence.map(({ step }) => step);
   const votes = steps.filter((step): step is StepOfKind<'vote'> => step.kind === 'vote');
-  // A leader has voted for itself, too.
+  // Include each leader's vote for itself when looking for nodes that voted twice.
   const leaders = majorities.map(({ leader }) => leader);
   const doubleVoters = shared.filter((node) => {
     const ownVotes = votes.filter((vote) => vote.node === node && vote.term === term);

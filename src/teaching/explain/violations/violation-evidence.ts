@@ -38,7 +38,7 @@ export function collectViolationEvidence(
   violation: SafetyViolation,
 ): readonly ViolationEvidence[] {
   const proof = buildViolationProof(run.at(branch, violation.event), violation);
-  // The steps of real processes cannot be replayed for comparison.
+  // Compare steps with correct Raft only in a simulation, because the steps of real processes cannot be replayed.
   const collector = new EvidenceCollector(
     violation,
     run instanceof Run ? divergesFromCorrectRaft : () => false,
@@ -114,7 +114,8 @@ class EvidenceCollector {
         return 'index' in answer ? { kind: 'answer', node, command, ...answer } : null;
       }
       case 'committed':
-        // A miscounted configuration can cause a violation at a later index.
+        // Keep a faulty commit at an earlier index if members can change, because a miscount there can cause a
+        // violation at a later index.
         return fact.ofVoters && fact.despite && fact.to < (this.#violation.index ?? Infinity)
           ? { kind: 'capability', node: fact.node, fact }
           : null;
@@ -184,7 +185,10 @@ class EvidenceCollector {
 
 type MajoritiesProof = Extract<ViolationProof, { kind: 'majorities' }>;
 
-/** The votes of both leaders' voters, and what happened to nodes that voted for both. */
+/**
+ * Selects the evidence for two leaders in one term: the votes for each leader, and the steps of nodes that voted for
+ * both.
+ */
 function selectElectionEvidence(
   evidence: readonly ViolationEvidence[],
   { term, majorities, shared }: MajoritiesProof,
@@ -288,7 +292,7 @@ function lastConfigurations(
   const configured = evidence.filter(
     ({ step }) => step.kind === 'capability' && step.fact.kind === 'configured',
   );
-  // The entry of a joint configuration and the one after it belong together.
+  // Keep two configurations per node, because a joint change consists of two entries.
   const last = nodes.flatMap((node) =>
     configured.filter(({ step }) => step.node === node).slice(-2),
   );
@@ -314,7 +318,10 @@ function selectReadEvidence(
   });
 }
 
-/** The entries in question, and where the state of the node that went wrong came from. */
+/**
+ * Selects the evidence for a wrong state or reply: the entries involved, and the steps (such as snapshots) that
+ * produced the faulty node's state.
+ */
 function selectStateMachineEvidence(
   evidence: readonly ViolationEvidence[],
   { nodes }: SafetyViolation,

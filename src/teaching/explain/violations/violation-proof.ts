@@ -46,7 +46,7 @@ export type ViolationProof =
       readonly instead: Entry | null;
     };
 
-/** True if the logs agree, and a state or a reply is wrong. */
+/** True if the violation is a wrong state machine state or client reply, as opposed to a difference between logs. */
 export const isStateMachineViolation = ({ differs, first }: SafetyViolation): boolean =>
   differs !== undefined || first !== undefined;
 

@@ -22,7 +22,10 @@ const MAX_DRAWS = 500_000;
 /** Returns a whole number from 0 to `below` − 1. */
 export type Dice = (below: number) => number;
 
-/** One election that breaks the rules, named after the reason that the solver gives for its logs. */
+/**
+ * A rule to break in one election, to generate impossible logs. `no-majority` elects a leader with too few votes, and
+ * `two-starts` elects a second leader in one term.
+ */
 export type Flaw = 'no-majority' | 'two-starts';
 
 export function drawUntil(
@@ -40,8 +43,10 @@ export function drawUntil(
 }
 
 /**
- * Plays three to five elections after the first. A follower gets at least the log with which the leader was elected,
- * so no partial send is needed. The last leader appends, so no currentTerm is above the terms in the logs.
+ * Generates logs by playing three to five random elections after term 1.
+ *
+ * A follower that receives entries gets at least the log that the leader was elected with, so the result never depends
+ * on a partly sent log. The last leader always appends an entry, so the highest term appears in the logs.
  */
 function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermLogs {
   const start = roll(2) === 0 ? [1] : [1, 1];

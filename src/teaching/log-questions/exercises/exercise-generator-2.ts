@@ -34,13 +34,13 @@ export const drawWithGenerator2 = (roll: Dice, { servers }: Assignment, kind: Ta
 
 /** Generates possible logs and a similar impossible "twin", and returns one of the two at random. */
 function drawLookAlike(roll: Dice, servers: number): TermLogs {
-  // Logs with fewer branches hardly ever have such a twin.
+  // Count the diverging branches first, because logs with few branches hardly ever have an impossible twin.
   const hasTwin = (logs: TermLogs) =>
     countBranches(logs) > majorityOf(logs) && impossibleTwinsOf(logs).length > 0;
   const possible = drawUntil(roll, servers, null, hasTwin);
   const twins = impossibleTwinsOf(possible);
   const logs = roll(2) === 0 ? possible : (twins[roll(twins.length)] as TermLogs);
-  // Skipped terms after the first change no answer, and hide which terms are early.
+  // Add a random offset to every term above 1. The answer stays the same, but small term numbers no longer give a clue.
   const skipped = roll(4);
   return logs.map((log) => log.map((term) => (term === 1 ? term : term + skipped)));
 }
@@ -92,7 +92,8 @@ function drawSafety(roll: Dice, servers: number): TermLogs {
     if (counts.size < choices) return false;
     const safe = entriesOfAllElectable(logs);
     if (Math.min(...safe.map((entry) => countCopies(logs, entry))) !== enough) return false;
-    // As in Figure 8 (c), the newest log must not give away which entries on a majority are unsafe.
+    // If some entries on a majority are unsafe, require the most up-to-date log to contain one, as in Figure 8 (c).
+    // Otherwise students could read the answer from that log.
     const [newest = []] = logs.toSorted((a, b) => compareLogs(b, a));
     const unsafe = entriesOnMajority(logs).slice(safe.length);
     if (unsafe.length > 0 && !unsafe.some((entry) => hasEntry(newest, entry))) return false;

@@ -124,7 +124,10 @@ export const ticksByRules = (
     .filter((name) => RULES_OF_THUMB[name].kind === kind)
     .map((name) => ({ name, ticks: RULES_OF_THUMB[name].ticks(logs) }));
 
-/** The rules that give exactly the student's ticks, if those are wrong. */
+/**
+ * Returns the rules of thumb that would give exactly the student's wrong answer. The list is empty for a correct or
+ * blank answer.
+ */
 export function rulesBehindWrongAnswer(task: ExerciseTask): RuleOfThumbName[] {
   if (task.ticked.length === 0 || isTaskSolved(task)) return [];
   return ticksByRules(task.kind, task.logs)

@@ -50,7 +50,10 @@ function commandsUnder(log: Row, row: Row): readonly string[] | null {
   return commands.length === count && commands.every(isCommand) ? commands : null;
 }
 
-/** Returns the rows of commands. They need a label, unless every log with entries has such a row. */
+/**
+ * Returns the rows that list commands under a row of terms. If some non-empty log has no such row, only rows with a
+ * label such as `cmd:` count.
+ */
 export function findCommandRows(rows: readonly Row[]): readonly Row[] {
   const found = rows.flatMap((log, i) => {
     const row = rows[i + 1];

@@ -26,7 +26,8 @@ export function splitIntoRows(allLines: readonly Line[]): Reading {
 
 function chooseFormat(lines: readonly Line[]): Format {
   if (isTable(lines)) return readTableRow;
-  // The URL format and a list of lists each hold all the logs. Other lines can only be titles, indexes or settings.
+  // The URL format and a list of lists both put all logs on one line, so choose them only if no other line contains a
+  // log.
   const [logs = '', ...otherLogs] = lines
     .flatMap(partsOf)
     .filter((part) => STARTS_WITH_LOG.test(part));
@@ -48,7 +49,7 @@ const dashIfEmpty = (log: string) => (log.trim() === '' ? '-' : log);
 /* Plain text: `1 1 2 | 1 1 | 1 3`, or a log on each line */
 
 const STARTS_WITH_LOG = /^(?:\W*logs *:)?\P{L}*[\d[]/iu;
-/** A bar, a slash between spaces, or the gap before the next name. */
+/** Matches a separator between logs on one line: `|`, `;`, ` / `, or the gap before a label such as `S2:`. */
 const SEPARATOR = /[|;]| \/ |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))/iu;
 const partsOf = ({ text }: Line) => text.split(SEPARATOR);
 
@@ -57,7 +58,7 @@ function readParts(line: Line, readPart: Format): Reading {
   if (parts.length === 1) return readPart(line);
   const outerBars = [parts[0], parts.at(-1)].filter((part) => part?.trim() === '').length;
   const mayBeBorder = outerBars > 0 && parts.length > 3;
-  // `| 1 | 1 | 2 |` may be five logs, three, or one row of a table.
+  // Reject `| 1 | 1 | 2 |` as ambiguous: it could be five logs (two of them empty), three logs, or one table row.
   if (mayBeBorder && line.text.startsWith('| ') && line.text.endsWith(' |'))
     throw new UnreadableLogs('unclear-empty-log', line);
   const { rows, notes } = combine(
@@ -154,7 +155,7 @@ function readLists(part: Line): Reading {
   const rows = (part.text.match(LIST) ?? []).map((text) => rowOf({ ...part, text }));
   const lists = rows.map(wordsOf);
   if (lists.some((list) => list.length !== 2)) return { rows, notes: [] };
-  // In `[[1,1],[2,1]]`, the first numbers are indexes, because a log's terms never fall.
+  // Detect [index, term] pairs such as `[[1,1],[2,1]]`. `[2,1]` cannot be a log, because terms never decrease.
   const hasIndexes =
     countsUp(lists.map(([first = '']) => first)) &&
     lists.some(([first, second]) => Number(first) > Number(second));

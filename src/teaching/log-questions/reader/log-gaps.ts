@@ -41,7 +41,7 @@ function marginOf(log: Row): number {
 const firstCellOf = (row: Row) => emptyCellsOf(row) + (row.label === '' ? 0 : 1);
 
 function startUnderLaterCell(logs: readonly Row[], heading: Row): boolean {
-  // Beside a long label, people add tabs to align the other rows.
+  // Allow one extra leading cell if the heading's label is long, because people then add a tab to align the other rows.
   const mayBeAligned = heading.label.length >= TAB_WIDTH && heading.body.includes('\t');
   const start = firstCellOf(heading) + (mayBeAligned ? 1 : 0);
   const end = start + wordsOf(heading).length;

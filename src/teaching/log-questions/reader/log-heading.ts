@@ -51,7 +51,7 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
       !isRoleName(first.name) &&
       numbers.length > 1 &&
       logs.every(({ name }) => !isFreeName(name) || isRoleName(name));
-    // Above S2, the row may be S1's log.
+    // If the next row is named S2 and there is no S1, treat the first row as S1's log instead of a heading.
     const mayBeS1 = SECOND_NAME.test(top.name) && !logs.some(({ name }) => name.endsWith('1'));
     const standsOut = (first.label === '' || hasOtherWord) && !mayBeS1;
     return standsOut && (spansLogs || startsAtOne) ? 'heading' : 'log';

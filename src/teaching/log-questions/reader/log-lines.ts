@@ -18,7 +18,7 @@ const BULLET = /^\s*(?:[*•◦▪‣+>]\s+|(?:[-–—]|\d[.)]) +(?=\p{L}[^,\t]
 function withoutMarkup(text: string): string {
   return text
     .replaceAll(CIRCLED_NUMBER, '($&) ')
-    .replaceAll(SUPERSCRIPT, '^$&') // or the next step would turn 1² into 12
+    .replaceAll(SUPERSCRIPT, '^$&') // keeps NFKC normalization from turning 1² into 12
     .normalize('NFKC')
     .replaceAll(LATEX_TEXT, '$1')
     .replaceAll(LATEX_SUBSCRIPT, '$1')

@@ -34,7 +34,10 @@ function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
   return hasNameCells || areRowNumbers(numbers) ? [] : unclear;
 }
 
-/** Returns the rows like `1:1 1 2` if their first numbers count up, and so are names. Otherwise, `1:1` is a pair. */
+/**
+ * Returns the rows like `1:1 1 2` in which the number before the colon is a server's name. This requires those numbers
+ * to count up from row to row; otherwise `1:1` is an index and a term.
+ */
 function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
   const unclear = rows.filter(({ text }) => /^\d:(?:[^:\p{L}]*|empty|空)$/u.test(text));
   return areRowNumbers(numbersIn(unclear, /^(\d)/)) ? unclear : [];
@@ -138,7 +141,8 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
     return false;
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
-  // A cluster has a second and a third server anyway.
+  // Accept a named second or third row out of three as an empty log, because the input would be padded to three logs
+  // anyway.
   if (row.name !== '' && server > 0 && logs.length === LOG_QUESTION_LIMITS.minServers) return false;
   // A lone letter is a name among letters like x and y, but not if it breaks a sequence like A, B.
   if (row.text.length === 1)
@@ -161,7 +165,8 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
   const names = logs.map(nameOf);
   const lastNameCountsRows = logs.findLastIndex(fitsPlace) === logs.length - 1;
   const hasOneName = names.every((name) => name === names[0]) || names.slice(1).join('') === '';
-  // Beside `2. 1 1`, a lone `1.` may be an empty log.
+  // In a numbered list (`2. 1 1`), always check the rows, because an unnamed row `1.` could be term 1 or an empty list
+  // item.
   const mayBeListNumber = logs.some(({ label }) => /^\d\.$/.test(label)) && names.includes('');
   if ((lastNameCountsRows || hasOneName) && !mayBeListNumber) return;
   for (const [server, row] of logs.entries()) {
@@ -198,7 +203,7 @@ export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNo
     name.length <= LOG_QUESTION_LIMITS.maxNameLength &&
     names.indexOf(name) === server;
   if (!names.every(isUsable)) return { names: usualNames, notes: [{ kind: 'named-by-order' }] };
-  // No rule can tell `Note: 2` from `Ann: 2`.
+  // Add a note that lists the names if one could be a remark, because `Note: 2` looks just like the log `Ann: 2`.
   const mayBeOtherWords =
     isFreeName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
   return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names }] : [] };

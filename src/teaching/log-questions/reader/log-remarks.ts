@@ -41,7 +41,9 @@ export function statesFact({ text }: Row): boolean {
   return isAboutServer || (!isQuestion && OTHER_STATE.test(text));
 }
 
-/** A question, or words that only begin like a setting or a heading, such as `Leader election`. */
+/**
+ * True if a row is prose: either a question, or a phrase that merely starts with a keyword, such as `Leader election`.
+ */
 export function isSentence(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name } = row;
   if (QUESTION.test(text)) return !TERMS.test(text) && !statesFact(row);

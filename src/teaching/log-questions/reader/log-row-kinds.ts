@@ -74,7 +74,10 @@ function mayBeLog(row: Row): boolean {
   return isServerName(row.name) || (termIn(words[0] ?? '') > 0 && !areIndexes);
 }
 
-/** Rows that start with `term` are logs if there are several, and nothing else may be a log. */
+/**
+ * True if the rows labelled `term` are logs instead of settings. That requires several such rows, and no other row that
+ * could be a log.
+ */
 function areTermRowsLogs(rows: readonly Row[]): boolean {
   const termRows = rows.filter(({ label }) => /^(?:terms?|任期)$/i.test(label));
   return termRows.length > 1 && rows.every((row) => termRows.includes(row) || !mayBeLog(row));

@@ -29,7 +29,7 @@ const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string => label + rolesA
 const hasInLabel = (word: string, row: Row) => hasWord(word, wholeLabelOf(row));
 
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
-  // In `old leader: 1 2`, the role is part of a name, and may or may not hold.
+  // Reject a name that contains the role, such as `old leader: 1 2`, because the server may no longer have that role.
   const unclear = logs.find(({ name }) => hasWord(role, name));
   if (unclear) throw new UnreadableLogs('not-a-log', unclear);
   const listed = settings
@@ -51,8 +51,8 @@ const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
     .flatMap((part) => (indexOfName(part, names) >= 0 ? part : (part.match(ONE_NAME) ?? [])));
 
 /**
- * Returns the position of a named server, or throws. If no log is named S2, S2 means the second log, unless that log
- * has a different number.
+ * Returns the position of the server that a setting names, or throws. If no log is named S2, `S2` falls back to the
+ * second log. There is no fallback if the second log has a numbered name such as S5.
  */
 function findServer(name: string, setting: Row, names: readonly string[]): number {
   const named = indexOfName(name, names);

@@ -11,7 +11,10 @@ const EMPTY_CELLS = /[,;][\s,;]*$/;
 const withoutEmptyCells = (row: Row): Row =>
   rowOf({ ...row, text: row.text.replace(EMPTY_CELLS, '') });
 
-/** Returns true for padded words, unless they are a role, or a name such as `host-0` beside `host-1`. */
+/**
+ * True if a row could be a title: words followed by empty cells. Roles do not count, and neither do names in a series
+ * such as `host-0`, `host-1`.
+ */
 function mayBeTitle(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name } = row;
   if (!EMPTY_CELLS.test(text) || isRoleName(name) || isFollower(label)) return false;
@@ -34,7 +37,7 @@ export function splitOffSheetTitles(rows: readonly Row[]): {
   const table = rows.slice(start, rows.findLastIndex((row) => !isEmpty(row)) + 1);
   const startsTable =
     isHeading(first) || first.label === '' || /^(?:\D*[01]|a)$/.test(keyOf(first.name));
-  // Above names such as Alice and Bob, only an empty row sets a title apart.
+  // If servers have names like Alice and Bob, a title looks like a name, so require an empty row below the title.
   const gap = table.length > 1 && !table.some(isEmpty) ? top.findLastIndex(isEmpty) : -1;
   const titles = top.filter(
     (row, i) =>

@@ -57,7 +57,7 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
   const parsed = readText(withColons);
   if ('problem' in parsed) return null;
   const { names = [] } = parsed.question;
-  // Below servers such as S1 or A, `x=1` is a stray command.
+  // Require the first server's name to be a letter from u to z. After a name such as S1 or A, `x=1` is a stray command.
   if (!/^[u-z]$/.test(names[0] ?? '')) return null;
   return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
 }
@@ -112,18 +112,21 @@ function readQuestion(text: string) {
   };
 }
 
-/** Between logs without names, an empty row may have been meant as a log. */
+/** True if an empty row lies between unnamed logs, where the user may have meant it as an empty log. */
 function mayHideEmptyLog(logs: readonly Row[], emptyRows: readonly Row[]): boolean {
   const lines = logs.filter(({ label }) => label === '').map(({ line }) => line);
   return emptyRows.some(({ line }) => line > Math.min(...lines) && line < Math.max(...lines));
 }
 
-/** Rows named S3, S1 and S2 are sorted, so that a run gives each server the same name. */
+/**
+ * Sorts logs named S3, S1, S2 into numerical order, so that their names match the simulation's. Logs with other names
+ * keep their order.
+ */
 function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuestion {
   const { logs, currentTerms, leader, crashed } = question;
   const order = names.map((_, server) => names.indexOf(serverName(server)));
   if (order.includes(-1)) return { ...question, names };
-  // A setting may name an empty log that is added later.
+  // Keep positions beyond the given logs unchanged. They refer to empty logs that are added later as padding.
   const placeOf = (server: number) => (server < order.length ? order.indexOf(server) : server);
   const sorted = <Item>(items: readonly Item[]) =>
     items.map((item, i) => items[order[i] ?? i] ?? item);

@@ -32,7 +32,10 @@ export function withEarlyCopies(question: LogQuestion, found: readonly Round[]):
   return rounds;
 }
 
-/** The rounds with their new voters, and without copies that change nothing. Null unless they lead to the logs. */
+/**
+ * Replays edited rounds, recomputing the voters and dropping sends that change no log. Returns null if a leader can no
+ * longer win, or if the final logs differ from the question's.
+ */
 function replan(question: LogQuestion, rounds: readonly Round[]): readonly Round[] | null {
   let logs: TermLogs = question.logs.map(() => []);
   const planned: Round[] = [];

@@ -17,8 +17,8 @@ import {
 } from '../term-logs.js';
 
 /**
- * Returns the "floor": the least up-to-date log that these leaders can leave by overwriting each other. It ends one
- * entry after their common prefix.
+ * Returns the "floor": the least up-to-date log that can result when these leaders overwrite each other's logs. The
+ * floor ends at most one entry after the common prefix of their logs.
  */
 function floorOf(logs: TermLogs, leaders: readonly number[]): TermLog {
   const [first = [], ...others] = leaders.map((leader) => logOf(logs, leader));
@@ -44,7 +44,10 @@ export function futureLeaders(logs: TermLogs): number[] {
 
 type Move = Omit<RoundPlan, 'term' | 'absent'>;
 
-/** Makes one more server electable: the target if possible, or else the server that lowers the floor most. */
+/**
+ * Returns moves that make one more server electable. That server is `target` if possible, and otherwise the server that
+ * gives the least up-to-date `floorOf`.
+ */
 function movesTowards(logs: TermLogs, target: number): readonly Move[] {
   const electable = electableServers(logs);
   const floorWith = (server: number) => floorOf(logs, [...electable.slice(0, 1), server]);
@@ -56,7 +59,8 @@ function movesTowards(logs: TermLogs, target: number): readonly Move[] {
   const isNewer = (log: TermLog) => compareLogs(log, logOf(logs, next)) > 0;
   const oldPart = (server: number) =>
     logOf(logs, server).filter((_, i, log) => !isNewer(log.slice(0, i + 1)));
-  // The leader sends only its old entries, which replace newer ones that conflict with them.
+  // Make voters' logs older: the leader sends only the prefix that is no newer than `next`'s log, which deletes
+  // conflicting newer entries.
   const pushBack = (leader: number): Move => ({
     leader,
     sendUpTo: (server) => (isNewer(logOf(logs, server)) ? oldPart(leader).length : 0),
@@ -65,7 +69,8 @@ function movesTowards(logs: TermLogs, target: number): readonly Move[] {
   for (const move of electable.map(pushBack))
     if (canWin(logsAfterRound(logs, planRound(logs, { ...move, term: 0 })), next)) return [move];
 
-  // Too many logs contain the leader's old entries, so a rival has to overwrite them first.
+  // No single move worked, because too many logs already contain the leader's prefix and so delete nothing. Let a rival
+  // overwrite those logs first.
   for (const leader of electable) {
     const rival = electable.find((server) => !isPrefixOf(oldPart(leader), logOf(logs, server)));
     if (rival === undefined) continue;
@@ -96,7 +101,7 @@ function roundsEndingWith(question: LogQuestion, firstTerm: number, last: Move):
   }
 }
 
-/** Further rounds, the last of which this server wins with the log that it has now. Null if there are none. */
+/** Returns future rounds that end with `server` being elected with its current log, or null if that is impossible. */
 export function roundsToElect(
   question: LogQuestion,
   answer: PossibleLogs,

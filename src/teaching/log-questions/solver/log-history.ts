@@ -30,7 +30,8 @@ export function findHistory(question: LogQuestion): readonly Round[] | Impossibl
   if (leader === undefined)
     return haveReached === logs.length ? rounds : (roundsWithinTerms(logs, terms) ?? lowTerm);
 
-  // The voters of the newest leader can only have received its own entries since.
+  // The leader of the highest term must still be able to win, because its voters can since have received entries only
+  // from that leader.
   if (terms[leader] === Math.max(...terms) && !canWin(logs, leader))
     return leaderBehind(logs, leader);
   if (currentTerms !== undefined) return roundsWithLeader(question, leader) ?? lowTerm;
@@ -45,7 +46,8 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
   const rewind = createRewinder();
   const search = (term: number) =>
     rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
-  // No history needs more extra terms than there are servers.
+  // Try the upper bound first, to fail early. A history needs at most one term per server beyond the highest term in
+  // the logs.
   if (!search(highestTermOf(logs) + logs.length)) return null;
   for (let term = highestTermOf(logs); ; term++) {
     const rounds = search(term);
@@ -54,8 +56,8 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
 }
 
 /**
- * Finds rounds that respect each server's currentTerm. It tries a vanished entry only in terms that all servers have
- * reached, so it can miss a history if their terms differ.
+ * Finds rounds that respect each server's currentTerm. The fallback search (see vanished-entry.ts) uses only terms that
+ * all servers have reached, so it can miss a history if the servers' terms differ.
  */
 function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly Round[] | null {
   const commonTerm = Math.min(...terms);

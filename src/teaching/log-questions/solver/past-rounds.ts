@@ -22,8 +22,8 @@ import {
 } from '../term-logs.js';
 
 /**
- * Returns the highest term worth searching. Each extra term's leader must copy a prefix of its log to an empty log,
- * which bounds their number.
+ * Returns the highest term worth searching. A term above all terms in the logs is useful only if its leader copies old
+ * entries to an empty log. So there is at most one such term for each log that is a prefix of another.
  */
 function lastUsefulTerm(logs: TermLogs): number {
   const copies = logs.filter(
@@ -33,7 +33,10 @@ function lastUsefulTerm(logs: TermLogs): number {
   return highestTermOf(logs) + copies.length;
 }
 
-/** The logs before a round. A follower with a prefix of the leader's log may have received all of it in this round. */
+/**
+ * Returns the logs as they were before a round. The leader loses its entries from `term`. A follower whose log is a
+ * prefix of the leader's becomes empty, because it could have received every entry in this round.
+ */
 function undoRound(
   logs: TermLogs,
   term: number,
@@ -60,7 +63,7 @@ export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
     const term = Math.min(lastTerm, lastUsefulTerm(logs));
     if (term === 0) return [];
     const absent = serversOf(logs).filter((server) => (currentTerms[server] ?? term) < term);
-    // Sorted, because the names of the servers make no difference.
+    // Sort the states in the cache key, because the order of the servers does not affect the result.
     const states = logs.map((log, server) => `${log.join()}@${currentTerms[server] ?? ''}`);
     const key = `${term}:${states.toSorted().join('|')}`;
     if (failures.has(key)) return null;

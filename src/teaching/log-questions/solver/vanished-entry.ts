@@ -1,10 +1,13 @@
 /*
- * Some logs can only occur through an entry that is in none of them, such as 1 | 1 | 2 | 4 4 | 4 5 | 4 5.
- * A carrier holds the oldest branch, and appends one entry in an unused term. That entry keeps it electable, so that it
- * can later copy the branch to two servers. Then its own log is overwritten.
+ * Searches for histories that need a "vanished" entry, which is in none of the final logs. The logs 1 | 1 | 2 | 4 4 | 4
+ * 5 | 4 5 are an example.
  *
- * Five servers are too few for this, and seven have room for only one carrier. That argument is informal; the soak
- * test compares it with a brute force.
+ * One server, the "carrier", holds the least up-to-date branch of the logs and appends an entry in an unused term. That
+ * entry keeps the carrier electable, so it can later copy the branch to two servers. The carrier's own log is then
+ * overwritten.
+ *
+ * This needs at least six servers, and seven allow only one carrier. That argument is informal, so the soak test checks
+ * it against a brute-force search.
  */
 import type { Round, TermLog } from '../log-question.js';
 import type { Rewinder } from './past-rounds.js';
@@ -28,7 +31,10 @@ export const MIN_SERVERS_FOR_VANISHED_ENTRY = 6;
 const oldestBranchOf = (logs: TermLogs): TermLog =>
   logs.filter((log) => !isExtended(logs, log)).toSorted(compareLogs)[0] ?? [];
 
-/** The servers that leave exactly two others with the oldest branch. Of those with equal logs, one is enough. */
+/**
+ * Returns the servers that could be the carrier (see the file overview). Exactly two other servers must hold a prefix
+ * of `branch`. Servers with identical logs are interchangeable, so only the first is returned.
+ */
 function possibleCarriers(logs: TermLogs, branch: TermLog): number[] {
   const texts = logs.map((log) => log.join());
   return serversOf(logs).filter((carrier) => {

@@ -3,7 +3,10 @@ import { applyCommand } from '../../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../../core/simulation/command.js';
 import { createWorld, type Origin, type World } from '../../../core/simulation/world.js';
 
-/** Writes an agenda while it plays it, so that each command can depend on what has happened. */
+/**
+ * Records timed commands while running them in a simulation, so that each command can depend on the results of earlier
+ * commands.
+ */
 export class ScriptRecorder {
   /** The current time in ms. Commands run first in their millisecond, so its other events have not happened yet. */
   now = 0;

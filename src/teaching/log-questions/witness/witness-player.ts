@@ -18,7 +18,7 @@ const LATENCY = 15;
 const ROUND_TRIP = 2 * LATENCY;
 /** The pause between two steps. It is long enough for messages in flight and their replies to arrive. */
 const PAUSE = ROUND_TRIP + 10;
-/** The longest that the settings allow, so that only the script starts elections. */
+/** The maximum election timeout that the settings allow, so that elections start only when the script forces them. */
 const ELECTION_TIMEOUT = 60_000;
 
 /** The last millisecond before some followers delete entries that conflict with the leader's. */
@@ -122,7 +122,7 @@ export class WitnessPlayer {
     }
     this.#connect(listeners);
     this.script.do({ do: 'time-out', node: serverName(leader) });
-    // The votes have arrived, and the first heartbeats have not.
+    // Wait until the votes have arrived, but stop before the first heartbeats do.
     this.script.wait(ROUND_TRIP + 1);
     const wonAt = this.script.now - 1;
     const voters = this.#servers.filter((server) => {
@@ -153,7 +153,10 @@ export class WitnessPlayer {
     return overwrites;
   }
 
-  /** Waits until each follower has its share of the leader's first `length` entries. */
+  /**
+   * Runs the simulation until each follower has the leader's entries up to `length` or its own `sentUpTo`, whichever is
+   * lower.
+   */
   #catchUp({ leader, sentUpTo }: Round, length: number): Overwrite[] {
     const overwrites: Overwrite[] = [];
     const log = this.#termsOf(leader);
@@ -162,7 +165,8 @@ export class WitnessPlayer {
     const isBehind = (server: number) => matching(server) < upTo(server);
     const getsAll = (server: number) => upTo(server) === length && sentUpTo[server] !== 0;
     for (;;) {
-      // A follower with a shorter share is cut off before its reply makes the leader send the rest.
+      // Disconnect a follower that must get only part of the log once it has that part. Otherwise its reply would make
+      // the leader send the rest.
       this.#connect([leader, ...this.#servers.filter((one) => getsAll(one) || isBehind(one))]);
       const behind = this.#servers.filter(isBehind);
       if (behind.length === 0) return overwrites;
@@ -208,7 +212,10 @@ export class WitnessPlayer {
     }
   }
 
-  /** Gives the script a command after the last entry has arrived, so that the logs are complete at its last command. */
+  /**
+   * Ends the script with a heartbeat command, so that all entries have arrived by the time of the script's last
+   * command.
+   */
   #endWithHeartbeat(): void {
     const leader = findLeader(this.script.world);
     if (leader === null) return;

@@ -33,7 +33,7 @@ interface StopText {
   readonly why: string;
 }
 
-/** The text of a story in one language. */
+/** The text of a generated scenario in one language. */
 export interface WitnessWords {
   readonly titles: {
     readonly occur: string;
@@ -74,9 +74,11 @@ export interface WitnessLanguage extends WitnessWords {
 }
 
 /**
- * A scenario that plays `rounds` from empty disks, with a stop after each. With a `future`, it opens where those end,
- * and stops at each further win, before an overwrite of the entry that it loses, and when a leader has sent its entries.
- * `languages` has the words by language code.
+ * Builds a scenario that plays `rounds` from empty disks, with a stop after each round. `languages` maps language codes
+ * to the scenario's text.
+ *
+ * If `future` is given, the scenario opens at the end of `rounds`. It then stops after each election and after each
+ * leader has sent its entries. If the goal is to lose an entry, it also stops before that entry is overwritten.
  */
 export function scenarioFromRounds(
   languages: Readonly<Record<string, WitnessLanguage>>,
@@ -166,7 +168,10 @@ interface RoundMoment {
   readonly text: (words: WitnessLanguage) => StopText;
 }
 
-/** The moments of a future round that deserve a stop. `lostEntry` is the entry that the story loses. */
+/**
+ * Returns the moments of a future round at which the scenario stops. `lostEntry` is the entry whose loss the scenario
+ * demonstrates, if any.
+ */
 function momentsOfRound(round: PlayedRound, lostEntry: EntryId | null): readonly RoundMoment[] {
   const changesLogs = round.appended > 0 || round.sentUpTo.some((index) => index > 0);
   return [
@@ -246,8 +251,8 @@ const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
   logs.map((log, server) => ({ log, on: [serverName(server)] }));
 
 /**
- * Free play from the disks that `rounds` leave. These include the terms and the votes, without which a term could get a
- * second leader. The question's leader still leads.
+ * Builds a free-play scenario that starts from the disk contents after `rounds`. The disks include currentTerm and
+ * votedFor, so that no term can get a second leader. If the question names a leader, that server still leads.
  */
 export function freePlayFromRounds(
   question: LogQuestion,
