@@ -26,7 +26,10 @@ export function findLessonOfResult(
 export interface CheckedSubmission extends SubmittedResultLine {
   readonly result: LessonResult;
   readonly solution: ReplayedChallengeSolution | null;
-  /** Whether the logs in the result are the student's own. It is only set for a log exercise. */
+  /**
+   * Whether the logs in the result are the logs that the exercise generates for this student. Only results of a log
+   * exercise have this field.
+   */
   readonly ownership?: LogsOwnership;
 }
 
@@ -93,12 +96,18 @@ export interface DescribedAnswer {
   /** The text of the correct answer. Like `isRight`, it is null for a free-text question. */
   readonly correctAnswer: string | null;
   readonly isRight: boolean | null;
-  /** If each student has a different question, a wrong answer is counted under one of these texts. */
+  /**
+   * The headings under which the class summary can count this wrong answer. Log exercises need them, because each
+   * student has a different question.
+   */
   readonly topics?: readonly string[];
   readonly logs?: LogQuestion;
 }
 
-/** Numbered placeholders, used if neither the result line nor the page has the text. */
+/**
+ * Functions that name a question or an answer by its number. They are used if neither the submitted result nor a loaded
+ * lesson has the real text.
+ */
 interface FallbackWords {
   readonly question: (number: number) => string;
   readonly answer: (number: number) => string;
@@ -159,7 +168,10 @@ export function describeAnswers(
   return [...choices, ...freeText];
 }
 
-/** The logs drawn for a question, which distinguish it from similar ones: `[S1 1 1 2 4] [S2 1 – 2] `. */
+/**
+ * Formats the logs drawn for a question on one line, such as `[S1 t1 t2] [S2 t1 –] `. This tells similarly worded
+ * questions apart.
+ */
 const formatFigure = (figure: readonly LogFigureRow[] = []) =>
   figure
     .map(
@@ -174,7 +186,8 @@ export interface OriginalChallenge extends Pick<LessonResult, 'about' | 'version
 }
 
 /**
- * Marks a run whose starting point or goals differ from the teacher's challenge or, if that is not open, from the other
+ * A warning that a submitted run has the wrong starting point or goals. `notYours` means that they differ from the
+ * challenge that the teacher has open. Without that challenge, `otherTask` means that they differ from the other
  * students' runs.
  */
 export type TaskMismatch = 'notYours' | 'otherTask';
@@ -183,8 +196,9 @@ const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'
   JSON.stringify([about, version]);
 
 /**
- * Finds the result lines whose task differs from the original challenge. Without the original, the most common task is
- * expected, and a tie flags all lines.
+ * Finds the submitted results whose task (the starting point and goals) differs from the original challenge. Without
+ * the original, the most common task counts as correct. If two tasks are equally common, all results for that challenge
+ * are flagged.
  */
 export function findTaskMismatches(
   submissions: readonly CheckedSubmission[],

@@ -31,10 +31,10 @@ export function AssignmentResults({
   const facts = [
     words.handedIn(rows.length),
     questions > 0 && words.average(average.toFixed(1), questions),
-    // An exercise's heading already tells its versions apart.
+    // Omit the version for an exercise, because the exercise's heading already identifies the version.
     version !== undefined && exercise === undefined && words.versionName(version),
   ];
-  // Only results from earlier releases can have a code word.
+  // Show the column for code words only if a result has one. Only earlier releases asked students for a code word.
   const hasCodeWord = rows.some(({ result }) => result.word !== '');
   return (
     <section className="stack">

@@ -27,8 +27,8 @@ export function groupByAssignment<
 }
 
 /**
- * Counts wrong answers, the most frequent first. An answer that fits several rules of thumb is counted once, under
- * the rule that explains the most answers.
+ * Counts wrong answers, the most frequent first. Several mistaken rules of thumb (`topics`) may explain the same
+ * answer. Such an answer is counted once, under the rule that explains the most answers in the class.
  */
 export function countWrongAnswers(
   answers: readonly DescribedAnswer[],
@@ -51,8 +51,9 @@ const countTexts = (texts: readonly string[]): [string, number][] =>
   );
 
 /**
- * Finds the intact result of which a damaged line is a copy: one that ends with the same checksum, or begins with the
- * whole damaged line. That beginning must include the name, because all results for a lesson begin alike.
+ * Finds an intact result line that is the same submission as a damaged line. The two match if they end with the same
+ * checksum, or if the damaged line is a prefix of the intact line. A prefix must include the student's name, because
+ * all results for a lesson begin alike.
  */
 export function findIntactCopy(
   { line: damaged, studentName }: SubmittedResultLine,

@@ -3,7 +3,10 @@ import { rulesOf } from '../../../core/simulation/world.js';
 import { useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { useLessonWords } from './words.js';
 
-/** Each server's last request and result for each client (D§6.3). Lessons hide the tab that shows them otherwise. */
+/**
+ * Shows each server's last request and result for each client (D§6.3). Lessons need this table, because they hide the
+ * tab that normally has this information.
+ */
 export function ClientTable() {
   const words = useLessonWords().clientTable;
   const world = useWorldIgnoringTimers();

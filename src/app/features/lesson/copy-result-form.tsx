@@ -16,8 +16,8 @@ interface Props {
 }
 
 /**
- * Copies a result as a line of text. The button is beside the name field, and the instruction directly above it,
- * so that a phone shows both while its keyboard is open.
+ * A form that copies a student's result as a line of text. The button and the instruction are next to the name field,
+ * so that they stay visible while a phone's keyboard is open.
  */
 export function CopyResultForm({ result, student }: Props): Markup {
   const words = useLessonWords().submit;
@@ -56,7 +56,7 @@ export function CopyResultForm({ result, student }: Props): Markup {
         type="submit"
         className="primary"
         disabled={studentName === ''}
-        // If the name field lost the focus, the layout would change and move the button during the click.
+        // Keep the focus in the name field. Otherwise, the layout would change and move the button during the click.
         onMouseDown={(event) => event.preventDefault()}
       >
         <Copy size={16} /> {words.copy}

@@ -1,23 +1,32 @@
 /** A cell with text, a number or a time. Null is an empty cell. */
 export type CsvCell = string | number | Date | null;
 
-/** Spreadsheets treat text with such a beginning as a formula, even after spaces and with full-width characters. */
+/**
+ * Matches text that a spreadsheet would treat as a formula. Leading spaces and full-width characters do not prevent
+ * that.
+ */
 const LOOKS_LIKE_FORMULA = /^\s*[=+\-@＝＋－＠]/;
 
-/** Spreadsheets also convert `3/4` and `5 May` to dates, `007` to 7, `1e5` to 100000 and `TRUE` to a truth value. */
+/**
+ * Matches text that a spreadsheet would convert: `3/4` and `5 May` to dates, `007` to 7, `1e5` to 100000 and `TRUE` to
+ * a boolean.
+ */
 const LOOKS_LIKE_VALUE =
   /^(?=.*\d)(?:[^\p{L}]|[年月日时])*[\p{L}\p{M}]*(?:[^\p{L}]|[年月日时])*$|^\s*(?:true|false)\s*$/iu;
 
-/** Server names such as `S3` match that pattern, but they are common answers and no spreadsheet value. */
+/**
+ * Matches server names such as `S3`, which are common answers. They also match `LOOKS_LIKE_VALUE`, but need no
+ * escaping, because spreadsheets do not convert them.
+ */
 const SERVER_NAME = /^S\d+$/;
 
 /**
- * Formats rows as a CSV file that Excel, LibreOffice and Google Sheets read in the same way. They guess the type of
- * a cell even if it has quotes, but not if it starts with an apostrophe. Since the apostrophe can be visible, only
- * text that needs it gets one.
+ * Formats rows as a CSV file that Excel, LibreOffice and Google Sheets read in the same way. These programs guess a
+ * cell's type even if the cell is quoted. A leading apostrophe prevents the guess but can be visible, so it is added
+ * only to text that would be misread.
  */
 export function formatCsv(rows: readonly (readonly CsvCell[])[]): string {
-  // The byte order mark makes them read the file as UTF-8.
+  // Start with a byte order mark, so that spreadsheets read the file as UTF-8.
   return `\uFEFF${rows.map((row) => row.map(formatCell).join(',')).join('\r\n')}\r\n`;
 }
 

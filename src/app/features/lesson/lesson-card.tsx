@@ -27,7 +27,7 @@ export function LessonCard() {
   );
 }
 
-/** Shown while the learner tries something on a branch. */
+/** A note that replaces the lesson's step while the learner experiments on another branch of the run. */
 function DetourNote() {
   const words = useLessonWords();
   const canExit = useAppState(isOnDetour);

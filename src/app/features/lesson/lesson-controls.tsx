@@ -75,8 +75,8 @@ function ForwardButton({
     );
   return (
     <button
-      // The key replaces the element, because a button that becomes disabled would keep the focus and swallow key
-      // presses.
+      // Change the React key to recreate the button in each phase. Otherwise, a button that becomes disabled would keep
+      // the focus and swallow key presses.
       key={phase}
       type="button"
       className={isComplete && step.bet !== true ? 'primary' : undefined}
@@ -89,8 +89,8 @@ function ForwardButton({
 }
 
 /**
- * Opens the next lesson or, after the last, the list with the tests. A custom lesson has no such button, because
- * it would lead students away before they hand in their result.
+ * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
+ * hidden in a custom lesson outside a lecture, so that students do not leave before they hand in their result.
  */
 function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
   const { raftarium } = useApp();

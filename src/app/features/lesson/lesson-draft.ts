@@ -14,7 +14,7 @@ import { openRunDocumentWithProgress, toRunDocument } from '../../store/runs/run
 import type { Raftarium } from '../../store/store.js';
 import { openLessonStep } from './lesson-runner.js';
 
-/** The file of the lesson or scenario that was last edited, with its run. */
+/** The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. */
 export const LESSON_DRAFT: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
 
 export const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };

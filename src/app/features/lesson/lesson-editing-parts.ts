@@ -4,8 +4,8 @@ import type { Lesson, LessonPart } from '../../../teaching/scenarios/scenario-do
 import { cachedStepRanges } from './step-lookup.js';
 
 /*
- * In a lesson file, a step begins where the previous step ends, and only a part has a start of its own. In the editor,
- * every step has its own start. This module converts between the two forms.
+ * A lesson file groups its steps into parts. Only a part stores a start time, and each further step begins where the
+ * previous step ends. In the editor, every step has its own start. This module converts between the two forms.
  */
 
 /** The moment at which a step's question is asked: the number of events so far, and the time in ms. */
@@ -46,14 +46,15 @@ export function placeSteps(part: LessonPart): readonly EditorStep[] {
 }
 
 /**
- * Divides steps into parts that play the run of `base`. A new part begins wherever a step would otherwise miss its start.
- * Returns null if a step cannot begin at its start, for example because that is after its own action.
+ * Groups steps into lesson parts that all play the run of `base`. A new part begins at each step that would otherwise
+ * not begin at its requested `start`. Returns null if a requested start is impossible, for example because it is after
+ * the step's action.
  */
 export function divideIntoParts(
   base: LessonPart,
   steps: readonly PlacedStep[],
 ): readonly LessonPart[] | null {
-  // A part can only start at an event that its saved run has reached.
+  // Extend the saved run to the last step's start, because a part can only start at an event that the run has reached.
   const lastStart = Math.max(...steps.map(({ start }) => start.events));
   const branches = base.run.branches.map((branch, i) =>
     i === base.view.branch ? { ...branch, events: Math.max(branch.events, lastStart) } : branch,
@@ -70,8 +71,8 @@ export function divideIntoParts(
 }
 
 /**
- * Builds a part from the longest prefix of `steps` in which no step's start moves. Returns null if even the first step
- * would move.
+ * Builds a lesson part from as many leading `steps` as possible, such that each step begins at its requested `start`.
+ * Returns null if even the first step cannot begin there.
  */
 function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart | null {
   const view = { ...base.view, ...steps[0]?.start };
@@ -81,7 +82,10 @@ function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart
   return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, moved)));
 }
 
-/** Ends a part 1 ms earlier if its last millisecond would reveal what follows the next question. */
+/**
+ * Ends a lesson part 1 ms earlier if it would otherwise play events past the start of the next step. Those events could
+ * give away the answer to that step's question.
+ */
 function endingBefore(part: LessonPart, next: StepStart): LessonPart {
   const { step, range } = placeSteps(part).at(-1)!;
   if (range.at !== next.time || range.ends <= next.events) return part;

@@ -33,8 +33,8 @@ export function removeStep(raftarium: Raftarium, index: number): EditRefusal | n
 }
 
 /**
- * Reattaches the lesson draft to the open run. Returns false if the draft now belongs to another run, and so must not
- * be replaced.
+ * Reattaches the lesson draft to the open run. Returns false if the draft now belongs to another run. The caller must
+ * then not overwrite the draft.
  */
 function reopenDraft(raftarium: Raftarium): boolean {
   reattachLessonDraft(raftarium);
@@ -48,7 +48,8 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => 
   const steps = editorSteps(raftarium).map(withNamedCommand);
   const removed = steps.splice(index, 1)[0]!;
   const previous = steps[index - 1];
-  // The previous step plays on through the gap, unless its button would then carry out two actions.
+  // Extend the previous step to the end of the removed step. Skip this if both steps have an action, because one button
+  // would then carry out both actions.
   if (previous !== undefined && (previous.step.do === undefined || removed.step.do === undefined))
     steps[index - 1] = { ...previous, step: { ...previous.step, until: { at: removed.range.at } } };
   const refusal = saveSteps(raftarium, steps);

@@ -10,7 +10,10 @@ import { seekOnBranch } from './lesson-runner.js';
 export const editorSteps = ({ store }: Raftarium): readonly EditorStep[] =>
   editedParts(store.getState().subject?.lesson).flatMap(placeSteps);
 
-/** Checks that a branch has the same history as the steps' own run, up to their last question or button. */
+/**
+ * Returns whether `branch` has the same user actions as the run that the steps were written for. Actions after the last
+ * step's question or button press are ignored.
+ */
 export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): boolean {
   const part = steps[0]?.part;
   if (part === undefined) return true;

@@ -28,7 +28,9 @@ import {
 } from './lesson-editing-parts.js';
 import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
 
-/** The reason why an edit was not made. Each of these edits would have moved a question. */
+/**
+ * The reason why the editor rejected a change. In each case, a question could not have stayed at its moment in the run.
+ */
 export type EditRefusal = 'other-branch' | 'no-start' | 'too-many-parts';
 
 /**
@@ -76,14 +78,16 @@ function saveParts(
   const { parts: before = [], test = false } = lesson ?? {};
   const replaced = editedParts(lesson);
   const part = replaced[0] === undefined ? 0 : before.indexOf(replaced[0]);
-  // The open run needs a part, even an empty one, as long as other runs have steps.
+  // Keep an empty part for the open run even if its last step was removed, because the lesson may still have steps in
+  // other runs.
   const kept = changed.length > 0 ? changed : [partOnOpenBranch(raftarium)];
   const marked = kept.map((one) =>
     one.marks === subject.marks ? one : { ...one, marks: subject.marks },
   );
   const parts = before.toSpliced(part, replaced.length, ...marked);
   if (parts.length > 1 + MAX_LATER_PARTS) return 'too-many-parts';
-  // A changed lesson no longer belongs to the course. Its title identifies its progress and results, if it has one.
+  // Drop the built-in name, because an edited lesson no longer belongs to the course. Progress and results are then
+  // stored under the title. An untitled lesson gets a name from its checksum.
   const name = subject.title === null ? `untitled-${resultChecksum(JSON.stringify(parts))}` : null;
   const hasSteps = parts.some(({ steps }) => steps.length > 0);
   saveEditedSubject(
@@ -110,14 +114,20 @@ function saveStepsOnOpenBranch(
   return saveStepsIn(raftarium, partOnOpenBranch(raftarium), steps);
 }
 
-/** Replaces the editor's steps. The lesson follows the open branch, unless that would change a question's moment or a button. */
+/**
+ * Replaces the editor's steps, and bases the lesson on the branch that is being shown. If that would move a question or
+ * change a button's action, the lesson keeps its previous run instead.
+ */
 export function saveSteps(raftarium: Raftarium, steps: readonly PlacedStep[]): EditRefusal | null {
   const part = editorSteps(raftarium)[0]?.part;
   const refusal = saveStepsOnOpenBranch(raftarium, steps);
   return refusal === null || part === undefined ? refusal : saveStepsIn(raftarium, part, steps);
 }
 
-/** Ties a step's button to its command, so that other steps can be added or removed. */
+/**
+ * Stores in a step the number of the command that its button runs. The button then keeps that command when other steps
+ * are added or removed.
+ */
 export function withNamedCommand(placed: EditorStep): EditorStep {
   const command = placed.range.commands[0]?.number ?? null;
   return command === null ? placed : { ...placed, step: { ...placed.step, command } };
@@ -137,7 +147,10 @@ function withChanges({ step, start }: PlacedStep, changes: LessonStepChanges): P
   return { step: Object.fromEntries(fields), start };
 }
 
-/** Changes a step. In a run without steps, it creates the first one, from the current moment until its outcome. */
+/**
+ * Changes a step. If the run has no steps yet, a first step is created at the playhead, and `untilOutcome` chooses
+ * where it ends.
+ */
 export function updateStep(
   raftarium: Raftarium,
   index: number,
@@ -170,7 +183,8 @@ function startAtPlayhead(raftarium: Raftarium, others: readonly PlacedStep[] = [
   const { world } = raftarium.playhead().moment;
   const isFirst = others.every(({ start }) => start.events > world.events);
   const time = isFirst ? playheadTimeMs(raftarium) : world.time;
-  // A lesson opens after the commands at 0 ms, so the part decides where the step really starts.
+  // Let `placeSteps` compute the actual start. It can be later than requested, because a lesson opens after the
+  // commands at 0 ms.
   const part = partOnOpenBranch(raftarium);
   const view = { ...part.view, events: world.events, time };
   return placeSteps({ ...part, view, steps: [{}] })[0]!.start;
@@ -182,7 +196,10 @@ const countStepsUpTo = (steps: readonly PlacedStep[], { events }: StepStart): nu
 const endingAt = (placed: PlacedStep, { time }: StepStart): PlacedStep =>
   withChanges(placed, { until: { at: Math.floor(time) } });
 
-/** Inserts a step in the order of the run. The step before it and the step itself each play up to the next question. */
+/**
+ * Inserts a step in chronological order. The previous step then ends where the new step starts, and the new step ends
+ * where the next step starts.
+ */
 export function withStepInserted(
   steps: readonly PlacedStep[],
   added: PlacedStep,
@@ -194,7 +211,10 @@ export function withStepInserted(
     .toSpliced(index, 0, next === undefined ? added : endingAt(added, next.start));
 }
 
-/** Moves a step to the current moment. If it would be over by then, it lasts until the outcome of that moment. */
+/**
+ * Moves a step's start to the playhead. If the step's old end is not after the new start, `untilOutcome` chooses a new
+ * end.
+ */
 export function startStepAtPlayhead(raftarium: Raftarium, index: number): EditRefusal | null {
   const others = editorSteps(raftarium).map(withNamedCommand);
   const { step, range } = others.splice(index, 1)[0]!;

@@ -132,7 +132,8 @@ function LessonFields() {
   const [refusal, setRefusal] = useState<EditRefusal | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    // Focusing an existing step would move the playhead away from the moment that the author has just picked.
+    // Focus the first question only in a new lesson. Focusing an existing step would move the playhead away from the
+    // moment that the author has just picked.
     if (raftarium.store.getState().subject?.lesson !== undefined) return;
     // Wait for a microtask, because the sheet focuses itself first.
     if (mayTakeFocus()) queueMicrotask(() => focusQuestion(list.current, 0));

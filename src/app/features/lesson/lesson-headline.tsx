@@ -23,7 +23,7 @@ function useStepHeadline(): StepHeadline | null {
   if (current === null) return null;
   const { lesson, phase, step, progress, range } = current;
   if (phase === 'other-branch') return headlineOfText(canExit ? words.away : words.otherBranch);
-  // Only a test's last question stays open after its answer.
+  // An answered question means that the test is over, because answering any earlier question opens the next step.
   if (lesson.test && progress.said[progress.step] !== undefined)
     return headlineOfText(words.testOver);
   if (phase === 'complete' && range.lacks === null && step.seen !== undefined)

@@ -18,7 +18,10 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { checkboxDraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 
-/** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
+/**
+ * Shows a step's question. After the learner answers, it adds feedback. The correct answer appears once playback has
+ * shown the outcome.
+ */
 export function LessonQuestion({
   current: { step, progress, phase, lesson },
 }: {
@@ -28,7 +31,8 @@ export function LessonQuestion({
   const questionId = useId();
   const given = progress.said[progress.step];
   if (lesson.test && given !== undefined) return null;
-  // The result takes the question's place in the headline, but the feedback still refers to the question.
+  // Once the headline shows the step's result instead of the question, repeat the question here, because the feedback
+  // refers to it.
   const isResultShown = phase === 'complete' && step.seen !== undefined;
   return (
     <>
@@ -100,8 +104,8 @@ function AnswerButtons({
 }
 
 /**
- * Shows the chosen answer with its feedback, and the correct answer once the run has shown it. If no answer was chosen,
- * as in a lecture, all answers stay visible until then.
+ * Shows the chosen answer with its feedback. The correct answer is added once playback has shown the outcome
+ * (`isRevealed`). If nothing was chosen, as in a lecture, all options stay visible until that point.
  */
 function AnswerFeedback({
   answers,

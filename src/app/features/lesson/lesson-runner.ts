@@ -93,7 +93,10 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
   playIfStepNeedsIt(raftarium);
 }
 
-/** Resumes a lesson whose run is already open on a detour, as after a reload. */
+/**
+ * Resumes a lesson after a reload, if the learner had left its branch to experiment. The lesson's run must already be
+ * open.
+ */
 export function resumeLessonOnDetour(
   raftarium: Raftarium,
   subject: RunSubject,
@@ -222,7 +225,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const current = getCurrent();
       if (current === null || current.phase === 'other-branch') return null;
       if (digit > (current.step.answers?.length ?? 0)) return null;
-      // A number key pressed after the answer must not select a server.
+      // Consume number keys even after the question is answered, because they would otherwise select a server.
       return () => {
         if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, digit - 1);
       };
@@ -272,7 +275,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         void openStepOrAdjacentLesson(raftarium, subject, targetStep);
       return true;
     },
-    // Pressing an element must not open a part of the page that is not explained yet.
+    // Override clicks on servers, messages and links, so that they open no details that the lesson has not explained
+    // yet.
     ...(hidesDetails && {
       onNodePress: (id: string) => raftarium.select({ kind: 'node', id }),
       onMessagePress: () => {},

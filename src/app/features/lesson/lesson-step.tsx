@@ -29,7 +29,7 @@ export function LessonStepContent({
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
   const end = useRef<HTMLDivElement>(null);
-  // A step is read from its start. Feedback on an answer, and the conclusion, appear at its end.
+  // Scroll to the top for a new step. Scroll to the bottom once feedback or the conclusion appears there.
   useEffect(() => {
     if (!mayTakeFocus()) return;
     if (phase === 'complete' || progress.said[progress.step] !== undefined)

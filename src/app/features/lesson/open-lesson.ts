@@ -37,11 +37,13 @@ export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
   const { step, sawResult = false } = loadLessonProgress(subject);
   openLessonStep(raftarium, subject, step);
   const current = activeStepAtPlayhead(raftarium);
-  // A class must not see the answers from the lecturer's rehearsal.
+  // Do not restore saved answers in presenter mode, because the class would see the answers from the lecturer's
+  // rehearsal.
   if (current === null || raftarium.store.getState().presenting) return;
   const { lesson, progress, range, phase } = current;
   const isLastStep = step === countLessonSteps(lesson) - 1;
-  // Until a test ends, its questions stay open and mark the saved choice.
+  // Do not resubmit a saved answer in the middle of a test. The learner can still change it, and the question only
+  // highlights it.
   if (lesson.test && !isLastStep) return;
   const hasQuestion = phase === 'awaiting-answer';
   if (hasQuestion) {
@@ -53,7 +55,10 @@ export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
     seekOnBranch(raftarium, progress.path, range.ends);
 }
 
-/** Resumes a built-in lesson; in front of a class, a finished one starts over. For an unknown name, shows an error and returns false. */
+/**
+ * Resumes a built-in lesson. In presenter mode, a finished lesson starts over instead. For an unknown name, it shows an
+ * error and returns false.
+ */
 export async function openLessonByName(raftarium: Raftarium, name: string): Promise<boolean> {
   const loaders = { ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS, ...QUESTION_SET_LOADERS };
   const entry = Object.entries(loaders).find(([one]) => one === name);

@@ -16,7 +16,10 @@ export interface ParsedResults {
   readonly original: OriginalChallenge | null;
 }
 
-/** Reads the open challenge as if it had been submitted, so that it can be compared with those that were. */
+/**
+ * Processes the challenge that the teacher has open like a student's submission, so that the real submissions can be
+ * compared with it.
+ */
 async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
   const { challenge, title, version } = raftarium.store.getState().subject ?? {};
   if (challenge === undefined) return null;

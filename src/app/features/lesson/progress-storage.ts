@@ -18,7 +18,10 @@ interface StoredProgress {
   readonly began: number;
   /** True if the learner has reached the last step. */
   readonly done: boolean;
-  /** The id of the counted answer for each question id. Null means that the answer was revealed. */
+  /**
+   * Maps each question's id to the id of the answer that is graded. Null means that the learner revealed the correct
+   * answer without choosing.
+   */
   readonly answers: Answers;
   /** The furthest step that the learner has reached, if it is not the current one. */
   readonly reached?: number;
@@ -34,7 +37,7 @@ interface StoredProgress {
 
 type Answers = Readonly<Record<number, number | null>>;
 
-/** The old format of saved progress, with answers by position under the number of their step. */
+/** The old format of saved progress. `first` maps a step's number to the index of the chosen answer. */
 interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
   readonly first: Answers;
 }
@@ -74,8 +77,8 @@ const storageKeyOf = (subject: RunSubject) =>
   lessonVersionKey(lessonIdOf(subject), subject.version);
 
 /**
- * Loads the learner's progress in a lesson. A new version of the lesson starts at its first step, but still counts as
- * finished if an earlier version was.
+ * Loads the learner's progress in a lesson. A new version of the lesson starts at the first step. It still counts as
+ * finished if the learner finished an earlier version.
  */
 export function loadLessonProgress(subject: RunSubject): StoredProgress {
   const name = lessonIdOf(subject);
@@ -134,7 +137,10 @@ export function saveFreeTextAnswer(subject: RunSubject, step: number, text: stri
   saveProgress(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
 }
 
-/** Saves an answer. In a lesson, the first one counts; in a test, the last one before the end. */
+/**
+ * Saves an answer. A lesson grades the first answer to each question. A test grades the last answer given before the
+ * test ends.
+ */
 export function saveLessonAnswer(
   subject: RunSubject,
   step: number,
@@ -154,7 +160,10 @@ export function saveLessonAnswer(
   saveProgress(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
 }
 
-/** A question with the id of its counted answer: null if the answer was revealed, undefined if there is none yet. */
+/**
+ * A question with the id of the learner's graded answer. The id is null if the learner revealed the solution, and
+ * undefined if the question is unanswered.
+ */
 export interface AnsweredQuestion extends MultipleChoiceQuestion {
   readonly answerId: number | null | undefined;
 }
@@ -164,7 +173,10 @@ export function questionsWithSavedAnswers(subject: RunSubject): readonly Answere
   return questionsOf(subject).map((question) => ({ ...question, answerId: answers[question.id] }));
 }
 
-/** Returns the position of a step's counted answer: null if none was chosen, and undefined if the question is still open. */
+/**
+ * Returns the index of the learner's graded answer among a step's options. Returns null if the learner continued
+ * without choosing, and undefined if the question is unanswered.
+ */
 export function savedAnswerIndex(subject: RunSubject, step: number): number | null | undefined {
   const question = questionsWithSavedAnswers(subject).find((one) => one.step === step);
   if (question === undefined)

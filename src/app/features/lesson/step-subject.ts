@@ -19,8 +19,8 @@ export function subjectOfStep(
 }
 
 /**
- * Replaces an entry as the highlight target with the servers that have it. The entry's own annotation would reveal
- * whether it is committed, which is often the question.
+ * If the highlight target is a log entry, returns the servers that have the entry as the target instead. Highlighting
+ * the entry would reveal whether it is committed, which is often what the step asks.
  */
 function withoutVerdict(about: MarkSubject, world: World): MarkSubject {
   if (!('entry' in about)) return about;

@@ -26,8 +26,9 @@ const MAX_TEXT_LENGTH = 100;
 const MAX_FREE_TEXT_LENGTH = 500;
 
 /**
- * The submitted part of a lesson or test: the first answer to each question, and the correct one. Texts are only
- * included for custom lessons, which the teacher's page may not have.
+ * Builds the result that a student submits for a lesson or test. It has the ids of the student's answer and the correct
+ * answer for each question. A custom lesson's result also has the texts, because the teacher's page may not have that
+ * lesson.
  */
 export function buildLessonResult(
   subject: RunSubject,
@@ -48,7 +49,7 @@ export function buildLessonResult(
   const about = lessonIdOf(subject);
   return {
     about,
-    // Questions that no longer exist leave a gap.
+    // The arrays are indexed by question id, so fill the holes left by deleted questions with null.
     firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     minutes: Math.ceil((Date.now() - began) / 60_000),
@@ -69,7 +70,7 @@ export function buildLessonResult(
   };
 }
 
-/** The author's name for the version or, without one, a code that changes with the questions. */
+/** Returns the version name that the author gave the lesson. The default is a short checksum of the questions. */
 const versionOf = (subject: RunSubject): string =>
   subject.version ?? resultChecksum(JSON.stringify(questionsOf(subject))).slice(0, 4);
 
@@ -92,7 +93,7 @@ export function SubmitResultForm({
   isFolded = false,
 }: {
   readonly result: Omit<LessonResult, 'studentName' | 'word'>;
-  /** The name, if the result depends on it. The form then does not ask for one. */
+  /** The student's name, if the result depends on it, as in a log exercise. The form then has no name field. */
   readonly student?: string;
   /** Keeps the form closed at first, even for a teacher's own lesson. */
   readonly isFolded?: boolean;
@@ -101,7 +102,10 @@ export function SubmitResultForm({
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
-      {/* The results of a teacher's own lesson or challenge are meant to be submitted. */}
+      {/*
+       * Start with the form expanded for a teacher's own lesson or challenge, because students are expected to submit
+       * those results.
+       */}
       <details
         className="submit-form"
         ref={keepInView}

@@ -62,8 +62,8 @@ export function adjacentLesson(
 }
 
 /**
- * Returns the lesson that was split off from this one, unless the lecture's `items` already include it. Lectures
- * planned before the split expect both parts.
+ * Some lessons were split in two, and older lectures list only the first half. Given a first half, this returns the
+ * second half, unless the lecture's `items` already include it.
  */
 export function unplannedSecondPart(
   course: readonly RunSubject[],

@@ -20,7 +20,10 @@ import type { ParsedResults } from './parse-results.js';
 import { loadCourseLessons, loadCourseTests } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
-/** Matches the name of a lesson without a title. Its results carry the first question in the title's place. */
+/**
+ * Matches the generated name of an untitled lesson. The results table shows such a lesson's first question as the
+ * title.
+ */
 const UNTITLED_LESSON = /^(untitled-\w+)?$/;
 
 /** A student's latest result, ready to be shown. */
@@ -38,7 +41,7 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
   const exerciseWords = useCatalogWords(logExerciseWords);
   const scenarios = useCatalogWords(scenarioWords);
   const localize = useLocalizer();
-  // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
+  // Also look up texts in the custom lesson that is open, because results in the oldest format contain no texts.
   const openSubject = useAppState(({ subject }) => subject);
   const subjects = [
     ...use(loadCourseLessons()),

@@ -22,7 +22,8 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
   const words = useLiveClusterWords();
   const { sheets } = useWords();
   const { raftarium } = useApp();
-  // Addresses from a link use a separate draft, so that the field shows the addresses being connected to.
+  // Save the typed text under a separate key for each link, so that earlier input does not replace the link's addresses
+  // in the field.
   const [text = initialAddresses, setText] = useDraft(textDraftKey(`connect.${initialAddresses}`));
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);

@@ -10,7 +10,10 @@ import { CopyableTextField } from '../../ui/copy-field.js';
 import { simulateLiveFaultsInNewTab } from './simulate-live-faults.js';
 import { useLiveClusterWords } from './words.js';
 
-/** Says that this is a real etcd. A click explains it, and how to write with etcdctl. */
+/**
+ * A button whose label says that the cluster is a real etcd. It opens a dialog with an explanation and etcdctl
+ * commands.
+ */
 export function EtcdInfoButton({
   attachment,
   version,
@@ -56,13 +59,15 @@ export function EtcdInfoButton({
   );
 }
 
-/** The port suggested for a new member is this plus its number. The members' random ports are higher. */
+/**
+ * The suggested port for a new member is this base plus the member's number. Existing members use higher, random ports.
+ */
 const PEER_PORT_BASE = 9800;
 
 function EtcdctlCommands({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveClusterWords().etcd;
   const nodes = useStore(attachment.store, (state) => state.nodes);
-  // Learners reject writes, and etcdctl would wait for a paused member.
+  // Prefer running voters as endpoints, because learners reject writes and etcdctl would wait for a paused member.
   const serving = nodes.filter(({ id }) => {
     const server = findServer(attachment.run.tip.world, id);
     return server?.status === 'up' && isVoter(configurationOf(server.node), id);

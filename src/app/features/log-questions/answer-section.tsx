@@ -5,7 +5,10 @@ import { scrollToAnswer } from './answer-paging.js';
 import { useLogSheetWords } from './words.js';
 import './log-answers.css';
 
-/** One of the three questions, with its answer or the button that reveals it. */
+/**
+ * Shows one of the three questions about the logs, such as "Who can be elected?", with its answer or a button that
+ * reveals the answer.
+ */
 export function AnswerSection({
   name,
   isHidden,

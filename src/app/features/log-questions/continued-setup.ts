@@ -4,15 +4,18 @@ import { ownRunOf } from '../../store/modes/covered-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
- * Returns the world of the user's own run, whose setup "Continue from here" keeps. A scenario's setup is not used,
- * because its timing only suits its script.
+ * Returns the world of the user's own run, even while a scenario is open. "Continue from here" copies its settings from
+ * this world, because a scenario's timing only suits that scenario's script.
  */
 export const ownWorldOf = (raftarium: Raftarium): World =>
   ownRunOf(raftarium.runToCover()).position.playhead.moment.world;
 
 type SetupPart = 'memoryOnly' | 'spareServers' | 'bugs';
 
-/** The parts of a setup that are not kept, because the answers assume correct voters with disks. */
+/**
+ * Lists the parts of the user's setup that "Continue from here" discards. The answers about the logs assume that all
+ * servers vote, have disks and have no bugs.
+ */
 export function droppedSetupParts(world: World): readonly SetupPart[] {
   const parts: SetupPart[] = [];
   if (world.preset === 'memory-only') parts.push('memoryOnly');

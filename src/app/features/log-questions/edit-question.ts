@@ -7,7 +7,10 @@ import type {
 import { parseLogs } from '../../../teaching/log-questions/reader/parse-logs.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 
-/** Clicking an entry raises its term to at least this value before it wraps around to 1. */
+/**
+ * Each click on an entry increments the entry's term. The term wraps around to 1 after this value, or later if other
+ * entries have high terms.
+ */
 const HIGHEST_DIGIT = 9;
 
 export const withLog = (question: LogQuestion, server: number, log: TermLog): LogQuestion => ({

@@ -93,7 +93,7 @@ function Solution({ task }: { readonly task: ExerciseTask }) {
         <p key={rule}>{words.tempting(words.rules[rule])}</p>
       ))}
       {task.kind === 'occur' || !answer.possible ? (
-        // The pairs of logs would only repeat the reason.
+        // Omit the list of conflicting pairs of logs, because it would only repeat why the logs are impossible.
         <OccurAnswer
           question={question}
           answer={answer.possible ? answer : { ...answer, pairs: [] }}

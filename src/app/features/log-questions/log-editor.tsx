@@ -61,7 +61,10 @@ export function LogEditor({
     return changed.refusal === null;
   }
 
-  /** Focuses a row after it is drawn, so that the caret is at its new end. */
+  /**
+   * Applies a change and renders it before focusing the server's row, so that the caret lands after the row's new last
+   * entry.
+   */
   function changeAndFocus(next: LogInput, server: number): void {
     flushSync(() => onChange(next));
     focusLog(server);

@@ -10,7 +10,7 @@ import { TermCells, type CellMarker } from './log-rows.js';
 import { fieldTextOf, readTypedLog, termsIn, type TypingMode } from './type-in-log.js';
 import { useLogSheetWords } from './words.js';
 
-/** The selected entries lie after `from`, up to `to`. The two are equal at a caret. */
+/** A selection of the log entries with indexes `from + 1` to `to`. If `from` equals `to`, there is only a caret. */
 interface Selection {
   readonly from: number;
   readonly to: number;
@@ -55,7 +55,7 @@ export function LogField({
   const log = logOf(question.logs, server);
   const input = useRef<HTMLInputElement>(null);
   const [selection, setSelection] = useState<Selection | null>(null);
-  // An input method's text is read once, when it is committed.
+  // Hold the text that an input method (IME) is composing, and parse it only when the composition ends.
   const [composition, setComposition] = useState<string | null>(null);
   const offsetOf = (entries: number) => fieldTextOf(log.slice(0, entries)).length;
   useLayoutEffect(() => {
@@ -95,7 +95,8 @@ export function LogField({
     const left = Math.max(0, from - 1);
     const right = Math.min(log.length, to + 1);
     const endsLog = ['Enter', '|', ';'].includes(event.key);
-    // No log can follow, so Enter ends the input. Further digits must not join this log.
+    // In the last possible row, Enter cannot add another log. Move the focus away instead, so that further digits are
+    // not appended to this log.
     if (event.key === 'Enter' && server === LOG_QUESTION_LIMITS.maxServers - 1)
       event.currentTarget.closest<HTMLElement>('.sheet')?.focus({ preventScroll: true });
     else if (event.key === 'ArrowUp') onLeave(-1);

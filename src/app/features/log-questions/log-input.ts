@@ -7,12 +7,16 @@ import type {
 import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
 import { isOneRow, withLog, withoutServer, withPastedText } from './edit-question.js';
 
-/** The last accepted question, and the user's input that is not part of it. */
+/**
+ * The state of the log editor: the last valid logs (`question`), and any typed input that could not be applied to them.
+ */
 export interface LogInput {
   readonly question: LogQuestion;
   /** Each server's raw text, if its row cannot be drawn as entries. The text stays visible until it is corrected. */
   readonly drafts: readonly (string | undefined)[];
-  /** Why the last edit was refused, unless it left a draft. */
+  /**
+   * Why the last edit was rejected. It is null if the edit was accepted, or if the invalid text was kept in `drafts`.
+   */
   readonly refusal: LogProblem | null;
   readonly notes: readonly LogNote[];
 }
@@ -67,7 +71,7 @@ export function withRowText(input: LogInput, server: number, text: string): LogI
   return withDraft(withParsed(input, parsed), server, /^[\d ]*$/.test(text) ? undefined : text);
 }
 
-/** Draws a valid draft, such as `1 1 -`, as entries. */
+/** Ends the editing of a row. If its raw text is valid, such as `1 1 -`, the row is drawn as entries again. */
 export function withFinishedRow(input: LogInput, server: number): LogInput {
   const text = input.drafts[server];
   const isValid = text !== undefined && 'question' in parseDraft(input.question, server, text);

@@ -91,7 +91,10 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       >
         {possible ? <SafeAnswer {...possible} /> : withheld}
       </AnswerSection>
-      {/* Offering to continue would give away that the logs can occur. */}
+      {/*
+       * Do not offer "Continue from here" while "Can these logs occur?" is unrevealed, because the button would give
+       * away the answer.
+       */}
       <SheetFooter sheet={sheet} possible={hidden.includes('occur') ? null : possible} />
     </div>
   );
@@ -101,8 +104,9 @@ const safetyPhrases = ({ question, answer }: PossibleQuestion) =>
   entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
 
 /**
- * Returns the CSS class that shows an entry's safety, or that it makes the logs impossible. The class is empty while
- * that answer is hidden.
+ * Returns an entry's CSS class. If the logs can occur, the class shows whether the entry is safe. Otherwise, the
+ * entries that make the logs impossible get `at-fault`. Returns an empty string while the corresponding answer is
+ * hidden.
  */
 function markOf(
   { server, index }: LogCell,

@@ -8,7 +8,9 @@ import './log-rows.css';
 
 const MIN_COLUMNS = 8;
 
-/** The classes for an entry: its safety, or `at-fault`. */
+/**
+ * Returns the CSS class for a log entry: a class for its safety, or `at-fault` if the entry makes the logs impossible.
+ */
 export type CellMarker = (cell: LogCell) => string;
 
 /**

@@ -17,7 +17,10 @@ import {
 
 const hashOf = (question: LogQuestion): string => formatLogSheetHash({ question, hidden: [] });
 
-/** The sheet's input, and the function that edits it. A link or an example replaces the input, but not the draft. */
+/**
+ * Returns the log editor's state and a function that edits it. Edits are also saved as a draft. Opening a link or an
+ * example changes the displayed logs without overwriting that draft.
+ */
 export function useLogInput({
   question,
   hidden,

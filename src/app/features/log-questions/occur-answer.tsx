@@ -10,7 +10,10 @@ import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
 import type { AnsweredQuestion } from './use-log-answer.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
 
-/** Answers "Can these logs occur?" with the elections that lead there, or with the reason why none do. */
+/**
+ * Answers "Can these logs occur?" with the elections that produce the logs, or with the reason why the logs are
+ * impossible.
+ */
 export function OccurAnswer({ question, answer }: AnsweredQuestion) {
   const say = useLogSentences();
   const phrases = possibilityPhrases(question, answer);

@@ -41,8 +41,8 @@ export const LOGS_DRAFT: DraftKey<LogsDraft> = {
 };
 
 /**
- * Opens the sheet with the user's draft, or else the run's logs. If those logs are unsuitable, it shows the previous
- * question or an example.
+ * Opens "Ask about any logs" with the logs that the user last typed, or else with the run's logs. If
+ * `questionAboutWorld` rejects the run's logs, the sheet shows its previous logs or an example.
  */
 export function openLogSheetForRun(raftarium: Raftarium): void {
   const { logSheet } = raftarium.store.getState();

@@ -11,7 +11,10 @@ import '../../ui/check.css';
 /** Parses numbers separated by spaces or commas. Any other word becomes NaN, which validation rejects. */
 const numbersIn = (text: string) => (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(Number);
 
-/** Focuses the options and scrolls to them, because the logs separate them from the button that opens them. */
+/**
+ * Focuses the options and scrolls to them. They may be off screen, because the logs are displayed between the options
+ * and their button.
+ */
 function reveal(options: HTMLElement | null): void {
   options?.focus({ preventScroll: true });
   options?.scrollIntoView({ block: 'nearest' });

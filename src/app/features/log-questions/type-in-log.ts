@@ -19,8 +19,9 @@ export const fieldTextOf = (log: TermLog): string => log.map((term) => `${term} 
 export const termsIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 
 /**
- * Reads a field after the browser has edited it. `typed` is one character, and is empty after a deletion. A character
- * that is neither a digit nor a separator gives the field's text instead, so that it is not lost.
+ * Parses a log's text field after the browser has edited it. `typed` is the inserted character, or empty after a
+ * deletion. If the character is neither a digit nor a separator, the raw text is returned, so that the input is not
+ * lost.
  */
 export function readTypedLog(
   beforeCaret: string,
@@ -34,7 +35,7 @@ export function readTypedLog(
     caret: terms.length,
     mode: next,
   });
-  // A Chinese keyboard can send wide characters.
+  // Convert the full-width characters of a Chinese keyboard to ASCII.
   const character = typed.normalize('NFKC').replace('、', ',');
   if (character === '') {
     // Backspace has deleted the space after a term, so delete the whole term.
@@ -46,7 +47,7 @@ export function readTypedLog(
   if (character === ',')
     return mode === 'after-comma' ? `${beforeCaret},${afterCaret}` : result('after-comma');
   if (!/^\d$/.test(character)) return beforeCaret + afterCaret;
-  // No term begins with 0.
+  // Append a 0 to the previous term even in `digits` mode, because no term begins with 0.
   const continuesTerm = mode === 'in-number' || (mode === 'digits' && character === '0');
   terms.push(10 * (continuesTerm ? (terms.pop() ?? 0) : 0) + Number(character));
   return result(mode === 'digits' ? mode : 'in-number');

@@ -7,7 +7,10 @@ export interface AnsweredQuestion {
   readonly answer: LogAnswer;
 }
 
-/** The latest answer, with its question. While the user types, that can be an earlier question. */
+/**
+ * Returns the most recently computed answer, together with the question that it answers. While the user types, the
+ * result can lag behind `question`.
+ */
 export function useLogAnswer(question: LogQuestion): AnsweredQuestion | null {
   const [answered, setAnswered] = useState<AnsweredQuestion | null>(null);
   const [answerer] = useState(() => createAnswerer(setAnswered));

@@ -37,7 +37,7 @@ import {
 
 const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 
-/** The open draft, or else a new one. */
+/** Returns the membership draft that the user is editing, and starts a new draft if there is none. */
 function openDraft(raftarium: Raftarium): MembershipDraft {
   const selection = memberSelectionOf(raftarium);
   if (selection?.kind === 'draft' && !selection.isRunning) return selection;
@@ -46,7 +46,10 @@ function openDraft(raftarium: Raftarium): MembershipDraft {
   return draft;
 }
 
-/** The next server to add: one that waits outside the cluster, or else a new one. Null if there can be none. */
+/**
+ * Returns the id of the next server to add. It prefers an unused spare server, then a new server, and then any other
+ * running non-member. Returns null if no server is available.
+ */
 export function nextServerToAdd(
   world: World,
   { wanted, size }: MembershipDraft,
@@ -93,7 +96,7 @@ export async function startDraftedMembershipChange(
   const { undoHistory } = raftarium.store.getState();
   const grown = needsServers ? await replayWithMoreServers(raftarium, draft, size) : null;
   if (needsServers && grown === null) return;
-  // The replay lacks any action that the user took while it ran, so it is repeated.
+  // Start over if the user acted during the replay, because the replayed run lacks that action.
   if (raftarium.store.getState().undoHistory !== undoHistory)
     return startDraftedMembershipChange(raftarium, draft);
   raftarium.asOneAction('change-members', () => {
@@ -110,7 +113,8 @@ export async function startDraftedMembershipChange(
 
 function requestChange(raftarium: Raftarium, draft: MembershipDraft): void {
   const plan = planMembershipDraft(worldOf(raftarium), draft);
-  // A new cluster may fail to elect a leader, for example if most messages are lost.
+  // Return to the draft if there is no leader. A new cluster may fail to elect one, for example if most messages are
+  // lost.
   if (plan === null) return startMembersTool(raftarium, draft);
   raftarium.setTool(null);
   raftarium.dispatch({
@@ -145,8 +149,8 @@ function hasCommittedAll(world: World): boolean {
 }
 
 /**
- * Replays the run with `size` servers, because a simulated cluster cannot grow. Returns null if the user cancels, or if
- * the run's past would change, which sets the draft's `changesHistory`.
+ * Replays the run with `size` servers, because a simulated cluster cannot grow. Returns null if the user cancels. If
+ * the extra servers would change past events, it sets the draft's `changesHistory` and also returns null.
  */
 async function replayWithMoreServers(
   raftarium: Raftarium,

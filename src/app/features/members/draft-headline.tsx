@@ -72,7 +72,7 @@ export function summarizeMembershipDraft(
   return { title, why, button: words.start };
 }
 
-/** Says what a draft would do, before the button that starts it. */
+/** The headline that describes a drafted membership change, with the button that starts the change. */
 export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
   const { raftarium } = useApp();
   const words = useMembershipChangeWords();

@@ -20,10 +20,10 @@ import { EMPTY_STATE_MACHINE_STATE } from '../../../core/server/state-machine-st
 export interface MembershipDraft {
   readonly kind: 'draft';
   readonly wanted: TargetMembers;
-  /** The number of servers on the stage. Those beyond the run's exist only in the draft. */
+  /** The number of servers to draw, including new servers that so far exist only in the draft. */
   readonly size: number;
   readonly method: MembershipChangeMethod;
-  /** True if new voters join as learners first, in a cluster that has those. */
+  /** True if new voters first join as learners, provided that the cluster supports learners. */
   readonly catchUp: boolean;
   /** True once it has turned out that one more server would change this run's past. */
   readonly changesHistory: boolean;
@@ -75,7 +75,10 @@ export function missingCapabilities(
   ];
 }
 
-/** The capabilities of a cluster that can make the change. One method of changing voters excludes the other. */
+/**
+ * Returns the capabilities that the cluster needs for the drafted change. Joint consensus and single-server changes
+ * exclude each other, so adding either removes the other.
+ */
 export function capabilitiesForDraft(
   world: World,
   draft: MembershipDraft,
@@ -112,8 +115,9 @@ export function runningLeader(world: World): RaftNode | null {
 const MAX_REPEATED_WRITES = 100;
 
 /**
- * Returns the commands that copy this cluster's data to a new cluster. These are the committed requests or, if there
- * are too many or some were compacted, a SET for each key. Returns null if even those are too many.
+ * Returns the commands that copy this cluster's data to a new cluster. Normally these are the committed requests. If
+ * the log is too long or was compacted, there is one SET for each key instead. Returns null if there are also too many
+ * keys.
  */
 export function writesToRepeat({ servers }: World): readonly string[] | null {
   const server = greatest(servers, ({ node }) => node.commitIndex);
@@ -128,7 +132,10 @@ export function writesToRepeat({ servers }: World): readonly string[] | null {
   return commands.length <= MAX_REPEATED_WRITES ? commands : null;
 }
 
-/** The steps of a draft, as if the run had its servers and capabilities already; null without a running leader. */
+/**
+ * Plans the steps of a drafted change, as if the run already had the servers and capabilities that the draft needs.
+ * Returns null if no leader is running.
+ */
 export function planMembershipDraft(world: World, draft: MembershipDraft): MembershipPlan | null {
   const leader = runningLeader(world);
   const servers = [

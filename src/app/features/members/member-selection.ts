@@ -35,8 +35,8 @@ export interface QuorumGuess {
 export type MemberSelection = MembershipDraft | QuorumGuess | null;
 
 /**
- * The stage and the panel share the selection. It is not part of the tool, because a lesson keeps its own tool during a
- * quiz.
+ * Holds each page's selection of servers, which the stage and the panel share. The selection cannot live in the active
+ * `Tool`, because a lesson's tool stays active during a quiz in that lesson.
  */
 const stores = new WeakMap<Raftarium, StoreApi<MemberSelection>>();
 
@@ -110,7 +110,7 @@ function isChangePending(moment: Moment): boolean {
 export function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void {
   const { store } = raftarium;
   const { getState: current } = storeOf(raftarium);
-  // An earlier draft or quiz clears its selection when its tool ends.
+  // End any earlier draft or quiz first, because ending its tool clears the selection.
   if (store.getState().tool?.name === 'members') raftarium.setTool(null);
   const { baseTab, liveSource } = store.getState();
   const { capabilities } = store.getState().moment.world;
@@ -134,7 +134,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
     // Only servers can be chosen.
     ignoresLinks: true,
     onMessagePress() {},
-    // A clicker first checks the guess, and then simulates it.
+    // The first press of a presentation clicker checks the guess, and the second press simulates it.
     onAdvance() {
       const selection = current();
       if (selection?.kind !== 'guess' || selection.isRunning) return false;
@@ -156,7 +156,8 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
     if (tool === ownTool && isSameCluster && noNewViolation) {
       const draft = current();
       if (draft?.kind !== 'draft' || !draft.isRunning) return;
-      // After each of several single-server changes, the draft offers the next one.
+      // A draft may need several single-server changes. When one change ends, reopen the draft to offer the next
+      // change.
       const hasChangeEnded = isChangePending(before.moment) && !isChangePending(moment);
       if (!hasChangeEnded) return;
       setMemberSelection(raftarium, { ...draft, isRunning: false });
@@ -189,7 +190,7 @@ export function stepRunUntil(raftarium: Raftarium, condition: (world: World) => 
     raftarium.stepEvent();
 }
 
-/** Goes back to the moment when the entry was appended; false if that is not possible. */
+/** Seeks to the moment when the entry that the quiz asks about was appended. Returns false if that is not possible. */
 function rewind(raftarium: Raftarium, { start }: QuorumGuess): boolean {
   const { branches } = raftarium.store.getState();
   if (start === null || !branches.some(({ id }) => id === start.branch)) return false;

@@ -149,7 +149,10 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
   );
 }
 
-/** Groups that look like a majority. Those that the user has tried show their answer. */
+/**
+ * Suggests groups of servers that look like a majority. Each group that the user has tried shows whether it is a
+ * quorum.
+ */
 function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
   const words = useMembershipChangeWords().bet;
   const { raftarium } = useApp();

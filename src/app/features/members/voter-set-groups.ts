@@ -23,8 +23,8 @@ import { useMembershipChangeWords } from './hooks.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 
 /**
- * Returns the old and the new set of voters, each with a count. If `choice` holds the user's draft or guess, the counts
- * refer to that.
+ * Returns the old and the new set of voters, each labelled with a count of its servers. If the user is editing a draft
+ * or answering a quiz, the counts are based on that selection (`choice`).
  */
 export function useVoterSetGroups(
   change: VoterChange | null,
@@ -67,8 +67,8 @@ export function useVoterSetGroups(
 }
 
 /**
- * Returns a voter set's count and the text after it. If no votes or copies are being counted, it gives the size of a
- * majority, or says that the leader does not use the set.
+ * Returns the two parts of a voter set's label: a count of votes or copies, and an ending, such as how many are needed.
+ * If nothing is being counted, the label gives the size of a majority, or says that the leader does not use this set.
  */
 export function describeVoterSetCount(
   set: NodeIds,
@@ -89,7 +89,7 @@ export function describeVoterSetCount(
   const formatCopies = progress === null ? words.copies : words.confirmed;
   const formatCount = progress?.index === null ? words.votes : formatCopies;
   const counted = formatCount(tally.count, tally.size);
-  // The text after the count would give away the quiz's answer.
+  // Omit the ending until the guess is checked, because the ending says whether the count is enough.
   if (choice?.kind === 'guess' && !choice.isChecked) return [counted, ''];
   if (progress?.index === null) return [counted, words.votesFor(progress.by)];
   return [counted, tally.count >= tally.needed ? words.enough : words.needs(tally.needed)];

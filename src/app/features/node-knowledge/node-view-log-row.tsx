@@ -18,7 +18,7 @@ interface Props extends LogRowProps {
   readonly view: NodePerspective;
 }
 
-/** Another server's row as far as it is known. Unknown entries are pale. */
+/** Shows another server's log as far as the viewing server knows it. Unknown entries are pale. */
 export function NodeViewLogRow({
   known,
   view,

@@ -9,7 +9,10 @@ import { SelectableNode, WrappedStatus } from '../../diagrams/stage/node-disc.js
 import { describeLastContactBriefly, useNodeViewWords } from './describe-peer.js';
 import './node-view.css';
 
-/** The cluster as one node knows it: its own state, and the last known state of the others with its age. */
+/**
+ * Draws the cluster as one node knows it. Each other node appears in its last known state, labelled with how old that
+ * information is.
+ */
 export function NodeViewNodes({
   view: { knowledge, world },
   geometry,

@@ -8,6 +8,6 @@ const computeView = createNodePerspectiveCache();
 export function toggleNodeView(raftarium: Raftarium, node: NodeId): void {
   const isOn = raftarium.store.getState().viewpoint?.node === node;
   raftarium.setViewpoint(isOn ? null : { node, computeView });
-  // On a phone, an expanded panel covers the cluster.
+  // Collapse the panel, because on a phone it would cover the cluster.
   raftarium.setPanelExpanded(false);
 }

@@ -15,8 +15,9 @@ import { loadLesson } from '../lesson/lazy.js';
 import { SHOWN_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
 
 /**
- * Opens a run, or shows its problems and keeps the current one. Returns whether it was opened. `text` is given for
- * files, whose author can correct them, so their warnings are listed too.
+ * Opens a parsed run, and returns whether that succeeded. If the run is invalid, its problems are shown and the current
+ * run stays open. `text` is the file's content, or null for a link. Warnings are listed only for a file, because its
+ * author can correct it.
  */
 async function openParsedRun(
   raftarium: Raftarium,
@@ -32,7 +33,8 @@ async function openParsedRun(
   const isLesson = await resumeIfLesson(raftarium);
   // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
   if (!isLesson && subject !== undefined) raftarium.selectTab('story');
-  // Without a description, the edited lines are what the run is about.
+  // If a run has edited rules but no description, open Break it to show the edits, because they are the point of the
+  // run.
   if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
     raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
     raftarium.toggleSheet('break-it');
@@ -98,7 +100,7 @@ export async function openUserFiles(
   const [first] = files;
   if (first === undefined) return false;
   const { looksLikeTrace } = await import('../../../external/traces/parse-trace.js');
-  // For a run written by hand, the JSON error is reported.
+  // Parse anything that resembles a run file as one, so that the author of a handwritten file sees its JSON errors.
   if (files.length === 1 && looksLikeRunFile(first.text) && !looksLikeTrace(first.text)) {
     return openParsedRun(raftarium, parseRunFile(first.text, size), first.text);
   }
@@ -161,7 +163,7 @@ async function resumeIfLesson(raftarium: Raftarium): Promise<boolean> {
   if (subject?.lesson === undefined) return false;
   const run = raftarium.run();
   const { resumeLesson } = await loadLesson();
-  // Another run can be opened while the code is fetched.
+  // Resume only if the user has not opened another run while the lesson code was loading.
   if (raftarium.run() === run) resumeLesson(raftarium, subject);
   return true;
 }

@@ -21,7 +21,8 @@ export function eventMarkLabel(event: StoryEvent, words: Words['playback']['mark
   const [node] = nodes;
   if (kind === 'commit' && entries !== undefined) {
     const { from, to, commands: [command] = [] } = entries;
-    // A command in plain words, such as etcd's “S1 is ready”, would read as part of the label.
+    // Name the command only if it is not a plain sentence. A sentence such as etcd's “S1 is ready” would blend into the
+    // label's own words.
     if (from === to && command !== undefined && !isInPlainWords(command))
       return words.committed(commandInSentence(command));
     return words.entriesCommitted(from, to);

@@ -14,7 +14,7 @@ export function UndoButtons() {
     action === undefined ? button : withAction(button, userActionLabel(action.name, words));
   const { raftarium } = useApp();
   const { done, undone } = useAppState((state) => state.undoHistory);
-  // With real nodes, a press says why nothing can be undone.
+  // Keep Undo clickable with real nodes, so that a click can explain why nothing can be undone.
   const isLive = useIsLive();
   const showsRedo = undone.length > 0 || done.at(-1)?.after !== undefined;
   return (

@@ -5,7 +5,10 @@ import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/messages
 import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';
 
-/** The question before the next decision, in place of the headline, and the message that it is about. */
+/**
+ * Shows Predict's question about a server's next decision as the headline. The second line describes the message that
+ * the server is about to handle.
+ */
 export function PredictionHeadline() {
   const words = usePredictWords();
   const pageWords = useWords();

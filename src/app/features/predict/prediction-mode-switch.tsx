@@ -3,8 +3,8 @@ import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { loadPredict } from './lazy.js';
 
 /**
- * The switch that turns Predict on. It is hidden for real servers, which cannot pause for a question, and while another
- * tool is active, whose choices would be lost.
+ * The switch that turns Predict on. It is hidden for real servers, which cannot pause for a question. It is also hidden
+ * while another tool is active, because replacing that tool would discard the user's choices.
  */
 export function PredictionModeSwitch() {
   const { raftarium } = useApp();

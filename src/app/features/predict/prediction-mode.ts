@@ -28,9 +28,9 @@ export function togglePredictionMode(raftarium: Raftarium): void {
     raftarium.setTool(null);
   } else {
     raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
-    // The panel can still show something else, such as a challenge.
+    // Switch to the Story tab for the questions, because the panel may be showing something else, such as a challenge.
     raftarium.selectTab('story');
-    // On a phone, the questions are about the cluster that an expanded panel covers.
+    // Collapse the panel, because on a phone it would cover the cluster that the questions are about.
     raftarium.setPanelExpanded(false);
     raftarium.play();
   }
@@ -76,8 +76,8 @@ function masteredKeys(
 }
 
 /**
- * Returns a key that equivalent questions share, such as those about one request sent to several nodes, or about their
- * replies.
+ * Returns a key that equivalent questions share. For example, if one request goes to several nodes and they decide
+ * alike, the questions about their decisions have the same key.
  */
 function questionKey(question: PredictionQuestion): string {
   if ('given' in question) return `${question.decision} ${question.outcome}`;

@@ -32,7 +32,7 @@ export function PredictionPanel() {
     raftarium.select(
       exchange === null ? { kind: 'node', id } : { kind: 'message', exchange, hasEnded: false },
     );
-    // The run paused for this question, so the focus comes here unless it is elsewhere.
+    // Focus the question that paused the run, unless the user has focused another control.
     if (document.activeElement?.matches('body, main, .panel') === true) section.current?.focus();
   }, [question, raftarium]);
   return (
@@ -160,7 +160,10 @@ function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
   );
 }
 
-/** The wrong prediction, with the reason against it or a note that correct Raft would have done it. */
+/**
+ * Shows a prediction that did not come true, and explains why. If correct Raft would have behaved as predicted, it says
+ * so instead.
+ */
 function WrongPrediction({
   pending: { question, answer, moment },
 }: {

@@ -49,7 +49,10 @@ function setLecturePosition(
   raftarium: Raftarium,
   items: readonly PlaylistItem[],
   at: number,
-  /** The state at which the closing slide is shown. It stays until the run or the lesson moves. */
+  /**
+   * The app state when the lecture's closing slide appeared. The slide stays until the playhead or the lesson step
+   * changes.
+   */
   closedAt?: AppState,
 ): void {
   const isClosed = ({ moment, tool, lastStop }: AppState) =>
@@ -101,14 +104,17 @@ function leaveComparison(
   setLecturePosition(raftarium, items, at, raftarium.store.getState());
 }
 
-/** Goes to a scenario's last stop, which sums it up. A lesson has its own conclusion. */
+/**
+ * Goes to a scenario's last stop, which summarizes the scenario. A lesson stays where it is, because it has its own
+ * conclusion.
+ */
 function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
   const end = raftarium.store.getState().subject?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
   setLecturePosition(raftarium, items, at);
 }
 
-/** Opens an item at its start or, on the way back, at its last step. */
+/** Opens a lecture item at its start. If the lecturer is stepping backwards, the item opens at its last step. */
 async function openItem(
   raftarium: Raftarium,
   items: readonly PlaylistItem[],
@@ -136,8 +142,8 @@ async function openItem(
 }
 
 /**
- * True if a step would leave the current scenario: back from its first event, or forward beyond the last event that
- * matters. A lesson decides this itself.
+ * Returns whether a step would leave the current scenario, either backwards from the first event or forwards past the
+ * last significant event. It is always true for a lesson, because a lesson checks its own boundaries.
  */
 function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { subject } = raftarium.store.getState();

@@ -39,7 +39,7 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
   );
 }
 
-/** The current item of a class, in the top bar. Its menu skips to another item. */
+/** Shows the lecture's current item in the top bar, with a menu for skipping to another item. */
 export function LectureMenu() {
   const titles = usePlaylistTitles();
   const { presenterWindow } = useCatalogWords(presenterWords);

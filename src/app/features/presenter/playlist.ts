@@ -24,7 +24,7 @@ export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' 
   return `${PLAYLIST_HASH_PREFIX}${items.map(playlistItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
 }
 
-/** The name of an item, as in its own URL. */
+/** Returns an item's name as used in URLs, such as `scenario/figure-8`. */
 export function playlistItemName(item: PlaylistItem): string {
   if ('comparison' in item) return `comparison/${item.comparison}`;
   return 'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;

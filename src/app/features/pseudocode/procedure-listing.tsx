@@ -52,7 +52,10 @@ export function ProcedureListing({ marked: { procedure, marks, ran }, words, edi
   );
 }
 
-/** The text that this run uses in place of a part of the line, if it was edited. */
+/**
+ * Shows the user's edit to a part of a pseudocode line, beside the struck-out original. It renders nothing if that part
+ * is unedited.
+ */
 function EditedPart({
   part,
   edits,

@@ -8,8 +8,8 @@ import { ProcedureListing, type ProcedureWithLineMarks } from './procedure-listi
 import './pseudocode-panel.css';
 
 /**
- * Figure 2 as pseudocode, with the lines of the cluster's capabilities. The lines that the event at the playhead ran
- * are marked, with their values.
+ * Shows Figure 2 as pseudocode, with extra lines for enabled capabilities such as pre-vote. Lines that the current
+ * event executed are highlighted and show their values.
  */
 export function PseudocodePanel() {
   const words = useCatalogWords(pseudocodeWords);
@@ -68,13 +68,16 @@ export function PseudocodePanel() {
   );
 }
 
-/** Scrolls the panel, never the page, to the procedure and, if needed, on to its first marked line. */
+/**
+ * Scrolls the panel to a procedure, without scrolling the page. If the first highlighted line is far down in the
+ * procedure, it scrolls to that line instead.
+ */
 function scrollToProcedure(section: HTMLElement): void {
   const scroller = section.closest('.panel');
   const line = section.querySelector('li:has(mark)');
   if (scroller === null || line === null) return;
   const outer = scroller.getBoundingClientRect();
-  // The status line stays at the top.
+  // Exclude the status line from the visible area, because it stays fixed at the top of the panel.
   const start = outer.top + (scroller.querySelector('.code-now')?.clientHeight ?? 0);
   const height = outer.bottom - start;
   const { top, bottom } = section.getBoundingClientRect();

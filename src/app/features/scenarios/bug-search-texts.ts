@@ -6,7 +6,10 @@ import type { BugSymptom } from '../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import { capitalizeName } from '../../ui/formatting.js';
 
-/** Returns the texts by which Scenarios and Break it find a bug, including its symptom. */
+/**
+ * Returns a bug's searchable texts, including its symptom. The search boxes in the Scenarios and "Break it" sheets both
+ * use them.
+ */
 export function bugSearchTexts(bug: BugName, language: Language): EntryTexts {
   const { descriptions, bugKeywords, symptomKeywords } = bugLabWords[language];
   const { bugNames, safety } = loadedWords(language);

@@ -5,8 +5,8 @@ import { loadLesson } from '../lesson/lazy.js';
 import { searchEntriesOf, type SearchEntry } from './search-entries.js';
 
 /**
- * The ranking weight of each kind of result. A question has a direct answer, while a stop or a bug only contains the
- * same words.
+ * The ranking weight of each kind of search result. A learner's question ranks highest, because it comes with a direct
+ * answer. A scenario stop or a bug ranks lowest, because it may merely contain the query's words.
  */
 const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
   question: 2,
@@ -19,7 +19,10 @@ const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
 };
 
 const MAX_RESULTS = 12;
-/** The number of results that people read. If none of these answers the query, no more are shown. */
+/**
+ * The number of top results that people usually read. If none of them answers the query, the remaining results are
+ * dropped.
+ */
 const FIRST_RESULTS = 3;
 
 interface SearchOutcome {

@@ -8,8 +8,8 @@ import {
 export type NonChallengeScenarioName = Exclude<ScenarioName, ChallengeName>;
 
 /**
- * A topic that the gallery lists. `beyond` is excluded, because its scenarios are the halves of comparisons and have no
- * cards of their own.
+ * A topic that the gallery lists. `beyond` is excluded, because its scenarios appear only in side-by-side comparisons
+ * and have no cards of their own.
  */
 export type ListedTopic = Exclude<ScenarioTopic, 'beyond'>;
 
@@ -18,8 +18,8 @@ export const LISTED_TOPICS = (Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]
 );
 
 /**
- * The introductory scenarios, in an order that suits a talk. Figure 8 builds on the refused vote and the overwrite
- * before it.
+ * The introductory scenarios, in an order that suits a talk. `figure-8` comes last, because it builds on
+ * `stale-candidate` and `conflicting-tail`.
  */
 export const STARTER_SCENARIOS = [
   'first-election',

@@ -6,7 +6,10 @@ import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';
 import { VoterSetTallies } from '../members/lazy.js';
 
-/** The id of the branch that the current one replays with joint consensus; null if it replays none. */
+/**
+ * If the current branch is a replay with joint consensus, returns the id of the original branch. Otherwise, returns
+ * null.
+ */
 export function useReplayedBranchId(): number | null {
   const { raftarium } = useApp();
   return findOriginalOfRerun(
@@ -37,8 +40,8 @@ export function JointConsensusReplayButton({ solvedAt }: { readonly solvedAt: nu
 const focus = (element: HTMLElement | null) => element?.focus();
 
 /**
- * Names the missing majority that stops the replayed actions. It takes the focus, because it replaces the replay
- * button.
+ * Shows the result of the replay with joint consensus: which set of voters lacks a majority. The component takes the
+ * focus, because it replaces the replay button.
  */
 export function JointConsensusReplayResult({
   originalBranch,

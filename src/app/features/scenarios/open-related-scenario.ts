@@ -3,8 +3,8 @@ import type { Raftarium } from '../../store/store.js';
 import { openScenario } from './open-scenario.js';
 
 /**
- * Opens a scenario that the current one links to. If it is the lecture's next or previous item, the lecture's position
- * moves too. Moving any further would skip items.
+ * Opens a scenario that the current scenario links to. If the target is the lecture's next or previous item, the
+ * lecture moves to that item. Otherwise, the lecture keeps its position, so that no items are skipped.
  */
 export function openRelatedScenario(raftarium: Raftarium, name: ScenarioName): void {
   const { lecture, presenting } = raftarium.store.getState();

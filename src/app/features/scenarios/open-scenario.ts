@@ -31,7 +31,10 @@ export function openScenarioByName(raftarium: Raftarium, name: string): boolean 
   return true;
 }
 
-/** Opens the comparison for a capability's name. An unknown name is treated like that of a scenario. */
+/**
+ * Opens the comparison for a capability's name. For an unknown name, it shows the scenario list and suggests the
+ * nearest name.
+ */
 export function openComparisonByName(raftarium: Raftarium, name: string): boolean {
   const match = CAPABILITY_NAMES.find((one) => one === name);
   if (match === undefined) showUnknownName(raftarium, name, CAPABILITY_NAMES);
@@ -39,9 +42,12 @@ export function openComparisonByName(raftarium: Raftarium, name: string): boolea
   return match !== undefined;
 }
 
-/** Shows the answer to a learner's question. An unknown name is treated like that of a scenario. */
+/**
+ * Shows the answer to a learner's question. For an unknown name, it shows the scenario list and suggests the nearest
+ * name.
+ */
 export function openQuestionByName(raftarium: Raftarium, name: string): boolean {
-  // The results of an earlier search would cover the answer.
+  // Clear the search box, because the results of an earlier search would cover the answer.
   raftarium.drafts.write(SEARCH_DRAFT, undefined);
   const match = QUESTION_NAMES.find((one) => one === name);
   if (match === undefined) showUnknownName(raftarium, name, QUESTION_NAMES);

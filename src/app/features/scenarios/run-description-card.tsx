@@ -22,7 +22,7 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
     if (isBuiltInChallenge(name)) return <BuiltInChallengeCard name={name} />;
     if (challenge !== undefined)
       return <CustomChallengeCard subject={subject} challenge={challenge} />;
-    // While the user predicts, the scenario's text would reveal the answers.
+    // Hide the scenario's text while Predict is on, because the text would reveal the answers.
     if (predicting) return <p className="note">{words.card.notesHidden}</p>;
     return <ScenarioCard subject={subject} isNotes={isNotes} />;
   };

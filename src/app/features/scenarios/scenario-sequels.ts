@@ -24,7 +24,8 @@ type WatchNextSuggestion =
 export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNextSuggestion | null {
   const capability = comparedCapabilityOf(name);
   if (capability !== null) return { kind: 'comparison', name: capability };
-  // In the paper, (e) replaces (d). Here, it is a separate run.
+  // The paper's Figure 8 has two alternative endings, (d) and (e). Ending (e) is a separate scenario, so suggest it
+  // next.
   if (name === 'figure-8') return { kind: 'other-ending', name: 'figure-8-saved' };
   const first: readonly NonChallengeScenarioName[] = STARTER_SCENARIOS;
   const others = LISTED_TOPICS.flatMap(
@@ -56,7 +57,7 @@ export function openSequel(raftarium: Raftarium): void {
   openRelatedScenario(raftarium, sequel.name);
   raftarium.setEarlierScenarios([...state.earlierScenarios, state.subject.name]);
   if (sequel.kind === 'next') return;
-  // Both endings are the same up to (c), the fourth stop.
+  // Skip to the fourth stop, Figure 8 (c), because the figure's two endings are identical until then.
   const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 4);
   if (shared !== undefined) raftarium.goToStop(shared);
   raftarium.playToNextStop();

@@ -27,8 +27,8 @@ import type { Place } from './open-place.js';
 export interface SearchEntry {
   readonly kind: 'question' | 'scenario' | 'stop' | 'comparison' | 'lesson' | 'bug' | 'definition';
   /**
-   * The key that groups results, such as `question/paxos`. A scenario shares it with its stops and its comparison, and
-   * only the group's best match is shown.
+   * The key that groups results, such as `question/paxos`. A scenario, its stops and its comparison all have the same
+   * key. Only the best match of each group is shown.
    */
   readonly subject: string;
   /** Where the result leads, or null if its text is the whole answer. */
@@ -158,8 +158,8 @@ function bugEntries(): readonly SearchEntry[] {
 }
 
 /**
- * The searchable glossary entries, which are the terms from the paper. The others explain the page's own controls and
- * replies.
+ * The glossary entries that the search can find, which are the terms from the paper. Entries about the page's own
+ * controls and replies are left out.
  */
 const DEFINED_FIELDS: readonly GlossaryId[] = [
   'currentTerm',

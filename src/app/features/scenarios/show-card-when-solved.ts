@@ -12,7 +12,8 @@ export function showChallengeCardWhenSolved(raftarium: Raftarium, subject: RunSu
   const unsubscribe = store.subscribe((state) => {
     if (state.subject !== subject) return unsubscribe();
     if (state.liveSource !== null) return;
-    // Restarting the challenge opens another run with the same run description.
+    // Track a new attempt if the run has changed. Restarting the challenge opens a new run with the same run
+    // description.
     const isSameRun = attempt.run === raftarium.run();
     if (!isSameRun) attempt = trackAttempt(raftarium, subject);
     const wasUnsolved = isSameRun && !wasSolved;
@@ -25,7 +26,7 @@ function trackAttempt(raftarium: Raftarium, subject: RunSubject) {
   const run = raftarium.run();
   const tracker = new ExpectationTracker(run, expectationsFromMetadata(subject));
   function isSolved(): boolean {
-    // While a run opens, the published branch still belongs to the previous one.
+    // Read the position directly, because the store's `branch` still belongs to the previous run while a new run opens.
     const { branch, playhead } = raftarium.simulatedPosition();
     return tracker.at(branch, playhead.moment.world.events).every(({ is }) => is === 'met');
   }

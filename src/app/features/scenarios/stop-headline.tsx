@@ -19,7 +19,10 @@ export function useStopHeadline(): HeadlineContent | null {
   return { title: localizeText(title, language), why: localizeText(why, language) };
 }
 
-/** The current stop's text or, at the start, the description. One lazy component shows both, so no fallback flashes at the first stop. */
+/**
+ * Shows the current stop's text as the headline, or the scenario's description at the start. Both are in one lazily
+ * loaded component, so that no loading placeholder flashes at the first stop.
+ */
 export function ScenarioHeadline() {
   const words = useWords();
   const headline = useStopHeadline();
