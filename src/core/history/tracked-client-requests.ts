@@ -50,13 +50,16 @@ type ErrorReply = Exclude<ClientReply, { index: number }>;
 const VISIBLE_AFTER_REPLY_MS = 150;
 /** If a failed request is repeated within this many ms, it counts as a retry by the same client. */
 export const RETRY_WINDOW_MS = 1500;
-/** How many facts before the recent time window are also read, because an unanswered request can be of any age. */
+/**
+ * The number of extra facts to read from before the window of recent requests. An unanswered request stays visible, so
+ * it can be older than that window.
+ */
 const OLDER_FACTS = 40;
 
 /**
- * Returns the requests to display, in order of arrival: pending requests, those that finished in the last `visibleMs`,
- * and the latest request if it got no answer. They are derived from the moment alone, so it always shows the same
- * clients.
+ * Returns the requests to display, in order of arrival: pending requests, requests that finished in the last
+ * `visibleMs`, and the latest request if it got no answer. The result depends on no other state, so revisiting a moment
+ * shows the same clients.
  */
 export function visibleClientRequests(
   moment: Moment,
@@ -137,7 +140,7 @@ function buildClientCalls(
       if (previous !== undefined) clients.delete(previous.call);
       lastFailedByCommand.delete(command);
       if (name !== undefined) {
-        // A client's next request replaces its finished one, so that it is drawn once.
+        // Remove the client's finished request when it sends a new request, so that the client is drawn only once.
         const finished = clients.get(callByName.get(name) ?? -1);
         if (finished?.end) clients.delete(finished.call);
         callByName.set(name, call);
@@ -198,8 +201,8 @@ export function sessionRequestsSince(
 }
 
 /**
- * Returns the client name and sequence number for the user's next command. A client has one open command at a time
- * (D§6.3), so this picks the first client with no pending or scripted requests.
+ * Returns the client name and sequence number for the user's next command. A client may have only one pending command
+ * (dissertation §6.3), so this picks the first client with no pending or scripted requests.
  */
 export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   const { agenda, servers } = moment.world;
@@ -212,7 +215,8 @@ export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   let free = 1;
   while (busy.has(`C${free}`)) free++;
   const client = `C${free}`;
-  // Real servers also remember requests from before the page was attached.
+  // Also avoid the numbers in the servers' sessions, because real servers remember requests from before the page was
+  // attached.
   const used = [
     ...sessionRequestsSince(moment, 0).filter((request) => request.client === client),
     ...servers.flatMap(({ sessions }) => findClientSession(sessions, client) ?? []),

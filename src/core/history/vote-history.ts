@@ -19,7 +19,10 @@ export interface TermVotes {
   readonly leader: NodeId | null;
   /** The nodes that were down at the last vote. Left out if there never were any. */
   readonly down?: readonly NodeId[];
-  /** The nodes that no candidate could reach, at the last event of the open election. */
+  /**
+   * The nodes that no candidate could reach. The list is updated until the term has a leader or a later election
+   * begins.
+   */
   readonly absent?: readonly NodeId[];
   /** The voter sets that each candidate used. A candidate is omitted if all nodes are its voters. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
@@ -43,7 +46,10 @@ export function initialVoteHistory(world: World): VoteHistory {
   return withVoters(votes, { term, node: candidate }, world);
 }
 
-/** Adds the vote in a fact about an election. Other facts can only change who is absent. */
+/**
+ * Updates the vote history with a fact. A fact about an election can add a vote or a winner. Other facts can only
+ * change which nodes are absent from the election.
+ */
 export function addFactToVoteHistory(
   votes: VoteHistory,
   fact: Fact,
@@ -145,7 +151,8 @@ function markVoteArrived(
 }
 
 /**
- * Adds a vote. It replaces an earlier reply from the same voter to the same candidate, unless that was already counted.
+ * Adds a ballot, replacing any earlier ballot from the same voter for the same candidate. If the earlier ballot was
+ * already counted, it is kept instead.
  */
 function addBallot(votes: VoteHistory, term: number, ballot: Ballot): VoteHistory {
   const isSamePair = (other: Ballot) =>

@@ -31,8 +31,8 @@ export {
 } from './safety-state.js';
 
 /**
- * Builds the checker's initial state from the entries on the nodes' disks, including which are committed and, if the
- * run continues a recording, applied.
+ * Builds the checker's initial state from the nodes' logs, and records which entries are already committed. If the run
+ * continues a recording, some entries may also be applied already.
  */
 export function initialSafetyState(
   world: World,
@@ -88,7 +88,10 @@ export function checkSafety(
   return state;
 }
 
-/** Each placeholder takes memory, so a log that starts further than this after the known entries is not checked. */
+/**
+ * The maximum number of unseen entries in a node's snapshot. The checker stores a placeholder for each, so it skips a
+ * log with more in order to save memory.
+ */
 const MAX_UNKNOWN_ENTRIES = 2_000_000;
 
 const startsTooLate = ({ applied }: SafetyCheckerState, { log }: RaftNode) =>
@@ -132,7 +135,8 @@ function checkNode(
     const { id, currentTerm } = after;
     state = withViolation(state, world, 'leader-append-only', [id], currentTerm, before.log.length);
   }
-  // A leader steps down in the event in which it commits its own removal.
+  // Also check a node that has just stepped down, because a leader commits its own removal and steps down in the same
+  // event.
   const canCommit = isLeader || (wasLeader && after.leaderId === null);
   if (canCommit && after.commitIndex > before.commitIndex) state = checkCommit(state, after, world);
   if (after.lastApplied > before.lastApplied)
@@ -190,8 +194,8 @@ function lastCommittedBefore({ committed }: SafetyCheckerState, term: number): n
 }
 
 /**
- * Checks Leader Completeness for existing leaders of later terms. A commitIndex covers all entries before it, even if
- * nobody saw them being committed.
+ * Records newly committed entries, and checks that the leaders of later terms have them (Leader Completeness). Every
+ * entry up to commitIndex counts, even if its commit was not observed.
  */
 function checkCommit(
   safety: SafetyCheckerState,

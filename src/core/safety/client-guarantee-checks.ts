@@ -38,7 +38,7 @@ export function checkSameKvState(
     return checkExactlyOnce(state, before.applied.length + 1, server, world);
   }
   const firstMachine = first.machine ?? machine;
-  // After another violation, different states are to be expected.
+  // Skip the comparison after another violation, because the states are then expected to differ.
   if (firstMachine === machine || safety.violations.length > 0) return safety;
   const key = firstMachine.findDifferentKey(machine);
   if (key === null) return safety;
@@ -81,7 +81,7 @@ export function checkFreshReads(
 ): SafetyCheckerState {
   const { newest, reads } = safety.clients;
   if (fact.kind === 'client-asked') {
-    // A local read may be stale, and a retry gets its first reply.
+    // Do not check local reads, which may be stale, or reads with a session, whose retries get the original reply.
     const mustBeFresh =
       accessedKey(fact.command, 'read') !== null &&
       fact.read !== 'local' &&

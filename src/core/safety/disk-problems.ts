@@ -5,9 +5,14 @@ import type { InitialDisk, Origin } from '../simulation/world.js';
 export type DiskProblem = { readonly disk: number; readonly node: NodeId } & (
   | { readonly kind: 'falling-term'; readonly index: number; readonly term: number }
   | { readonly kind: 'current-term-too-low'; readonly currentTerm: number; readonly term: number }
-  /** The leader of `term` needed votes from a majority, and a voter keeps at least that term. */
+  /**
+   * A log has an entry from `term`, but no majority has reached that term, so no leader could have been elected in it.
+   */
   | { readonly kind: 'term-without-majority'; readonly index: number; readonly term: number }
-  /** All entries from `term` come from one leader's log, together with everything before them. */
+  /**
+   * Two logs differ at `index`, although both have entries from `term` at or after it. Both would have copied that
+   * prefix from the same leader.
+   */
   | {
       readonly kind: 'logs-differ';
       readonly index: number;

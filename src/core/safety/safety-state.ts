@@ -42,7 +42,10 @@ export interface SafetyViolation {
   readonly event: number;
   readonly nodes: readonly NodeId[];
   readonly term: number;
-  /** The log index; null for Election Safety. For a stale read, that of the write that it missed. */
+  /**
+   * The log index of the violation, or null for Election Safety. For a stale read, it is the index of the write that
+   * the read missed.
+   */
   readonly index: number | null;
   /**
    * A key and its value at each of the two nodes. It is set for a stale read, and for states that differ after the same
@@ -92,7 +95,7 @@ export interface ClientReplyAtIndex {
 /** The history that is needed to check fresh reads and exactly-once execution. */
 export interface ClientGuaranteeState {
   readonly newest: ClientReplyAtIndex;
-  /** Open reads, each with the newest reply at its start. */
+  /** The reads that are still pending. Each holds the newest reply that any client had received when the read began. */
   readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
   /** Each client's highest applied sequence number, and the index of that entry. */
   readonly numbers: PersistentMap<{ readonly sequence: number; readonly index: number }>;
@@ -165,7 +168,10 @@ export const COMPACTED_ENTRY_PLACEHOLDER: FirstSeenEntry = {
 export const matchesFirstSeenEntry = (firstSeen: FirstSeenEntry, entry: Entry): boolean =>
   firstSeen === COMPACTED_ENTRY_PLACEHOLDER || isSameEntry(firstSeen.entry, entry);
 
-/** True if a log has this entry at an index. A snapshot can only contain it if it ends in that term or a later one. */
+/**
+ * True if a log has this entry at an index. If a snapshot covers the index, only terms can be compared: the snapshot
+ * must end in the entry's term or a later term.
+ */
 export function logContainsEntry(log: Log, index: number, firstSeen: FirstSeenEntry): boolean {
   if (firstSeen === COMPACTED_ENTRY_PLACEHOLDER) return true;
   if (index > log.start)

@@ -47,7 +47,7 @@ export function checkStateMachineSafety(
     }
   }
   while (++index <= after.lastApplied) {
-    // A buggy node can apply an entry that it does not have.
+    // Use a placeholder past the end of the log, because a buggy node can apply an entry that it does not have.
     const entry = index <= after.log.length ? after.log.at(index) : { term: 0, command: '' };
     if (index > state.applied.length) {
       const firstSeen = { entry, node: after.id, term: after.currentTerm };

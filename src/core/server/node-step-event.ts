@@ -76,7 +76,10 @@ export type NodeStepEventInput =
       readonly from: NodeId;
       readonly failure: 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
     }
-  /** A fault from `--allow-faults`. `start` is only possible if the address outlives its process. */
+  /**
+   * A fault injected through `--allow-faults`. `start` is only possible if something keeps serving the node's address
+   * after the node has stopped.
+   */
   | {
       readonly kind: 'fault';
       readonly fault: 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
@@ -141,7 +144,10 @@ export interface NodeStepEventState {
   readonly machine: PlainReplicatedState['machine'];
   readonly sessions?: PlainReplicatedState['sessions'] | undefined;
   readonly paused: boolean;
-  /** True if the process has ended and another one reports for it. Then the state is the one on its disk. */
+  /**
+   * True if the node has stopped, and another process reports on its behalf. The state is then the content of the
+   * node's disk.
+   */
   readonly down?: boolean;
   /** Peers that a fault has cut off. */
   readonly cut: readonly NodeId[];

@@ -107,8 +107,8 @@ function handleClientInput(
 }
 
 /**
- * Decides what happens to a client's call. At a leader it waits for its entry, at a follower it is forwarded, and
- * without a known leader it fails at once.
+ * Decides what happens to a client's call. A leader keeps the call waiting until its entry is applied. A follower
+ * forwards the call, or fails it at once if no leader is known.
  */
 function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog: Log): void {
   const { call, forwarded } = input;
@@ -143,7 +143,9 @@ function replyToReads(result: ServerStepDraft, reads: readonly ResolvedRead[]): 
   result.answers = [...result.answers, ...answers];
 }
 
-/** D§6.2: tells the clients that wait for entries up to an index that the node does not know the outcome. */
+/**
+ * Replies `outcome-unknown` to every client that is waiting for an entry at or before index `upTo` (dissertation §6.2).
+ */
 function failWaitingClients(result: ServerStepDraft, upTo: number): void {
   const { server } = result;
   const body = { error: 'outcome-unknown' } as const;

@@ -61,8 +61,8 @@ import {
 } from './world.js';
 
 /**
- * Applies a user's command between the last event and the next one; other times are clamped to this interval. The rest
- * of the agenda is cancelled. If the command is not possible, nothing else changes, and a fact gives the reason.
+ * Applies a user's command, and cancels the remaining scripted commands. The command's time is clamped to lie between
+ * the last event and the next. An impossible command is refused with a fact that gives the reason.
  */
 export function applyUserCommand(world: World, timed: TimedCommand): World {
   return applyCommand(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');

@@ -69,7 +69,7 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
   draft.stepServer(caller, { kind: 'reply', from, path, request, sentAt, body } as ServerInput);
 }
 
-/** Passes the result of a forwarded command to the call that it was made for. */
+/** Passes the result of a forwarded command back to the client's original call. */
 function relayForwardedReply(
   draft: WorldDraft,
   exchange: Exchange,
@@ -94,7 +94,7 @@ function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossRea
 function timeOutCall(draft: WorldDraft, exchange: Exchange): void {
   if (exchange.from === CLIENT_SENDER_ID) {
     draft.replyWith(exchange, failedExchangeOutcome('timed-out'));
-    // A frozen process will still read the messages in its queue.
+    // Keep a request that is queued at a paused process, because the process will still read it after resuming.
     if (exchange.held) draft.addExchange({ ...exchange, abandoned: true });
     return;
   }

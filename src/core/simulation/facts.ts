@@ -64,7 +64,9 @@ export type WorldFact =
       readonly loses: readonly DiskLoss[];
       readonly term: number;
       readonly entries: number;
-      /** The lastIncludedIndex on its disk, if any. `entries` counts those that the snapshot covers too. */
+      /**
+       * The lastIncludedIndex of the snapshot on disk, if any. `entries` includes the entries that the snapshot covers.
+       */
       readonly snapshot?: number;
       /** Set in a recorded run, which does not show what another implementation keeps on its disk. */
       readonly recorded?: true;

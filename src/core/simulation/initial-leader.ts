@@ -22,7 +22,7 @@ export function asInitialLeader(
   const heartbeatTimer = { ...ctx.newHeartbeatTimer(), deadline: FIRST_HEARTBEAT_AT };
   return {
     ...ctx.node,
-    // A no-op can only be the first entry of its term.
+    // Omit the new leader's no-op if the log already has an entry from this term, because a no-op must come first.
     log: lastLogTerm(node.log) === node.currentTerm ? node.log : ctx.node.log,
     commitIndex: node.commitIndex,
     leadership: { ...ctx.node.leadership!, heartbeatTimer, sent: {} },

@@ -24,7 +24,10 @@ export function findPartitionGroups({ servers, cuts }: World): readonly (readonl
   return groups;
 }
 
-/** Moves a node to the next group: after the last comes a new group of its own, then the first again. */
+/**
+ * Moves a node to the next partition group. A node in the last group moves to a new group of its own. If it is already
+ * alone there, it moves to the first group.
+ */
 export function moveToNextPartitionGroup(
   groups: readonly (readonly NodeId[])[],
   id: NodeId,

@@ -3,8 +3,8 @@ import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import type { SimulationSettings } from './settings.js';
 
 /**
- * The time and the timeouts for a step of the server at an index. `rate` is the speed of its clock, if it has its own. A
- * fast clock makes intervals short.
+ * Returns the time and the timeouts for a step of the server at `index`. `rate` is the speed of that server's clock, if
+ * overridden. A faster clock shortens the timeouts.
  */
 export function stepTimeFor(
   seed: number,

@@ -59,7 +59,7 @@ export interface World {
   /** Number of events since the start. */
   readonly events: number;
   readonly servers: readonly RaftServer[];
-  /** Open exchanges, ordered by their next event. */
+  /** The unfinished exchanges (each a request and its reply), sorted by the time of their next event. */
   readonly exchanges: readonly Exchange[];
   readonly nextExchangeId: number;
   /** Links that are cut, each as `linkName(from, to)`. */
@@ -246,7 +246,7 @@ export function nextEventAt(world: World): number {
     exchange === undefined ? Infinity : exchangeDueAt(exchange),
   );
   for (const server of world.servers) next = Math.min(next, serverDeadline(server));
-  // Events that became due while a process was frozen happen when it resumes.
+  // Never return a past time. Events that became due while a process was paused happen when it resumes.
   return Math.max(world.time, next);
 }
 

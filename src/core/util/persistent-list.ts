@@ -79,7 +79,7 @@ export class PersistentList<T> implements Iterable<T> {
       : new PersistentList(this.#items, length, this.at(length));
   }
 
-  /** Replaces an item. Copies the shared array, unless it is the last item. */
+  /** Returns a list with the item at `position` replaced. Replacing any item but the last copies the shared array. */
   with(position: number, item: T): PersistentList<T> {
     this.at(position);
     if (position === this.length) return new PersistentList(this.#items, position, item);

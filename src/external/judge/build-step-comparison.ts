@@ -48,7 +48,8 @@ export function buildStepComparison(
   const { divergences } = result;
   const lacksReply = event === 'request' && reply === null;
   if (divergences.length === 0 || !lacksReply) return result;
-  // The reply, if there was one, is unknown. Some implementations don't reply when they reject a request.
+  // No reply was recorded, and some implementations reject a request without replying. So also compare the step with a
+  // rejection, and keep the result with fewer differences.
   const rejection = referenceStateIfRejected(before, step, rules);
   const ifRejected = compareWith(rejection, context, recordedFields, rules);
   return ifRejected.divergences.length <= divergences.length ? ifRejected : result;
@@ -77,7 +78,8 @@ function compareWith(
   const divergences = divergencesOf(comparison, outcome, isJudged);
   const maxCommitIndex = Math.max(maxCommittableIndex(comparison), actual.commitIndex);
   const lateVote = latestLateVote(before, step, actual.currentTerm);
-  // A term that is reported for the first time may not be new.
+  // Update `firstSeenTerm` when the trace first reports the server's term, because the server may have been in that
+  // term for a while.
   const firstSeenTerm =
     before.firstSeenTerm !== null && before.state.currentTerm === undefined
       ? actual.currentTerm
@@ -109,7 +111,7 @@ function findWrongAcceptance(
   if (reply === null || outcome?.reply == null) return null;
   if (!isSuccessOrVoteGranted(reply) || isSuccessOrVoteGranted(outcome.reply)) return null;
   const refusal = outcome.facts.find(isRejection);
-  // If client commands are not recorded, a leader's log may have grown without the trace showing it.
+  // Do not judge by a leader's log if client commands are not recorded, because the log may have grown unseen.
   const dependsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
   const isUnsure = dependsOnLog && previous.leadership !== null && !recordedFields.has('command');
   if (refusal === undefined || isUnsure) return null;

@@ -42,8 +42,9 @@ const confirmedIndex = ({ path, body }: TraceRpcRequest, reply: TraceRpcReply) =
 const CRASH_GRACE_MS = 20;
 
 /**
- * Finds data that must be on disk (Figure 2, "Persistent state") but was lost in a restart. Changes from just before
- * the crash may be missing unless they were acknowledged. With `logsBeforeSaving`, this applies to all changes.
+ * Finds data that must be on disk (Figure 2, "Persistent state") but was lost in a restart. A server may lose
+ * unacknowledged changes from just before the crash. With `logsBeforeSaving`, it may lose unacknowledged changes of any
+ * age.
  */
 export function findLostPersistentState(
   stepsBeforeCrash: readonly TraceStep[],

@@ -83,13 +83,15 @@ export const checkElectionTimer: StepCheck = (comparison) => {
   if (deadline === undefined || previousDeadline === undefined || actual.leadership !== null)
     return null;
   const { event, request, peer } = step;
-  // Servers that cannot lead need no timer, and Figure 13 does not mention it.
+  // Skip servers that cannot lead, because they need no election timer. Skip InstallSnapshot, because Figure 13 does
+  // not mention the timer.
   if (!canLead(previous) || !canLead(actual) || request?.path === '/install_snapshot') return null;
   const wasReset = deadline !== previousDeadline;
   const shouldReset = expected.electionTimer !== previous.electionTimer;
   if (wasReset === shouldReset) return null;
   if (wasReset) {
-    // An expired timer is reset for the election, which some programs do after they have recorded it.
+    // Allow the reset of an expired timer, because some programs record the election first and reset the timer
+    // afterwards.
     if (previousDeadline <= step.at) return null;
     const { currentTerm: term } = previous;
     const isRequestInTerm = event === 'request' && term === actual.currentTerm;
@@ -98,11 +100,12 @@ export const checkElectionTimer: StepCheck = (comparison) => {
       : null;
   }
   if (previous.leadership === null) {
-    // Two resets at the same time can give the same deadline.
+    // Ignore a step at the same time as the previous step, because two simultaneous resets can give the same deadline.
     return event === 'request' && step.at !== before.step.at
       ? { kind: 'timer-not-restarted', why: request?.path === '/request_vote' ? 'vote' : 'leader' }
       : null;
   }
-  // A leader may have kept its election timer running.
+  // Report a former leader only if its deadline has passed, because it may have kept its election timer running while
+  // it led.
   return deadline <= step.at ? { kind: 'timer-not-restarted', why: 'stepped-down' } : null;
 };

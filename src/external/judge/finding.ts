@@ -54,7 +54,7 @@ export type Divergence =
       readonly to: NodeId | null;
     }
   | { readonly kind: 'vote-kept'; readonly term: number; readonly votedFor: NodeId }
-  /** No message explains its new term, or the change to its log. */
+  /** No message explains the server's new term. `log-unexplained` says the same about a change to its log. */
   | {
       readonly kind: 'term-unexplained';
       readonly before: number;
@@ -236,8 +236,8 @@ const LOWER_SEVERITIES: { readonly [Kind in Divergence['kind']]?: FindingSeverit
 };
 
 /**
- * Returns the rule that a divergence breaks. For a wrongly accepted request, it is the rule by which correct Raft
- * rejects it.
+ * Returns the rule that a divergence breaks. For a wrongly accepted request, this is the rule that requires the
+ * rejection.
  */
 function brokenRuleOf(divergence: Divergence): JudgedRuleId {
   switch (divergence.kind) {

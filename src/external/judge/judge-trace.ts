@@ -93,7 +93,10 @@ export function isAnythingChecked(trace: Trace, verdict: TraceVerdict): boolean 
 export const hasWrongStep = ({ findings }: TraceVerdict): boolean =>
   findings.some(({ weight }) => weight !== 'remark');
 
-/** True for another program's log that names leaders. Such a log is meant to be checked for two leaders in a term. */
+/**
+ * True if the trace is another program's log output and shows at least one leader. Such a trace can still be checked
+ * for two leaders in one term.
+ */
 const showsOnlyLeaders = ({ sources, recordings }: Trace): boolean =>
   !sources.includes('own') &&
   recordings.some(({ steps }) => steps.some(({ state }) => state.role === 'leader'));

@@ -26,8 +26,8 @@ export interface KnownTraceNodeState {
   /** The highest index that the server may commit, whether or not it has done so. */
   readonly maxCommitIndex: number;
   /**
-   * The term in which an already running server was first seen, or seen again after a gap: the votes and copies it had
-   * counted before are unknown. Null if it has been seen from its start.
+   * The server's term when it first appeared in the trace, or reappeared after a gap. Votes and replies that it
+   * received earlier in that term are unknown. The value is null if the trace shows the server from its start.
    */
   readonly firstSeenTerm: number | null;
   /** The latest vote that arrived after its term had ended; null if there is none in this term. */
@@ -56,7 +56,7 @@ const INITIAL_LEADERSHIP = stepNode(
 export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): KnownTraceNodeState {
   const node = withTraceNodeState(createEmptyNode(step.node, peers), step.state);
   const { event, state } = step;
-  // An election starts a new term.
+  // If the first step is a timeout, use the previous term, because the trace shows the new term from its beginning.
   const firstSeenTerm = event === 'start' ? null : node.currentTerm - (event === 'timeout' ? 1 : 0);
   return { node, state, step, firstSeenTerm, maxCommitIndex: node.commitIndex, lateVote: null };
 }
@@ -64,8 +64,8 @@ export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): Kn
 const CORE_FIELDS = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as const;
 
 /**
- * True if all core fields that the trace records are known for a server. If it was seen from its start, missing fields
- * have the paper's initial values.
+ * True if the server has a known value for each of the `CORE_FIELDS` that the trace records. This always holds for a
+ * server that was seen from its start, because missing fields then have the paper's initial values.
  */
 export const isStateFullyKnown = (
   { firstSeenTerm, state }: KnownTraceNodeState,
@@ -104,7 +104,8 @@ export function withTraceNodeState(
   node.votedFor = state.votedFor === undefined ? expected.votedFor : state.votedFor;
   node.log = state.log ?? fallbackLog;
   node.firstConfiguration = recordedConfiguration(state, node);
-  // A snapshot contains only committed entries, even if commitIndex starts at 0 again.
+  // Raise commitIndex to the snapshot's last index, because those entries are committed even if a restart reset
+  // commitIndex to 0.
   node.commitIndex = Math.max(state.commitIndex ?? expected.commitIndex, node.log.start);
   node.lastApplied = node.commitIndex;
   const isSameTerm = node.currentTerm === expected.currentTerm;
@@ -161,7 +162,8 @@ export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): Raf
 }
 
 /**
- * Returns, for each follower, the higher of the index that its replies prove and the index that the leader recorded.
+ * Merges two maps of log indexes by taking the higher value for each follower. `proven` comes from the followers'
+ * replies, and `recordedIndexes` from the leader's recorded state.
  */
 function maxIndexes(
   proven: LogIndexByNode = NO_INDEXES,

@@ -36,7 +36,7 @@ export const checkLog: StepCheck = (comparison) => {
   if (log === undefined || before.state.log === undefined || log === expected.log) return null;
   if (snapshotReceivedIn(step) !== null) return null;
   if (actual.leadership !== null) return checkLeaderLog(previous.log, actual);
-  // Unrecorded client commands may have extended the log while the server was leader.
+  // Skip a former leader if client commands are not recorded, because they may have extended its log.
   if (previous.leadership !== null && !recordedFields.has('command')) return null;
   if (log.length === expected.log.length && log.extends(expected.log)) return null;
   if (step.event === 'request' && step.request?.path === '/append_entries') {
@@ -115,11 +115,11 @@ export const checkMatchIndex: StepCheck = (comparison) => {
     }
     const isFromFollower = confirmation?.follower === follower;
     const isLate = isFromFollower && confirmation.term < actual.currentTerm;
-    // The server may have become leader since its previous line.
+    // Count this step's reply directly, because the server may have become leader since its previous line.
     const confirmed =
       isFromFollower && confirmation.term === actual.currentTerm ? confirmation.confirmed : 0;
     const proven = Math.max(confirmed, expected.leadership?.matchIndex[follower] ?? 0);
-    // The reply to a snapshot may not be recorded.
+    // Also allow indexes that the leader's snapshot covers, because the reply to InstallSnapshot may not be recorded.
     if (matched <= Math.max(proven, lastUnsendableIndex(recordedState))) continue;
     const late = isLate ? confirmation.term : null;
     return { kind: 'matched-beyond', follower, matchIndex: matched, proven, late };
@@ -138,7 +138,8 @@ function confirmationOf({ event, peer, request, reply }: TraceStep) {
 /** The highest index that a server may commit, now or earlier. */
 export function maxCommittableIndex(comparison: StepComparison): number {
   const { before, recordedState, expected, actual, rules } = comparison;
-  // A leader steps down in the step in which it commits its own removal.
+  // Use the reference node if the server no longer leads, because a leader commits its own removal and steps down in
+  // the same step.
   const leader = actual.leadership === null ? expected : actual;
   const counted = votersForCommit(comparison, leader).map((voters) =>
     majorityMatchIndex(leader, voters, rules),
@@ -179,7 +180,7 @@ function majorityMatchIndex(node: RaftNode, voters: VoterSets, rules: Rules): nu
   return Math.min(...committable);
 }
 
-/** The highest index up to which these servers' logs are known to match the leader's. */
+/** Returns the leader's matchIndex for each server in `group`. The leader's own value is its last log index. */
 function matchIndexesOf(
   { id, log, leadership }: RaftNode,
   group: readonly NodeId[],
@@ -198,7 +199,7 @@ export const checkCommitIndex: StepCheck = (comparison) => {
   if (to < previous.commitIndex) return { kind: 'commit-lowered', from: previous.commitIndex, to };
   const allowed = maxCommittableIndex(comparison);
   if (to <= allowed) return null;
-  // The server may have received more messages before it first appeared in the trace.
+  // Skip a server that was first seen mid-run, because earlier, unrecorded messages may justify the commit.
   const { firstSeenTerm, state } = comparison.before;
   const isFirstCommitIndex = firstSeenTerm !== null && state.commitIndex === undefined;
   if (firstSeenTerm === actual.currentTerm || isFirstCommitIndex) return null;
@@ -216,7 +217,7 @@ export const checkCommitIndex: StepCheck = (comparison) => {
     const { of, needed } = shortfall;
     return { kind: 'committed-by-few', index: to, copies: of.length, needed };
   }
-  // A buggy count can point past the end of the log.
+  // Use the current term if the index is past the end of the log, which a buggy count can cause.
   const entryTerm = to <= log.length ? termAt(log, to) : term;
   return { kind: 'committed-old-term', index: to, entryTerm, term };
 };

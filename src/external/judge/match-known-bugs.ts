@@ -11,8 +11,8 @@ import { wouldReferenceNodeAccept } from './step-reference-node.js';
 const MAX_COMPARED_STEPS = 500;
 
 /**
- * Finds known bugs that explain the first finding of a kind and most of the others: a node with the bug would have done
- * the same. Empty if there is no such bug.
+ * Returns the known bugs that explain the finding `first` and most other findings of its kind. A bug explains a finding
+ * if a node with that bug would have taken the same step.
  */
 export function findMatchingBugs(
   first: JudgeFinding,
@@ -65,7 +65,7 @@ function bugFromSymptom({ divergence, step }: JudgeFinding): BugName | undefined
   if (divergence.kind === 'heartbeats-missing') return 'one-timer';
   if ('missingIndex' in divergence && divergence.missingIndex !== null) return 'no-bounds-check';
   if (divergence.kind !== 'matched-beyond') return undefined;
-  // The leader has only just been elected.
+  // The leader has only just been elected, so the matchIndex must be left over from an earlier term.
   if (step.request?.path === '/request_vote') return 'match-not-reset';
   return divergence.late === null ? undefined : 'late-acks-counted';
 }

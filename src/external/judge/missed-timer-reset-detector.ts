@@ -5,9 +5,9 @@ import type { JudgeFinding } from './finding.js';
 const MIN_REPETITIONS = 3;
 
 /**
- * Decides if an unchanged deadline means that the election timer was not reset, since a new random deadline can be
- * equal by chance. It was certainly not reset if it has much less time left than any fresh timer, or if its deadline
- * stays the same repeatedly.
+ * Decides whether an unchanged deadline proves that an election timer was not reset. A new random deadline can equal
+ * the old deadline by chance, so more evidence is needed. Either the timer has much less time left than any fresh
+ * timer, or the deadline stays the same repeatedly.
  */
 export class MissedTimerResetDetector {
   #shortestTimeoutMs = Infinity;

@@ -44,7 +44,7 @@ export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly Jud
   for (const pair of pairs) {
     const [before, step] = pair;
     const { currentTerm, role, deadline = step.at } = before.state;
-    // A test can make a timer expire early.
+    // Count only timeouts that happen near their deadline, because a test can make a timer expire early.
     const isOnTime = deadline <= step.at + 1 && !isOverdue(pair, timeoutMs);
     if (step.event === 'timeout' && role === 'follower' && isOnTime)
       timeouts.set(`${step.node} ${currentTerm}`, step);
@@ -52,10 +52,12 @@ export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly Jud
   const leaderships = findLeaderships(pairs);
   const silences = leaderships.flatMap((one) => finalSilence(one, timeouts, timeoutMs) ?? []);
   if (silences.length === 0 || hasUnrecordedSends(leaderships, steps)) return [];
-  // If followers stay followers past their deadlines, heartbeats are arriving without being recorded.
+  // Report nothing if followers often pass their deadlines without an election, because they must be receiving
+  // unrecorded heartbeats.
   if (pairs.filter((pair) => isOverdue(pair, timeoutMs)).length >= silences.length) return [];
   const isRepeated = silences.length >= MIN_SILENT_TERMS;
-  // A recording with no heartbeats may simply omit them. If none are really sent, most leaders lose their followers.
+  // A recording without heartbeats may simply omit them. In that case, also require that most leaders lost their
+  // followers, as they would if no heartbeats were sent.
   const isCertain = steps.some(isHeartbeatSend)
     ? isRepeated || silences.some(({ wasRunning }) => wasRunning)
     : isRepeated && silences.length > leaderships.length / 2;
@@ -124,7 +126,10 @@ function findLeaderships(pairs: readonly StepPair[]): readonly Leadership[] {
   return all;
 }
 
-/** The silence that ended a leadership; null if it may have ended for another reason. */
+/**
+ * Returns the gap in a leader's requests that made a follower start an election and depose the leader. Returns null if
+ * the leadership may have ended for another reason.
+ */
 function finalSilence(
   { term, steps }: Leadership,
   timeouts: ReadonlyMap<string, TraceStep>,
@@ -140,7 +145,8 @@ function finalSilence(
   );
   const start = sent.at(-1) ?? steps[0];
   const silenceMs = timeout.at - start.at;
-  // The estimate of the timeout can be too high, and the timer may have started with a vote.
+  // Accept a silence of only 60% of the timeout, because the timeout may be overestimated, and the follower's timer may
+  // have started earlier, when it voted.
   if (silenceMs < 0.6 * timeoutMs || end.at - timeout.at > silenceMs / 4) return null;
   const intervalMs = silenceMs * MAX_HEARTBEAT_SHARE;
   // Ignore steps at the very end of the silence, when the leader may just have resumed from a pause.
@@ -153,7 +159,10 @@ function finalSilence(
   return hadFrequentHeartbeats && !wasRunning ? null : { term, start, timeout, wasRunning };
 }
 
-/** True if one of these leaders' requests arrived more often than its sending was recorded. */
+/**
+ * True if the recording omits some sends in the terms of `leaderships`. This shows as a request that was received more
+ * often than it was sent.
+ */
 function hasUnrecordedSends(
   leaderships: readonly Leadership[],
   steps: readonly TraceStep[],

@@ -14,10 +14,12 @@ export function checkReplyTerm(step: TraceStep, before: TraceNodeState): Diverge
   const { event, request, reply, state } = step;
   if (event !== 'request' || reply === null || state.currentTerm === undefined) return null;
   if (request?.path !== '/request_vote' && request?.path !== '/append_entries') return null;
-  // The line may have been written after a later step had raised the term again.
+  // Do not rely on the recorded term alone, because the line may have been written after a later step raised the term
+  // again.
   const term = Math.min(state.currentTerm, Math.max(before.currentTerm ?? 0, request.body.term));
   if (reply.term >= term) return null;
-  // A handler that fills in the reply first, and then adopts the term, gives term 0 to the first request.
+  // If the server was in term 0, a blank reply may only be outdated: its handler may fill in the reply before adopting
+  // the request's term.
   const missingIndex = indexBeyondLog(step);
   return isBlankReply(reply) && (before.currentTerm !== 0 || missingIndex !== null)
     ? { kind: 'reply-empty', term, missingIndex }

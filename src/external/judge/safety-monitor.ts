@@ -38,7 +38,7 @@ export class TraceSafetyMonitor {
     const position = this.#ids.indexOf(node.id);
     const known = this.#cluster.servers[position]?.node;
     const { log, unknownUpTo } = step.state;
-    // Entries known only from a snapshot cannot be compared with other logs.
+    // Skip a log with entries that are known only from a snapshot, because they cannot be compared with other logs.
     const isLogKnown = log !== undefined && unknownUpTo === 0;
     if (known === undefined || !isLogKnown || isSameForSafety(known, node)) return;
     const previous = this.#capCommitIndex(withoutOverwrittenCommits(known, node.log));
@@ -84,7 +84,8 @@ export class TraceSafetyMonitor {
     let index = last;
     let node = first;
     if (brokenProperty === 'leader-completeness' && log !== undefined) {
-      // The check reports the last missing entry. The first one is where the logs differ.
+      // The check reports the last missing entry, so walk back to the first missing entry, where the logs begin to
+      // differ.
       while (
         index > log.start + 1 &&
         !isSameEntryOrNull(entryAtOrNull(log, index - 1), committed.at(index - 1).entry)

@@ -21,7 +21,7 @@ export function checkSentRequest(
   if (request === null || request.body.term !== term) return null;
   const { path } = request;
   if (path === '/request_vote') {
-    // A candidate has voted for itself, even if it has stepped down since.
+    // A follower that voted for itself may be a former candidate, so report only a follower that did not.
     const wasNeverCandidate = role === 'follower' && votedFor !== undefined && votedFor !== node;
     if (wasNeverCandidate && recordedFields.has('timeout'))
       return { kind: 'office-misstated', path, term };
@@ -56,7 +56,7 @@ function checkAppendEntries(
   state: TraceNodeState,
 ): Divergence | null {
   if (!isEntryUnknown(state, prevLogIndex)) {
-    // Position 0 precedes the first entry.
+    // Prepend a stand-in for the entry at prevLogIndex, so that prevLogTerm is checked too.
     const sent = [{ term: prevLogTerm, command: '' }, ...entries];
     const firstMismatch = sent.findIndex((entry, i) => !hasEntry(log, prevLogIndex + i, entry));
     if (firstMismatch >= 0) {
@@ -70,9 +70,12 @@ function checkAppendEntries(
     : null;
 }
 
-/** True if a log has an entry at an index. Some recorders write only terms. */
+/**
+ * True if a log has this entry at an index. An empty command matches any command, because some recorders write only
+ * terms.
+ */
 function hasEntry(log: Log, index: number, { term, command }: Entry): boolean {
-  // Some programs keep entries that their snapshot covers.
+  // Accept any entry that the snapshot covers, because some programs keep and send such entries.
   if (index < log.start) return true;
   if (index > log.length || termAt(log, index) !== term) return false;
   const own = index === log.start ? '' : log.at(index).command;

@@ -8,7 +8,7 @@ import { isSuccessOrVoteGranted, type KnownTraceNodeState } from './known-trace-
 /** One or two repetitions can be harmless. Three in a row show that there is no progress. */
 const MIN_REPETITIONS = 3;
 
-/** A series of equal requests by one server, or between two. */
+/** Consecutive steps that show the same problem, such as repeated rejections of one request. */
 interface Series {
   /** The repeated request, or null if the series does not compare requests. */
   readonly request: AppendEntries | null;
@@ -44,7 +44,7 @@ export class StalledReplicationDetector {
     const { leadership } = node;
     if (event !== 'reply' || reply === null || body.term !== node.currentTerm) return [];
     if (leadership === null) return [];
-    // A server can be removed while its reply is in flight.
+    // Ignore a server that was removed from the cluster while its reply was in flight.
     if (!followersOf(node).includes(peer)) return [];
     const { prevLogIndex } = body;
     if (isSuccessOrVoteGranted(reply)) {
@@ -54,12 +54,12 @@ export class StalledReplicationDetector {
     const next = leadership.nextIndex[peer];
     const goesBack = next !== undefined && next <= prevLogIndex;
     const isAlreadyMatched = (leadership.matchIndex[peer] ?? 0) >= prevLogIndex;
-    // The leader cannot move back to entries that its snapshot has replaced.
+    // Do not expect the leader to move back to entries that its snapshot has replaced.
     if (goesBack || isAlreadyMatched || prevLogIndex <= lastUnsendableIndex(step.state))
       return this.#endSeries(key);
     const series = this.#seriesFor(key, body);
-    // Requests sent before the first reply can all be rejected. Only later ones show that the leader does not step
-    // back.
+    // Count only requests sent after the first rejection, because the leader had no reason to lower nextIndex before
+    // that.
     const isCertain = this.#recordsSends
       ? series.resent >= MIN_REPETITIONS - 1
       : next !== undefined;
@@ -100,7 +100,7 @@ export class StalledReplicationDetector {
     const matchIndex = step.state.matchIndex?.[follower] ?? Infinity;
     const series = this.#series.get(key) ?? newSeries(null);
     if (matchIndex >= Math.max(confirmed, series.confirmed)) return this.#endSeries(key);
-    // A heartbeat may confirm less than is already known.
+    // Ignore a reply that confirms nothing beyond matchIndex, such as the reply to a heartbeat.
     if (matchIndex >= confirmed) return [];
     series.confirmed = confirmed;
     this.#series.set(key, series);
@@ -116,7 +116,7 @@ export class StalledReplicationDetector {
     const { event, request, reply, node } = step;
     if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];
     const { leaderId: leader, prevLogIndex } = request.body;
-    // Many programs reject a request that starts in their snapshot.
+    // Allow the rejection of a request that starts inside the follower's snapshot, because many programs do that.
     const startsInSnapshot = prevLogIndex < lastUnsendableIndex(step.state);
     const isNeedless = !isSuccessOrVoteGranted(reply) && !startsInSnapshot && wouldAccept();
     if (!isNeedless) return this.#endSeries(node);

@@ -86,7 +86,8 @@ export class TraceStepChecker {
     if (violation !== undefined && !this.#found.some(({ weight }) => weight === 'promise')) {
       this.#report(violation.step, { kind: 'promise-broken', violation });
     }
-    // An outside observer sees a rejection when it arrives, but a busy leader may repeat its request before reading it.
+    // Drop `refused-again` findings if the trace was observed from outside. The observer sees a rejection arrive, but a
+    // busy leader may repeat its request before reading the rejection.
     const isObservedFromOutside = this.#options.recordedFields.has('estimates');
     const found = this.#found.filter(
       ({ divergence }) => !isObservedFromOutside || divergence.kind !== 'refused-again',
@@ -101,7 +102,8 @@ export class TraceStepChecker {
   ): readonly JudgeFinding[] {
     const { recordedFields, hasExactMessages } = this.#options;
     const isRecorded = hasExactMessages && recordedFields.has('send') && recordedFields.has('time');
-    // A follower that does not reset its timer starts elections whatever its leader does.
+    // Do not blame the leader if a follower fails to reset its timer, because that follower starts elections despite
+    // heartbeats.
     const isFollowersFault = found.some(
       ({ divergence }) => divergence.kind === 'timer-not-restarted',
     );
@@ -137,7 +139,7 @@ export class TraceStepChecker {
     }
     stepsSinceStart.push(step);
     if (event === 'send') {
-      // Another step may have been in progress, which would explain changes in the state.
+      // Check only the sent request and not the changes in state, which a concurrent step may have caused.
       const hasLed = this.#ledTerms.has(`${node} ${state.currentTerm}`);
       this.#report(step, checkSentRequest(step, this.#options.recordedFields, hasLed));
       this.#found.push(...this.#repetitions.checkLeader(step, before));
@@ -166,7 +168,7 @@ export class TraceStepChecker {
     // A step that panicked is incomplete, so its differences are not reported.
     if (step.hasPanicked) return after;
     for (const divergence of divergences) {
-      // A follower without a disk does lose entries.
+      // Allow a lower matchIndex after a server without a disk has restarted, because that server really lost entries.
       const isByDesign = this.#hasLostState && divergence.kind === 'match-lowered';
       if (!isByDesign) this.#report(step, divergence);
     }

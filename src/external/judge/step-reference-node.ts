@@ -112,7 +112,7 @@ function stepWithRules(
   try {
     return stepNode(prepared, input, timing, rules);
   } catch (error) {
-    // Another implementation's state can be invalid, such as an index past the end of the log.
+    // Skip the comparison if the recorded state is invalid, such as an index past the end of the log.
     if (error instanceof RangeError) return null;
     throw error;
   }

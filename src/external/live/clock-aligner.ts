@@ -69,8 +69,8 @@ export class ClockAligner {
   }
 
   /**
-   * Returns the current time on the aligned clocks. If all of them are ahead of the page, for example after a busy
-   * start, their common lead is added so that it does not delay the display.
+   * Returns the current time on the aligned clocks. All of them can be ahead of the page's clock, for example after a
+   * busy start. The smallest difference is then added to `now`, so that events are not displayed late.
    */
   alignedNow(now: number): number {
     const alive = [...this.#clocks.values()].filter(

@@ -27,7 +27,10 @@ export class LiveEventQueue {
   readonly #clocks: ClockAligner;
   /** The waiting events of each process, in its own order. */
   readonly #waiting = new Map<NodeId, LiveEvent[]>();
-  /** Waiting steps by the exchanges that they send, receive, answer or finish. */
+  /**
+   * These four maps index the queued steps by exchange name: the step that sends the request, receives it, replies to
+   * it, or receives the result.
+   */
   readonly #sendSteps = new Map<string, NodeStepEvent>();
   readonly #arrivalSteps = new Map<string, NodeStepEvent>();
   readonly #replySteps = new Map<string, NodeStepEvent>();

@@ -94,7 +94,8 @@ export class LiveRun implements RunSource {
     if (event.kind === 'step') {
       const { boot, at } = event.step;
       this.#clocks.recordArrival(boot, at, now);
-      // If the page itself was busy, nothing newer has been shown yet.
+      // Measure lateness from the last time the run advanced instead of from `now`, because a busy page has shown
+      // nothing newer.
       if (this.#origin !== null && !this.#predatesConnection(event))
         this.#delay.recordLateness(this.#advancedAt - this.#clocks.toPageTime(boot, at));
     }
@@ -102,15 +103,15 @@ export class LiveRun implements RunSource {
   }
 
   /**
-   * Applies the events whose order is certain; returns true if there were any. The run begins when all connected
-   * processes have sent events, at the first time when all of them are known.
+   * Applies the events whose order is certain, and returns true if there were any. The first calls wait for the
+   * connected processes to send events. The run then begins at the earliest time for which all their states are known.
    */
   processEvents(now: number): boolean {
     if (this.#origin === null && this.#isReadyToBegin(now)) this.#begin();
     if (this.#origin === null) return false;
     const { tip } = this;
-    // Events up to the previous call have arrived. If the page was stalled since then, later events may still be on
-    // their way.
+    // Advance no further than the time of the previous call. If the page has stalled since then, later events may still
+    // be on their way.
     const present = this.#clocks.alignedNow(now);
     const until = Math.min(
       present - this.#delay.update(now),
@@ -206,7 +207,10 @@ export class LiveRun implements RunSource {
     } else this.#appendMoment(this.#builder.applyEvent(event, Math.max(at, time), toRunTime));
   }
 
-  /** Shows the result of late events once no more arrive, since their process may have nothing new to report. */
+  /**
+   * Shows the state of each process that has stopped sending old events. This cannot wait for a new event, because the
+   * process may have nothing new to report.
+   */
   #showCaughtUpNodes(now: number): void {
     for (const [id, at] of this.#lastOldEventAt) {
       if (now - at < MIN_DISPLAY_DELAY_MS) continue;
@@ -225,7 +229,7 @@ export class LiveRun implements RunSource {
   #appendMoment(world: World): void {
     const { tip } = this;
     if (world === tip.world) return;
-    // An inferred state can break a safety property although the nodes are correct.
+    // Skip the safety check for inferred states, which can break a property although the nodes are correct.
     const moment = this.#isInferred
       ? momentFromWorldAndSafety(tip, world, tip.safety)
       : momentFromNextWorld(tip, world);
