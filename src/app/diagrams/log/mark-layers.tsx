@@ -40,7 +40,10 @@ function EventSpots({ spots, isLatest }: EventMarks) {
   );
 }
 
-/** The lines, ticks and crosses of comparisons and counts. The verdict says the same in words. */
+/**
+ * Draws the lines, ticks and crosses of comparisons and counts. They are hidden from screen readers, because the
+ * verdict text says the same.
+ */
 export function SignLayer({ checkedColumn, events }: PlacedBeat) {
   return (
     <svg className="log-layer signs" aria-hidden="true">

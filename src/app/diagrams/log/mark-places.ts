@@ -2,8 +2,8 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Mark, RowPlace } from '../../../teaching/marks/mark-types.js';
 
 /**
- * A position in a row, with the symbol drawn there. A `dot` is the other end of a comparison, and a `hollow` tick does
- * not count yet.
+ * A position in a log row, with the symbol drawn there. A `dot` marks the other value of a comparison. A `hollow` tick
+ * marks a copy of an entry that does not count yet.
  */
 export interface SignedPlace extends RowPlace {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';

@@ -37,7 +37,10 @@ export function MissingEntriesLabel({
   );
 }
 
-/** A triangle's distance from the left edge of its slot, in em: after the longest log, and beside a deleted entry. */
+/**
+ * The offsets of the nextIndex triangle from the left edge of its slot, in em. The first applies after the end of the
+ * longest log, and the second beside a deleted entry.
+ */
 const [PAST_END_EM, BESIDE_STRUCK_EM] = [0.7, 0.4];
 
 interface MatchAndNextProps extends FollowerProps {
@@ -45,7 +48,7 @@ interface MatchAndNextProps extends FollowerProps {
   /** The length of the longest log. */
   readonly length: number;
   readonly struck?: readonly PlacedStruckEntry[];
-  /** The earlier nextIndex, while the triangle slides back from it. */
+  /** The previous nextIndex. It is set while the triangle is animated from there to the new nextIndex. */
   readonly slidesFrom?: number | undefined;
 }
 
@@ -107,7 +110,10 @@ export function MatchAndNextKey() {
   );
 }
 
-/** A bracket around the entries that one rejection covers, while it is in flight and when the leader reads it. */
+/**
+ * Draws a bracket around the entries that a single AppendEntries rejection lets the leader skip. The bracket is shown
+ * while the rejection is in flight, and when the leader receives it.
+ */
 export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
   const conflict = useDeepEqualSlice(({ moment }) => findConflictRange(moment.world, follower));
   return conflict && <div className="skipped-term" style={indexRangeBounds(columns, conflict)} />;

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 export interface RowLayout {
   readonly row: number;
   readonly cell: number;
-  /** True if the gap under the cells has room for a line of text, and a cell for two. */
+  /** True if a cell has room for two lines of text, and the gap under the cells has room for one line. */
   readonly isTall: boolean;
 }
 

@@ -10,17 +10,21 @@ export interface PlacedStruckEntry {
   /** Its slot, in px. */
   readonly box: { readonly left: number; readonly width: number };
   /**
-   * How it is drawn: in its slot if that is empty, or else under the new entry, as a tag before it, or as a red corner.
+   * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `hanging` under the
+   * new entry, is a `tag` before the new entry, or is only a red `corner`.
    */
   readonly form: 'in-slot' | 'hanging' | 'tag' | 'corner';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */
   readonly taken: number;
-  /** The part of the slot's width that a hanging entry leaves to the triangle of nextIndex, in px. */
+  /** The width in px that is reserved for the nextIndex triangle, if the deleted entry is drawn under its slot. */
   readonly spared: number;
 }
 
-/** In em: the border and padding around the text, the gaps at a slot's sides, the narrowest cell that shows a term, and a triangle. */
+/**
+ * Widths in em. `frame` is the border and padding around the text, and `gaps` is the space at a slot's sides. `cell` is
+ * the narrowest cell that shows a term, and `triangle` is the nextIndex triangle.
+ */
 const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
@@ -33,7 +37,10 @@ interface StruckRow {
   readonly next?: number | undefined;
 }
 
-/** Places each deleted entry that has a column of its own. `length` is that of the server's log now. */
+/**
+ * Positions the deleted entries of a row, except those in collapsed columns. `length` is the current length of the
+ * server's log.
+ */
 export function layOutStruckEntries(
   strike: StrikeMark,
   length: number,

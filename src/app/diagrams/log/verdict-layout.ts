@@ -15,7 +15,7 @@ export interface VerdictInRow extends VerdictText {
 }
 
 export interface VerdictBelowRows extends VerdictText {
-  /** The servers that share it, in the order of their rows. */
+  /** The servers that reached this verdict, in the order of their rows. */
   readonly nodes: readonly NodeId[];
 }
 
@@ -24,7 +24,10 @@ interface VerdictLayout {
   readonly below: readonly VerdictBelowRows[];
 }
 
-/** In em: the distance from the last column, and the free part of the commit column. */
+/**
+ * `gap` is the distance between the last log column and a verdict. `commit` is how far a verdict may extend into the
+ * commitIndex column. Both are in em.
+ */
 const ROOM_EM = { gap: 1, commit: 1 } as const;
 /** Font sizes in em. A verdict takes the first that fits. */
 const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;

@@ -31,7 +31,7 @@ export function VoteTable() {
   const events = useAppState(({ moment }) => moment.feed.last()?.event ?? 0);
   const shown = votes.slice(Math.max(1, votes.length - MAX_TERMS + 1));
   const section = useRef<HTMLElement>(null);
-  // The newest term is the last row.
+  // Scroll to the bottom when a term is added, because the newest term is the last row.
   useEffect(() => {
     const panel = section.current?.closest('.panel');
     if (votes.length > 0) panel?.scrollTo({ top: panel.scrollHeight });
@@ -150,7 +150,10 @@ function VoteCell({
   return granted.length > 1 ? <span className="twice">{icons}</span> : icons;
 }
 
-/** The number of votes at the moment of the win, as the headline gave it; 0 if it is unknown. */
+/**
+ * Returns how many votes a term's leader had when it won, or 0 if that is unknown. Later votes are ignored, so that the
+ * number matches the headline.
+ */
 function winningVoteCount(
   mainEvents: readonly StoryEvent[],
   events: number,

@@ -15,8 +15,9 @@ const FRAME = { height: 1.45, padding: 0.45 };
 const GAPS = [0.7, 1.2, 1.8, 2.4, 3.2, 4];
 
 /**
- * Places the framed label of the message that caused a step: beside its line, between two lanes, and as near to the
- * receiver as possible. If no place is free, it covers a lane rather than its own line or a box in `keepClear`.
+ * Places the framed label of the message that caused the current step. The label goes beside the message's line,
+ * between two lanes, and as near to the receiver as possible. If no position is free, the label covers a lane rather
+ * than the message's line or a box in `keepClear`.
  */
 export function placeCauseLabel(
   text: string,

@@ -74,9 +74,15 @@ const GLYPH_ROOM_PX = 66;
 /** Height of a line and size of the largest labels' font, in em. */
 const LINE_HEIGHT_EM = 1.15;
 const FONT_SIZE_EM = 0.93;
-/** A message's label that is closer than this to the middle of another glyph, in em, would seem to name that one. */
+/**
+ * The minimum distance in em between a message's label and the centre of another message's glyph. A closer label would
+ * seem to describe the wrong message.
+ */
 const OTHER_GLYPH_DISTANCE_EM = 2;
-/** A line this close to the right edge, in em, may be out of view while its label shows. */
+/**
+ * A message gets no label beside a point this close to the right edge, in em, because that part of its line may be out
+ * of view.
+ */
 const EDGE_MARGIN_EM = 1.5;
 /** Space around a label, in em. */
 const LABEL_PADDING_EM = 0.3;
@@ -134,7 +140,7 @@ export function placeSpaceTimeElements(
     const drawn = lineOf(flight, bands, layout, x);
     if (drawn === null) return [];
     const part = partOf(flight.exchange);
-    // Unrelated lines are pale, so a label can be read on top of them.
+    // Let labels cover the lines of messages that are unrelated to the current step, because those lines are pale.
     if (part !== 'unrelated') collisions.addLine(drawn.line);
     return [{ flight, part, ...drawn }];
   });
@@ -316,9 +322,9 @@ function placeGlyph(
 }
 
 /**
- * Places an event's label above its lane: after a marker that starts something, such as a leader's term, and before a
- * marker that ends something. If that space is taken, it goes right above the marker or below the lane. It never covers
- * another marker of the same lane, since it would seem to describe that marker.
+ * Places an event's label above its lane. The label follows a marker that starts something, such as a leader's term,
+ * and precedes a marker that ends something. If that space is taken, the label goes right above the marker or below the
+ * lane. The label never covers another marker of the lane, because it would seem to describe that marker.
  */
 function placeEventLabel(
   marks: readonly Mark[],

@@ -84,7 +84,10 @@ interface VisibleRange extends RolePeriod {
   readonly to: number;
 }
 
-/** Returns a node's role periods, clipped to a time window. Each lasts until the next begins. */
+/**
+ * Returns the time ranges in which a node had each role, clipped to a time window. Each range lasts until the next
+ * begins.
+ */
 export function roleRangesInWindow(
   lane: PersistentList<RolePeriod>,
   [start, end]: TimeWindow,

@@ -15,8 +15,8 @@ const MAX_BAND_HEIGHT_EM = 1.3;
 type Sides = PartitionSpan['groups'];
 
 /**
- * Moves the lanes so that each side of the `current` partition is together. The other partitions in view, the latest
- * first, decide the order within those sides.
+ * Reorders the lanes so that servers on the same side of the `current` partition are adjacent. Within a side, lanes are
+ * grouped by the other visible partitions, starting with the latest.
  */
 export function groupLanesBySide(
   layout: SpaceTimeLayout,
@@ -33,8 +33,8 @@ export function groupLanesBySide(
 }
 
 /**
- * Splits each block of lanes by partition side. The sides go in forward or reverse order, whichever separates more of
- * them.
+ * Splits each block of lanes by partition side. It tries the sides in forward and reverse order, and keeps the order
+ * that allows more barriers to be drawn between sides.
  */
 function splitBySide(blocks: Sides, sides: Sides): Sides {
   const notYetAdded = blocks.flat().filter((id) => !sides.flat().includes(id));
@@ -48,7 +48,10 @@ function splitBySide(blocks: Sides, sides: Sides): Sides {
   return greatest(options, (option) => rowsAboveBarriers(option.flat(), sides).length) ?? blocks;
 }
 
-/** Returns the rows under which a partition's band can be drawn, because no side has lanes both above and below it. */
+/**
+ * Returns the rows under which a partition's barrier can be drawn. A barrier must not separate two lanes of the same
+ * side.
+ */
 function rowsAboveBarriers(order: readonly NodeId[], sides: Sides): readonly number[] {
   const spans = sides.map((side) => ({
     first: order.findIndex((id) => side.includes(id)),
@@ -62,7 +65,10 @@ function rowsAboveBarriers(order: readonly NodeId[], sides: Sides): readonly num
   );
 }
 
-/** A band between the sides of each partition. Sides whose lanes are mixed have none, as their messages would cross it. */
+/**
+ * Returns the boxes of the barriers between the sides of each partition. If the lanes of two sides are interleaved,
+ * they get no barrier, because messages within a side would cross it.
+ */
 export function partitionBarrierBoxes(
   partitions: readonly PartitionSpan[],
   { ids, middles, pitch, em }: SpaceTimeLayout,

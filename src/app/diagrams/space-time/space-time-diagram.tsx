@@ -272,7 +272,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   );
 }
 
-/** The messages that connect the causes. */
+/** Returns the keys of the messages that lead from one step of a causal chain to another. */
 function messageKeysInChain(chain: CausalChain | null): ReadonlySet<string> {
   const ways = chain?.steps.flatMap(({ leads }) => leads.map(({ way }) => way)) ?? [];
   return new Set(

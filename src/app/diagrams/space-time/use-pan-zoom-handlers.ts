@@ -20,8 +20,8 @@ interface Drag {
 }
 
 /**
- * The wheel and two fingers zoom. Dragging moves the visible part of the run or, if the picture follows the playhead, the playhead.
- * Pressing the time axis jumps there.
+ * Returns the diagram's pointer handlers. The wheel and a pinch zoom, and a press on the time axis seeks. A drag moves
+ * the playhead if the diagram follows the playhead, and otherwise pans the diagram.
  */
 export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout) {
   const drag = useRef<Drag | null>(null);

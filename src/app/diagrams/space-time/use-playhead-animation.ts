@@ -9,7 +9,10 @@ import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible
 export interface AnimatedElementRefs {
   /** The whole picture. It slides to the left while it follows the playhead. */
   readonly drawing: RefObject<HTMLDivElement | null>;
-  /** Clips the lanes at the present moment. Its content is moved back by the same distance. */
+  /**
+   * The element that clips the lanes at the present moment. When it moves, `lanes` moves the opposite way, so the lanes
+   * stay in place.
+   */
   readonly past: RefObject<HTMLDivElement | null>;
   readonly lanes: RefObject<SVGSVGElement | null>;
   /** Covers everything after the playhead. */
@@ -50,7 +53,7 @@ export function usePlayheadAnimation(
     return frames.add(({ moment, time }) => {
       const { branch, moment: published, playing } = raftarium.store.getState();
       keepInView(time);
-      // React can only draw moments that the store has published.
+      // Stay near the store's last published moment, because React cannot render later moments.
       const latestDrawable = moment === published ? Infinity : published.world.time + OVERDRAW_MS;
       const wanted = quantizeRenderTime(Math.min(time, latestDrawable), playing);
       const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;

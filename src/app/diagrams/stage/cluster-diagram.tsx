@@ -36,7 +36,7 @@ const NO_GROUPS: readonly ServerGroup[] = [];
 
 /** These props are only needed by clusters with capabilities, such as membership changes. */
 interface Props {
-  /** Servers that a draft would add to the run. */
+  /** Servers that would join the cluster in the membership change that the user is editing. */
   readonly draftServers?: readonly RaftServer[];
   readonly decorationOf?: (server: RaftServer) => NodeDecoration;
   /** The old and the new voters of a membership change. */
@@ -192,7 +192,10 @@ export function ClusterDiagram({
   );
 }
 
-/** Returns the ID of the node whose view is shown. Returns '' if it is stopped, so that no timers or messages match. */
+/**
+ * Returns the ID of the node whose view is shown. If that node is not running, returns '', which matches no timer or
+ * message.
+ */
 function runningViewerId({ knowledge: { node }, world }: NodePerspective): string {
   const server = findServer(world, node);
   return server !== undefined && isServerRunning(server) ? node : '';

@@ -124,7 +124,8 @@ export function createCountdownLayer(
     rings(playhead) {
       write(playhead, (countdown, timer) => {
         countdown.writeRing(timer, playhead.time);
-        // A ring and its number always show the same timer.
+        // Update the number immediately if the timer was replaced, so that the ring and the number never show different
+        // timers.
         if (countdown.lastWrittenTimer !== timer) countdown.writeNumber(timer, playhead.time);
       });
     },
@@ -237,7 +238,7 @@ function appendArc(
   const writeIsExpiring = skipUnchanged((isExpiring: boolean) =>
     arc.classed('expiring', isExpiring).attr('stroke-width', ringWidth + (isExpiring ? 1.5 : 0)),
   );
-  // The arc runs clockwise from 12 o'clock. It is written as points, like a message's trail.
+  // The arc runs clockwise from 12 o'clock. It is a polyline, because points are cheaper to update than path data.
   const writeEnd = skipUnchanged((degrees: number) => {
     const prefix = prefixes[Math.max(0, Math.ceil(degrees / ARC_SEGMENT_DEGREES) - 1)];
     element.setAttribute('points', `${prefix} ${formatSvgPoints([pointOnCircle(ring, degrees)])}`);

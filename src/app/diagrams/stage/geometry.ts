@@ -36,7 +36,7 @@ export interface StageGeometry {
   readonly height: number;
   /** The text size, on which all other lengths depend. */
   readonly em: number;
-  /** The size of the tabs that lie over the top left corner. */
+  /** The size of the tab buttons that cover the stage's top left corner. */
   readonly tabs?: Size;
   /** Radius of a disc, radius of its ring (to the middle of the stroke), and width of that stroke. */
   readonly disc: number;
@@ -47,7 +47,7 @@ export interface StageGeometry {
   /** The largest caption for which the ring leaves room. */
   readonly captionSize: 'wide' | 'narrow' | 'role';
   readonly spots: readonly NodePlacement[];
-  /** The point towards which lanes bend. */
+  /** The centre of the ring of servers, towards which message paths bend. */
   readonly centre: Point;
 }
 

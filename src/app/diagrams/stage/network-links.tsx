@@ -47,8 +47,8 @@ export function networkLinksOf({
   geometry,
   sides,
 }: NetworkLinksProps): readonly LinkAppearance[] {
-  // One cut link counts as two cuts, one per direction. If it is the only one, it is always drawn, to show what
-  // happened.
+  // If only one link is cut, always draw that link, to show what happened. `cuts` lists each direction separately,
+  // hence the 2.
   const isSingleLink = world.cuts.length <= 2;
   const groups = sides.length === 0 || isSingleLink ? null : findPartitionGroups(world);
   return nodePairs(geometry).flatMap(([a, b]) => {
@@ -92,7 +92,10 @@ export function nodePairs({
   return spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 }
 
-/** On a shorter link, waves and gaps would go unnoticed without arrows. */
+/**
+ * The minimum link length for drawing a fault as waves or gaps on the link itself. A shorter link gets arrows, because
+ * the pattern would go unnoticed.
+ */
 const MIN_PATTERN_EM = 1.2;
 
 interface ShapeProps extends LinkAppearance {
@@ -100,7 +103,10 @@ interface ShapeProps extends LinkAppearance {
   readonly selected?: boolean;
 }
 
-/** A link between two nodes. If its directions differ, each one that is cut or faulty is an arrow beside it. */
+/**
+ * Draws the link between two nodes. If the two directions differ, each cut or faulty direction is drawn as an arrow
+ * beside the link.
+ */
 export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) {
   const { geometry, a, b, isIdle, isBetweenSides, selected = false } = props;
   const { em } = geometry;

@@ -47,7 +47,8 @@ interface Props extends NodeDecoration {
   readonly selected: boolean;
   readonly words: Words;
   /**
-   * What happened to the server in the highlighted event. This replaces its countdown or, if there is none, its role.
+   * What happened to the server in the highlighted event. This text replaces the countdown in the server's caption. If
+   * the caption has no countdown, the text replaces the role.
    */
   readonly eventWord?: string | undefined;
   readonly onSelect: (id: string) => void;

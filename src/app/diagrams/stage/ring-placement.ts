@@ -30,12 +30,16 @@ const DISC_RADII_EM = range(3.6, 0.95, -0.1);
 
 /** The disc radius and link length that are large enough. Beyond these, good label positions matter more. */
 const [AMPLE_DISC_EM, AMPLE_LINK_EM] = [2.4, 8];
-/** Countdowns in words need this width or this height around three servers, and both around more. */
+/**
+ * The stage size needed to show countdowns as text. Three servers need either this width or this height, and more
+ * servers need both.
+ */
 const MIN_ROOM_FOR_COUNTDOWNS_EM: Size = { width: 29, height: 13 };
 /** Radii of discs without countdowns. */
 const SMALL_DISC_RADII_EM = range(1.35, 0.3, -0.05);
 /**
- * The minimum stage width for role captions, and the room for a client's figure that a narrower stage leaves instead.
+ * The minimum stage width for role captions. A narrower stage reserves only `FIGURE_ROOM_EM` at each side, for a
+ * client's figure.
  */
 const [MIN_WIDTH_FOR_ROLES_EM, FIGURE_ROOM_EM] = [24, 2.2];
 /** The least room that a role needs on its two sides together. */
@@ -51,7 +55,7 @@ const sidePaddingEm = scaleLinear([40, 48], [0, 0.8]).clamp(true);
 interface Arrangement {
   readonly captionSize: RingLayout['captionSize'];
   readonly place: 'beside' | 'below';
-  /** The arrangement with the largest discs wins, after their size is multiplied by this. */
+  /** A preference factor. The arrangement with the largest product of disc size and weight is chosen. */
   readonly weight: number;
 }
 
@@ -65,14 +69,20 @@ const ARRANGEMENTS: readonly Arrangement[] = [
 const LINK_CLEARANCE_EM = 1.2;
 const FLAT_TRIANGLE_WEIGHT = 0.5;
 
-/** True if the top server of three is so low that the link between the other two passes it within `clearance`. */
+/**
+ * Returns true if three servers form a flat triangle: the link between the lower two passes within `clearance` of the
+ * top server.
+ */
 function isFlatTriangle({ points, disc }: RingLayout, clearance = LINK_CLEARANCE_EM): boolean {
   const [top, right] = points;
   if (points.length !== 3 || top === undefined || right === undefined) return false;
   return right.y - top.y < disc * OUTER_RADIUS_RATIO + clearance;
 }
 
-/** Places servers clockwise on a ring, with messages inside and labels outside, and as large as these allow. */
+/**
+ * Places servers clockwise on a ring. The discs are as large as possible while leaving room for messages inside the
+ * ring and labels outside.
+ */
 export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLayout {
   if (room.height < MIN_RING_HEIGHT_EM) return placeServersInRow(count, room);
   const areAllShown = count <= MAX_LABELLED_SERVERS;

@@ -40,7 +40,8 @@ export function bandShapeOf(
   const links = pairs([...servers, ...servers.slice(0, 1)], (a, b) =>
     pointsAlongLink(a, b, geometry),
   );
-  // A filled band would hide what joins the servers of the bands below it, so only the lowest is filled.
+  // Fill only the bottom band. Higher bands get narrow bridges between their servers, so that the bands below stay
+  // visible.
   const bridges = links.slice(0, -1).map((points) => [...points, ...points.toReversed()]);
   return { ...shape, polygons: below.length === 0 ? [links.flat()] : bridges };
 }
@@ -79,7 +80,8 @@ function outlineOf(
     const { x, y } = unitVector(point, centre);
     return { x: point.x + inset * x, y: point.y + inset * y };
   };
-  // Beyond half of the ring, a straight way back would pass under the other servers.
+  // If the group spans at least half of the ring, close the polygon through the centre. A straight edge would pass
+  // under servers outside the group.
   const isOverHalf = run.length - 1 >= spots.length / 2;
   return isOverHalf ? [...run, centre] : [...run, inside(last), inside(first)];
 }

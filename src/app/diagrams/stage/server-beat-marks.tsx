@@ -78,7 +78,7 @@ function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: MarkProps
 const CROWN_REST_DEGREES = 42;
 
 function FallingCrown({ spot, geometry: { disc, outerRadius, em, centre }, isMoving }: MarkProps) {
-  // It falls away from the label and the notes, which are on the outer side.
+  // The crown falls towards the middle of the stage, because the server's caption and notes are on the outer side.
   const degrees = (spot.x < centre.x - 1 ? 1 : -1) * CROWN_REST_DEGREES;
   const { y, scale } = crownPlacementOn(disc);
   const rest = pointOnCircle(outerRadius + 0.4 * em, degrees);

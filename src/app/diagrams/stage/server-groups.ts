@@ -14,7 +14,7 @@ import {
 export interface ServerGroup {
   readonly ids: readonly NodeId[];
   readonly tone: 'cool' | 'warm' | 'broken';
-  /** The forms of its note, the preferred one first; none for a band without a note. */
+  /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
   readonly forms: readonly NoteForm[];
   /** The text for screen readers. */
   readonly description: string;

@@ -34,8 +34,9 @@ export function displayedTimerOf(node: RaftNode): Timer | null {
 }
 
 /**
- * Returns the servers whose election timer expires after a scenario's `end`, in ms. This only applies if the scenario
- * set very long timeouts to prevent elections, because an ordinary timer is part of what it shows.
+ * Returns the servers whose election timer expires after a scenario's `end`, in ms. This is for scenarios that set very
+ * long timeouts to prevent elections. With ordinary timeouts the list is empty, because those timers are relevant to
+ * the scenario.
  */
 export function findTimersOutlastingScenario(
   { settings, servers, time }: World,

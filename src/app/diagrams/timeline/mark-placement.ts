@@ -41,7 +41,7 @@ export function placeTimelineEvents(
   const marks = new Row(layout.width, 0);
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
   const radius = (MARK_WIDTH_EM * layout.fontSize) / 2;
-  // A long run has far more events than there is room for.
+  // Thin out the events first, because a long run has far more than the timeline can show.
   const candidates = spacedEvents(
     itemsInView(events, scale),
     scale.invert(radius) - scale.invert(0),

@@ -70,7 +70,8 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   );
   const violationAt = useAppState(({ branch }) => branch.tip.safety.violations[0]?.at ?? null);
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
-  // A server that the page has never reached may have led at any time.
+  // Label a segment as leaderless only if the page has reached every server, because an unreached server may have been
+  // the leader.
   const seesAll = useAppState(({ branch }) => !branch.tip.world.servers.some(wasNeverReached));
   const baseline = { y: bandTop + bandHeight / 2 - 1, dy: '0.36em' };
   const labels = termSegmentLabels(

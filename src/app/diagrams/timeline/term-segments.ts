@@ -46,7 +46,10 @@ function termPriority({ leader }: TermPeriod): number {
   return leader === null ? 0 : 1;
 }
 
-/** Appends a segment, or merges it into the previous segment if it continues it. Empty segments are skipped. */
+/**
+ * Appends a segment, or extends the previous segment if the new segment is its continuation. Empty segments are
+ * skipped.
+ */
 function append(segments: TermSegment[], segment: TermSegment): void {
   if (segment.until <= segment.x) return;
   const last = segments.at(-1);
@@ -71,7 +74,10 @@ function winTime(lanes: RunTimeline['lanes'], { from, term }: TermPeriod): numbe
   return from;
 }
 
-/** The times at which a server is a candidate. Where they overlap, the later candidate's term shows. */
+/**
+ * Returns a segment for each time range in which a server is a candidate. Where ranges overlap, the later candidate's
+ * term is shown.
+ */
 function electionSegments(
   lanes: RunTimeline['lanes'],
   scale: TimeScale,
@@ -109,7 +115,10 @@ interface TermSegmentLabel {
   readonly text: string;
 }
 
-/** The labels that fit, each before its `endOf` in px. An election has none if its neighbour names its term. */
+/**
+ * Returns the segment labels that fit. `endOf` gives a label's right limit in px. An election gets no label if a
+ * neighbouring label already names the same term.
+ */
 export function termSegmentLabels(
   segments: readonly TermSegment[],
   endOf: (segment: TermSegment) => number,

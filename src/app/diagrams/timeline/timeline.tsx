@@ -59,7 +59,7 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
     if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout);
     return layout.hasMarkRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
   }, [current, events, hasStops, labelOf, layout, scale, stops]);
-  // A zoomed band no longer starts at 0, so it needs times.
+  // Show time ticks only when zoomed, because the timeline may then start later than 0.
   const showsTicks = zoomedWindow !== null && layout.hasMarkRow;
   const ticks = useMemo(
     () => (showsTicks ? placeTicks(placed, scale, layout) : []),

@@ -5,7 +5,10 @@ import type { PlacedItem } from './mark-placement.js';
 import { panTimeWindow, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 
-/** A press within this many px of a marker's centre counts as a click on it, unless the pointer then moves as far. */
+/**
+ * A press within this many px of a marker's centre clicks the marker. If the pointer then moves this far, the press
+ * becomes a drag.
+ */
 const HIT_RADIUS_PX = 10;
 
 /**

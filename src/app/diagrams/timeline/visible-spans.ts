@@ -18,8 +18,8 @@ export interface PixelSpan<T> {
 const MAX_RANGES_PER_PIXEL = 64;
 
 /**
- * The ranges between two edges, from left to right. Each lasts until the next one begins, and the last one until `end`.
- * If several share a pixel, the one with the highest priority shows.
+ * Converts time ranges to pixel spans between two edges, from left to right. Each range lasts until the next begins,
+ * and the last range lasts until `end`. If several ranges share a pixel, the highest priority is shown.
  */
 export function visiblePixelSpans<T extends { readonly from: number }>(
   ranges: PersistentList<T>,
@@ -54,8 +54,8 @@ export function visiblePixelSpans<T extends { readonly from: number }>(
 }
 
 /**
- * Starting at an index, finds the range with the highest priority that ends before a time, and the index of the first
- * range that does not. In a tie, the first one wins.
+ * Scans the ranges from `index` that end before `time`. Returns the range with the highest priority, and the index of
+ * the first range that ends later. In a tie, the earlier range wins.
  */
 function highestPriorityRange<T extends { readonly from: number }>(
   ranges: PersistentList<T>,

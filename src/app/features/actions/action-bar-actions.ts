@@ -26,8 +26,8 @@ export function restartAction(node: NodeId | null): Action {
 }
 
 /**
- * Returns Heal while any link is cut, and otherwise Partition. Its groups are empty, because the user has yet to choose
- * them.
+ * Returns the Heal action while any link is cut, and otherwise the Partition action. The partition's groups are empty,
+ * because the user has yet to choose them.
  */
 export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Action {
   if (cuts.length > 0) return { name: 'heal', command: { do: 'heal-all' } };
@@ -51,8 +51,8 @@ export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
 export type SuggestedAction = Extract<ActionName, 'crashLeader' | 'restart' | 'heal'> | 'send';
 
 /**
- * Returns the action bar button to emphasize as the next step in free play, or null. Modes and violations have their
- * own buttons beside the headline.
+ * Returns the action bar button to emphasize as the user's next step, or null. Nothing is suggested in a mode such as a
+ * lesson, or after a safety violation, because the headline then has its own buttons.
  */
 export function suggestedAction(state: AppState): SuggestedAction | null {
   const { world, safety } = state.moment;

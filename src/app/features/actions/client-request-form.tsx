@@ -12,7 +12,10 @@ interface Props {
   readonly sendClassName?: string;
 }
 
-/** The field for a client's request, and Send. An error, or the choice of how to read, appears next to it. */
+/**
+ * Renders the text field for a client's request, and the Send button. An error message or the choice of read mode
+ * appears next to the field.
+ */
 export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();

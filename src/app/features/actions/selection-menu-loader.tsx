@@ -5,7 +5,10 @@ import type { AppState, DiagramSelection } from '../../store/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { SelectionMenu } from './lazy.js';
 
-/** Opens and closes the selection's menu. Dismissing it keeps the selection, for Inspect. */
+/**
+ * Opens and closes the selection's menu. Dismissing the menu keeps the selection, so that the Inspect tab can still
+ * show it.
+ */
 export function SelectionMenuLoader() {
   const { raftarium } = useApp();
   const selection = useAppState(actionableSelection);
@@ -18,7 +21,8 @@ export function SelectionMenuLoader() {
     () =>
       raftarium.store.subscribe((now, before) => {
         if (now.moment === before.moment) return;
-        // A selected message changes as it travels, which must not open its menu again.
+        // Keep the menu dismissed if the selection object changed only because the selected message has travelled on. A
+        // command also dismisses the menu.
         setDismissed((old) => (old === before.selection || endsChoice(now) ? now.selection : old));
       }),
     [raftarium],
@@ -34,8 +38,8 @@ export function SelectionMenuLoader() {
 }
 
 /**
- * Returns true if the last event was a command, which closes the menu even if it came from a shortcut. Clock speed
- * changes are exempt, because the arrow keys pass through several speeds.
+ * Returns true if the menu should close because the last event was a command, even from a keyboard shortcut. A change
+ * of a server's clock speed leaves the menu open, so that the user can go through the speeds with the arrow keys.
  */
 function endsChoice({ moment }: AppState): boolean {
   const { event } = moment.world;
@@ -48,7 +52,7 @@ function endsChoice({ moment }: AppState): boolean {
  */
 function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
-  // The menu would float above the sheet.
+  // Show no menu while a full-page sheet such as Setup is open, because the menu would float above the sheet.
   if (state.sheet !== null) return null;
   const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;

@@ -102,7 +102,7 @@ function InspectButton({ onDone }: { readonly onDone: () => void }): Markup {
   );
 }
 
-/** Selects one of a server's links. In a small drawing, they lie too close together for a finger. */
+/** A dropdown that selects one of a server's links. In a small diagram, the links are too close together to tap. */
 function LinkPicker({ id }: { readonly id: NodeId }) {
   const { linkTo } = useFaultWords().menu;
   const { raftarium } = useApp();

@@ -119,7 +119,7 @@ function ClockRatePicker({ id: node }: Props) {
 /** A request can be retried for this long, in ms. */
 const RETRY_WINDOW_MS = 10_000;
 
-/** Sends the last numbered request to this server again. */
+/** A button that sends the latest request with a session sequence number to this server again. */
 function RetryButton({ id: to, onDone }: Props) {
   const words = useCatalogWords(capabilityLabelWords);
   const { raftarium } = useApp();

@@ -19,6 +19,9 @@ export function commandsToTimeOutAll(world: World): readonly SimulationCommand[]
     : [{ do: 'meet' }];
 }
 
-/** True if a leader, which has no election timer, and one candidate are a majority. */
+/**
+ * Returns true if the leader's vote alone gives a candidate a majority. The leader has no election timer, so it can
+ * still vote when all other servers time out together.
+ */
 export const leaderDecidesVote = (world: World): boolean =>
   findLeader(world)?.status === 'up' && world.servers.length <= 3;

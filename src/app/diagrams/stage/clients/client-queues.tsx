@@ -62,8 +62,8 @@ const bubbleWidthEm = (text: string, hasSign: boolean) =>
   textWidth(text, COMMAND_EM, 'mono') + BUBBLE_PADDING_EM + (hasSign ? SIGN_SIZE_EM : 0);
 
 /**
- * Draws the clients beside a node. The first has a speech bubble, and the others queue behind it. If they do not all
- * fit, the last slot shows how many more are waiting. If there is only one slot, its figure shows the count.
+ * Draws the clients beside a node. The first client has a speech bubble, and the others queue behind. If they do not
+ * all fit, the last slot shows how many more are waiting. If only one figure fits, that figure shows the count.
  */
 export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const words = useCatalogWords(clientStatusWords);

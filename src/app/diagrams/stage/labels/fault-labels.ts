@@ -13,7 +13,7 @@ export function faultLabels(world: World, words: Words): readonly NoteLabel[] {
     return {
       kind: 'clock',
       owner: { at: 'ring', ids: [id] },
-      // A taller card would cover the term in a small disc.
+      // Omit the card's vertical padding, because a taller card would cover the term in a small disc.
       forms: [{ ...asCard(form), height: form.height }],
       className: 'clock-rate',
       description: words.stage.clockAt(formatClockRate(rate)),

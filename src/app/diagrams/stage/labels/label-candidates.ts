@@ -41,7 +41,10 @@ export interface LabelCandidate {
   readonly cost: number;
 }
 
-/** The distances of a label from its server's ring, and the steps in which it moves around it. */
+/**
+ * The distances from a server's ring at which a label is tried, and the spacing of the positions that are tried around
+ * the server.
+ */
 const [GAPS_EM, STEP_EM] = [[0.35, 1, 1.9], { x: 0.8, y: 0.3 }] as const;
 /** Free space at the stage's edges, and for messages on both sides of a link. */
 const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.06 }, 0.8];
@@ -106,7 +109,7 @@ function costBeside(
   // The last term breaks ties in favour of the right-hand side.
   const offset = 0.6 * Math.abs(dy) + 0.1 * Math.abs(dx) - 0.01 * dx;
   const inwards = 1.5 * Math.max(0, dx * unitVector(spot, centre).x);
-  // A word that is level with a server's name cannot be taken for another's.
+  // Do not penalize a one-word label that is level with its server's name, because it clearly belongs to that server.
   const isLevel =
     Math.abs(dy) < STEP_EM.y / 2 &&
     box.width <= WORD_EM.width * em &&
@@ -123,7 +126,7 @@ function boxesAround(
   size: Size,
   { outerRadius, em, width, height }: StageGeometry,
 ): readonly LabelBox[] {
-  /** Steps of up to `limit` in both directions. The last ones stop at the stage's edges. */
+  /** Returns offsets in multiples of `step`, up to `limit` in both directions, clamped to the stage's edges. */
   const shifts = (step: number, limit: number, lowest: number, highest: number) => {
     const steps = Math.floor(limit / (step * em));
     const all = range(-steps, steps + 1).map((i) => i * step * em);
@@ -154,8 +157,8 @@ function boxesAround(
 }
 
 /**
- * Returns a function that checks whether a box is outside the ring of servers, whose inside is reserved for messages.
- * Only links between neighbours are checked, because they enclose all others.
+ * Returns a function that checks whether a box is outside the ring of servers. The inside is reserved for messages.
+ * Only links between neighbouring servers are checked, because all other links lie inside the ring.
  */
 function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: Box) => boolean {
   const corners = spots.map(({ x, y }): [number, number] => [x, y]);
@@ -207,7 +210,7 @@ function onRing(
 const [LINK_FRACTIONS, LINK_OFFSETS_EM] = [range(0.1, 0.95, 0.1), range(-3.5, 3.6, 0.5)];
 /** The radius of the slashes in the middle of a cut link. */
 const SLASHES_EM = 0.9;
-/** On a shorter link, messages could not get past a label. */
+/** The link length below which messages have no room to pass a label on the link. */
 const SHORT_LINK_EM = 7;
 const AMONG_MESSAGES_COST = 6;
 

@@ -16,9 +16,11 @@ import {
 } from './label-candidates.js';
 
 /**
- * The placement parameters of each kind of label. Labels are placed in order of `turn`. If two overlap, the one with
- * the higher `priority` is shown. The other fields are costs, where 1 equals 1 em of distance: for each step to a
- * `shorter` form, extra for the `shortest`, and for `covering` a label of this kind.
+ * The placement parameters of each kind of label. Labels are placed in order of `turn`. If two labels overlap, the
+ * higher `priority` is shown.
+ *
+ * The other fields are costs, where 1 equals 1 em of distance. `shorter` is charged for each step to a shorter form,
+ * and `shortest` is added for the last form. `covering` is charged to another label that covers this kind.
  */
 const LABEL_KINDS = {
   caption: { turn: 0, priority: 2, shorter: 5, shortest: 3, covering: 25 },
@@ -99,7 +101,7 @@ function choosePlaces<Label extends WantedLabel>(
   const choices: Choice<Label>[] = [];
   let searches: Searches = searchesByGeometry.get(geometry) ?? (new Map() as Searches);
   searchesByGeometry.set(geometry, searches);
-  // Absent labels at the end affect no others.
+  // Skip absent labels after the last visible label, because their reserved positions could affect no visible label.
   for (const label of inTurn.slice(0, inTurn.findLastIndex(({ isAbsent }) => !isAbsent) + 1)) {
     const { kind, owner, forms } = label;
     const key = [
@@ -145,7 +147,8 @@ function costOfMeeting(label: WantedLabel, box: Box, other: Choice, em: number):
   if (!boxesCollide(box, other.box, TOUCHING_EM * em)) return 0;
   const { kind, owner } = other.label;
   const isSameOwner = owner.ids.some((id) => label.owner.ids.includes(id));
-  // Without a bubble or a card, a note would read as a caption's next line.
+  // Penalize a tally or link label next to another server's caption, because it would look like that caption's next
+  // line.
   const touchingCost =
     kind === 'caption' && (label.kind === 'tally' || label.kind === 'link') && !isSameOwner
       ? COSTS.touching

@@ -13,7 +13,7 @@ import { asCard, type NoteLabel } from './note-forms.js';
 import type { ServerGroup } from '../server-groups.js';
 import { tallyForms } from './tally-forms.js';
 
-/** Everything that the labels are about. */
+/** The state from which the stage's labels are derived. */
 export interface StageScene {
   readonly world: World;
   readonly beat: Beat | null;
@@ -72,7 +72,7 @@ function captionLabel(
 }
 
 function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup[]): NoteLabel {
-  // Beside a server that is in several groups, a note could be about any of them.
+  // Prefer servers that are only in this group, because a note beside a shared server could describe either group.
   const own = ids.filter((id) => all.filter((group) => group.ids.includes(id)).length === 1);
   return {
     kind: 'group',
@@ -83,8 +83,8 @@ function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup
 }
 
 /**
- * Returns a vote tally label for every server. Those without a tally reserve a position, because they may become
- * candidates during the election.
+ * Returns a vote tally label for every server. A server without a tally gets a hidden label that reserves a position,
+ * because the server may still become a candidate.
  */
 function tallyLabels({ world, beat, tallies }: StageScene, words: Words): readonly NoteLabel[] {
   const hasPreVote = world.capabilities.includes('pre-vote');

@@ -43,7 +43,10 @@ export function tallyInWords(tally: TallyMark, rules: Rules, words: Words): stri
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
 }
 
-/** The forms of a tally, from ballots with one line of words down to the count alone. Each keeps its size until the election ends. */
+/**
+ * Returns the layouts of a vote tally, from largest (ballots and a line of text) to smallest (only the count). Each
+ * layout keeps its size until the election ends.
+ */
 export function tallyForms(
   tally: TallyMark,
   rules: Rules,

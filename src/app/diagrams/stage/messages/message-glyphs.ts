@@ -21,9 +21,12 @@ export type MessageGlyph = { readonly size: MessageShapeSize } & (
   | { readonly kind: 'dot' | 'question' | 'tick' | 'cross' | 'crown' }
   | { readonly kind: 'command'; readonly text: string }
   | { readonly kind: 'snapshot'; readonly text: string; readonly term: number }
-  /** The first entries, and `+3` for the others. */
+  /** A row of the first entries. `more` counts the omitted entries, such as `+3`. */
   | { readonly kind: 'row'; readonly entries: readonly CarriedEntry[]; readonly more: string }
-  /** The last entry and, on top of it, the first one, whose text is the number of entries. */
+  /**
+   * Two stacked entries: the message's first entry on top of its last. The top entry's text is the total number of
+   * entries.
+   */
   | { readonly kind: 'stack'; readonly entries: readonly CarriedEntry[] }
 );
 

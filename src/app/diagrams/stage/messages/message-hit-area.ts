@@ -29,7 +29,10 @@ export function hitAreaOf(
   }));
 }
 
-/** The edges of the room around a box. Two boxes share the wider of the gaps between them equally. */
+/**
+ * Returns how far a box's clickable area may extend on each side. It ends halfway to each other box, along the axis on
+ * which their gap is wider.
+ */
 function roomAround(
   box: MovableBox,
   others: readonly MovableBox[],

@@ -22,8 +22,8 @@ const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
 const MAX_CANDIDATES = 4;
 
 /**
- * Lists the messages that could get the label, best first: the highlighted ones, or else the most notable. Later
- * candidates are used if there is no room beside the first.
+ * The stage labels one moving message at a time. This lists the candidates, best first: the highlighted messages, or
+ * else the most notable. Later candidates are used if there is no room beside the first.
  */
 export function labelCandidates(
   messages: readonly StageMessage[],

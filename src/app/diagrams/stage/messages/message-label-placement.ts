@@ -33,9 +33,15 @@ export const LABEL_LINE_HEIGHT_EM = 1.15;
 const HALF_HEIGHT_EM = 0.55;
 /** A label fades out between these distances from its message, since it would seem to belong to something else. */
 const DISTANCE_FADE_EM = [1.2, 1.6] as const;
-/** A label that is pushed further than this fades out, before it would jump to the other side of what pushes it. */
+/**
+ * A label fades out while it is pushed through this range of distances. Otherwise it would visibly jump to the other
+ * side of the obstacle.
+ */
 const PUSH_FADE_EM = { byMessages: [0.6, 0.9], byObstacles: [2.8, 3.4] } as const;
-/** The range of overlap in which a label fades out. Its box is that much larger than its letters. */
+/**
+ * A label fades out while its overlap with something else grows through this range. So small an overlap is harmless,
+ * because the label's box is larger than its text.
+ */
 const OVERLAP_FADE_EM = [0.03, 0.15] as const;
 
 const ROUNDS = 4;
@@ -71,7 +77,8 @@ export function chooseLabel(
       side: sideOf(message, turn),
     })).filter((label) => placeLabel(label, picture, obstacles).opacity === 1);
     if (labels.length === 0) continue;
-    // Only messages that are there for the whole flight count, so the order of the sides never changes.
+    // Consider only messages that are present for this message's whole flight, so that the ranking of the label's sides
+    // stays the same in flight.
     const company = older.filter((other) => other.arrivesAt >= arrivesAt);
     const samples = SAMPLES.map((part) => pictureAt(sentAt + part * (arrivesAt - sentAt), company));
     const roomOf = (label: TravellingLabel) =>

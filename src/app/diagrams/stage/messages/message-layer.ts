@@ -90,7 +90,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     });
     for (const { element, trail, flight } of previous.values()) {
       if (element === root.ownerDocument.activeElement) {
-        // The focus stays on a message that is drawn again, or goes on to the node that it has reached.
+        // If the removed element had the focus, move the focus to the redrawn message, or else to the receiving node.
         const redrawn = drawn.find((message) => message.flight.key === flight.key)?.element;
         (redrawn ?? findNodeElement(root.ownerDocument, flight.to.id))?.focus();
       }
@@ -120,7 +120,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     }));
   }
 
-  /** Highlights the cause of the current step, and labels it and a message that the step has sent. */
+  /**
+   * Highlights and labels the message that caused the current step. Also labels one message that was sent in the step.
+   */
   function syncStep(world: World, view: MessageView): void {
     for (const erase of stepErasers) erase();
     stepErasers = [];

@@ -7,8 +7,9 @@ import type { StageMessage } from './messages-in-flight.js';
 const MAX_FILL = 0.4;
 
 /**
- * Merges messages that look alike on a crowded lane into the one that arrives first. The cause of a step is never
- * merged. Neither is the `selected` exchange, because the user's actions apply to it alone.
+ * On a crowded lane, draws messages that look alike as a single message: the first to arrive. The message that caused
+ * the current step is never merged. Neither is the `selected` exchange, because the user's actions apply only to that
+ * exchange.
  */
 export function mergeAlikeMessages(
   messages: readonly StageMessage[],

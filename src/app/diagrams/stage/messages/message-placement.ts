@@ -63,8 +63,8 @@ const FREE_PLACE_REACH_EM = 4;
 const OVERLAP_COST = { solid: 40, pale: 4 };
 
 /**
- * Places each message at a fraction of its flight, and moves those that overlap apart. A message weighs almost nothing
- * when it is sent and when it arrives, so the others do not jump when it appears or disappears.
+ * Places each message at a fraction of its flight, and pushes overlapping messages apart. A message near either end of
+ * its flight yields almost completely. Other messages therefore do not jump when it appears or disappears.
  */
 export function placeMessages(
   messages: readonly StageMessage[],
@@ -99,13 +99,17 @@ interface MessageBody {
   readonly message: StageMessage;
   readonly box: MovableBox;
   readonly weight: number;
-  /** The unit vector to the right of its direction of travel. It passes a text on its link on this side. */
+  /**
+   * The unit vector to the right of the message's direction of travel. The message passes any text on its link on this
+   * side.
+   */
   readonly right: Point;
 }
 
 /**
- * Leaves the cause of a step where its flight ended, and gives each message that the step sends the nearest free place.
- * Pushing them would wedge them between the cause and their sender.
+ * Separates the messages of the current step. The message that caused the step stays where its flight ended. Each newly
+ * sent message takes the nearest free position, because pushing would trap it between the arrived message and the
+ * server.
  */
 function separateAroundCause(bodies: readonly MessageBody[], obstacles: StageObstacles): void {
   const settled = bodies.filter(({ message }) => message.part !== 'effect');
@@ -151,7 +155,8 @@ function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): vo
   let isCrowded = true;
   for (let round = 0; isCrowded && round < MAX_ROUNDS; round++) {
     isCrowded = false;
-    // A light message can be stuck between a heavy one and a disc, so the weights even out in later rounds.
+    // Even out the weights in later iterations, or an easily pushed message could stay stuck between a heavier message
+    // and a server's disc.
     const extra = (round / MAX_ROUNDS) ** 3;
     for (let i = 0; i < bodies.length; i++) {
       for (let j = 0; j < i; j++) {
@@ -236,8 +241,8 @@ export function progressAt({ exchange, sentAt, arrivesAt }: StageMessage, time: 
 }
 
 /**
- * The position of a message in the row on its path, as a fraction; the first to arrive is in front. 1 for a lost
- * message.
+ * Returns a message's position as a fraction of its lane, when the lane's messages are evenly spaced in a queue. The
+ * first to arrive is in front. Returns 1 for a lost message.
  */
 export function progressInQueue(
   { exchange, from, to, key }: StageMessage,

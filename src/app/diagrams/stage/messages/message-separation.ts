@@ -26,8 +26,8 @@ export function gapBetween(a: MovableBox, b: MovableBox): number {
 }
 
 /**
- * Moves two boxes apart until they are `gap` px from each other. `a` moves by the fraction `share` of the distance. It
- * is biased towards the unit vector `side`, so that the direction does not flip when one box passes through the other's
+ * Moves two boxes apart until they are `gap` px from each other. `a` moves by the fraction `share` of the distance. The
+ * direction is biased towards the unit vector `side`, so that it does not flip when one box passes through the other's
  * centre.
  */
 export function pushApart(

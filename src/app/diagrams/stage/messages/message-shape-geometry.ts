@@ -81,8 +81,8 @@ export function messageBoundingBox(
 }
 
 /**
- * The part of a lane on which a glyph moves, as two fractions of its length. Outside it, the glyph would cover the
- * rings of the nodes. If the lane is too short for the glyph, this is its middle part.
+ * Returns the range of a lane in which a glyph covers neither node's ring, as two fractions of the lane's length. If
+ * the lane is too short for the glyph, returns the lane's middle part.
  */
 export function unobstructedLaneRange(
   lane: MessageLane,

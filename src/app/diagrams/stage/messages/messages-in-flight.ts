@@ -25,12 +25,12 @@ export interface StageMessage {
   readonly size: MessageShapeSize;
   /** The fractions of the lane at which the glyph starts and arrives. */
   readonly course: readonly [first: number, last: number];
-  /** The number of messages that it stands for, itself included. */
+  /** The number of messages that this glyph represents. It is above 1 if similar messages were merged. */
   readonly count: number;
   readonly part: PartInStep | null;
 }
 
-/** A glyph may be as wide as this part of its lane, and as this many radii of a disc. */
+/** The limits on a glyph's width: a fraction of its lane's length, and a multiple of a server disc's radius. */
 const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
 
 /**
@@ -67,7 +67,10 @@ export function withLostMessages(
   });
 }
 
-/** Messages between nodes, the oldest first. If several wait at a frozen node, there is one for each sender. */
+/**
+ * Lists the messages between nodes, oldest first. Of the messages that wait at a frozen node, only one per sender is
+ * listed.
+ */
 export function stageMessagesOf(
   geometry: StageGeometry,
   exchanges: readonly Exchange[],

@@ -43,8 +43,9 @@ const COST = { covering: 200, coveringUnrelated: 30, onTrail: 3, nearerToOther: 
 const SECOND_LINE_COST = 1;
 
 /**
- * Places the label of a step's cause, and then that of the first of the `effects` that has room. Nothing moves in this
- * picture, so a label can take any free place nearby. The cause gets its label however crowded the stage is.
+ * Places up to two labels for the current step. The message that caused the step is always labelled, however crowded
+ * the stage is. The second label goes to the first of `effects` (the messages sent) that has room. Playback is paused,
+ * so a label can take any free position nearby.
  */
 export function placeStepLabels(
   cause: MessageText | null,
