@@ -26,7 +26,7 @@ export function contradictionMarks(
   const found = oldLog && log && findActs(violation, safety, oldLog, log);
   if (!found) return [];
   const { column, acts } = found;
-  // The first leader's row may show another term by now.
+  // Point at a server's term only if the server is still in the violation's term. The first leader may have moved on.
   const places = [...new Set([other, node])]
     .filter((id) => column !== 'term' || findServer(world, id)?.node.currentTerm === violation.term)
     .map((id) => ({ node: id, column }));

@@ -7,8 +7,8 @@ import { withMarkedEvent, type RecentEvents } from './beat.js';
 import { BEAT_MS } from './mark-event.js';
 
 /**
- * How much a deviation matters. Playback pauses at a `decisive` one, and skips an `incidental` one, which the coming
- * violation does not depend on.
+ * How much a deviation from correct Raft matters. Playback pauses at a `decisive` deviation. It does not pause at an
+ * `incidental` deviation, because the upcoming violation would happen without it.
  */
 type DeviationWeight = 'decisive' | 'ordinary' | 'incidental';
 
@@ -26,12 +26,13 @@ function leadsToViolation(from: World, known: SafetyCheckerState): boolean {
 }
 
 /**
- * The weight of the deviation between two moments. The decisive one is the first after which undoing the edit no
- * longer prevents the violation. If no violation is coming, it is simply the first.
+ * Classifies the latest event's deviation from correct Raft by simulating ahead. A deviation is decisive if it is the
+ * point of no return: the violation now happens even if the edit is undone. If no violation lies ahead, the first
+ * deviation of each edited line is decisive.
  */
 function weighDeviation(before: Moment, { world, safety, deviations }: Moment): DeviationWeight {
   if (deviations.current === null || before.safety.violations.length > 0) return 'ordinary';
-  // An edit can show in every heartbeat or automatic request, too often to look ahead each time.
+  // Skip the costly look-ahead if deviations may be frequent, such as in every heartbeat or automatic request.
   const isFrequent =
     (deviations.current.isRepeat && world.agenda.length === 0) ||
     (world.stream ?? world.weather) !== null;

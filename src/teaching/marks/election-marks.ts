@@ -29,14 +29,17 @@ function comparedLogEnds(
   return own.term >= 0 && candidate.term >= 0 ? { own, candidate } : null;
 }
 
-/** True if a server's log still has the entry that one of its messages named. */
+/** True if a server's log has an entry with this index and term. Index 0 matches only an empty log. */
 export function hasEntry(world: World, id: NodeId, { index, term }: LogEnd): boolean {
   const log = findServer(world, id)?.node.log;
   if (log === undefined || index < log.start || index > log.length) return false;
   return index === 0 ? log.length === 0 : termAt(log, index) === term;
 }
 
-/** The comparison of a server's term with that in a message. The sender may have left that term since. */
+/**
+ * Annotates a failed comparison of a server's term with a message's term. It points at the sender's term only if the
+ * sender is still in that term.
+ */
 export function compareTerms(
   after: World,
   node: NodeId,
@@ -82,7 +85,7 @@ export function tallyOf(
   return [{ kind: 'tally', node: node.id, term, voters, granted, refused, isPreVote, result }];
 }
 
-/** The tallies of all candidates if the vote is split, and otherwise that of `candidate`. */
+/** Returns the vote tally of `candidate`, or the tallies of all candidates if the vote is split. */
 export function openTallies(world: World, candidate: NodeId | null): readonly TallyMark[] {
   const situation = classifySituation(world);
   const split = situation.kind === 'split' ? situation.candidates : [];
@@ -92,7 +95,10 @@ export function openTallies(world: World, candidate: NodeId | null): readonly Ta
   });
 }
 
-/** The servers whose replies have told a leader, since a read arrived, that it still leads. */
+/**
+ * Annotates the servers that confirmed the leadership for a read: the leader, and the followers heard from since the
+ * read arrived.
+ */
 export function readQuorumMarks(
   { node, command, heard }: FactOfKind<'read-confirmed'>,
   { before, after }: WorldChange,
@@ -126,7 +132,8 @@ export function winningTally(
   );
   const granted = [...new Set([...earlier.granted, ...lastVote])];
   const voters = voterSetsOf(candidate);
-  // A recording may lack votes, and a bug may count one twice.
+  // Show no tally if the rebuilt count differs from the leader's. A recording may lack votes, and a bug may count a
+  // vote twice.
   if (granted.filter((id) => voters.at(-1)?.includes(id)).length !== votes) return [];
   const { refused } = earlier;
   return [

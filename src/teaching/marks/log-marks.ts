@@ -16,7 +16,7 @@ export function consistencyCheckMarks(
   const { prevLogIndex: index } = fact;
   const passes = fact.kind === 'append-accepted';
   const sentTerm = exchange?.path === '/append_entries' ? exchange.request.prevLogTerm : 0;
-  // In a recording, a negative number stands for an unknown one.
+  // Recordings use negative numbers for unknown terms and indexes, so those comparisons are skipped below.
   const term = passes ? sentTerm : fact.prevLogTerm;
   const isUnchecked = passes && (fact.uncompared === true || fact.snapshot !== undefined);
   if (term <= 0 || index <= 0 || isUnchecked) return [];
@@ -66,7 +66,7 @@ export function strikeMarks(
   const oldHolders = holdersOf(before, index, entry);
   const copies = { before: oldHolders.length, after: holdersOf(after, index, entry).length };
   const tail = follower.log.slice(index + 1);
-  // A bug can keep the entries after a conflict.
+  // Check which later entries are still in the log, because a bug can keep the entries after a conflict.
   const firstKept = tail.findIndex((one, i) => holdersOf(after, index + 1 + i, one).includes(node));
   const wasCommitted = isEntryCommitted({ ...moment, world: before }, index, entry);
   return [

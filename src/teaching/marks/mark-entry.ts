@@ -12,7 +12,8 @@ export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEv
   if (holder?.log.has(index) !== true) return null;
   const entry = holder.log.at(index);
   const isCommitted = isEntryCommitted(moment, index, entry);
-  // After a safety violation, the record of entries marked as committed is incomplete.
+  // Claim that the entry was never marked as committed only if safety holds, because the record is incomplete after a
+  // violation.
   const isUnmarked =
     moment.safety.violations.length === 0 && !wasMarkedCommitted(moment, index, entry);
   const counted = holdersOf(world, index, entry);

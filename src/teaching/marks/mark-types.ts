@@ -5,7 +5,10 @@ import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 
-/** A place in a server's row: the slot at an index, where 0 stands for an empty log, or its term or vote. */
+/**
+ * A cell in a server's row of the log diagram. `column` is a log index (0 for an empty log), the server's term, or its
+ * vote.
+ */
 export interface RowPlace {
   readonly node: NodeId;
   readonly column: number | 'term' | 'vote';
@@ -69,7 +72,10 @@ export interface CountMark {
   readonly isEnough: boolean;
 }
 
-/** The entries that a follower has deleted. All fields but `following` are about the first. */
+/**
+ * The entries that a follower has deleted. `index`, `entry` and the fields below describe the first deleted entry;
+ * `following` lists the rest.
+ */
 export interface StrikeMark {
   readonly kind: 'strike';
   readonly node: NodeId;
@@ -80,7 +86,7 @@ export interface StrikeMark {
   readonly wasCommitted: boolean | null;
   /** The number of logs with this entry, before and after the event. */
   readonly copies: { readonly before: number; readonly after: number };
-  /** The sender of the entry that replaces it; null if there is none. */
+  /** The leader whose entry replaces the deleted entry; null if nothing replaces it. */
   readonly leader: NodeId | null;
 }
 
@@ -102,7 +108,7 @@ export interface IndexedEntry {
   readonly entry: Entry;
 }
 
-/** Something that a server has done. For `stored-after`, the term is that of the entry before. */
+/** One of the two actions in a safety violation. For `stored-after`, `term` is the term of the preceding log entry. */
 export type ServerAct =
   | { readonly did: 'won-term' | 'still-leads'; readonly term: number }
   | (IndexedEntry & {
@@ -153,7 +159,7 @@ export interface NamedEntry {
   readonly isCommitted: boolean | null;
   /** No server has ever marked it as committed. */
   readonly isUnmarked: boolean;
-  /** Its copies among the server's voters. */
+  /** How many of the voters in `node`'s configuration have the entry. */
   readonly tally: QuorumTally & { readonly joint: OldVotersTallyField };
   /** The leader, if it lacks the entry. */
   readonly leaderWithoutIt: NodeId | null;

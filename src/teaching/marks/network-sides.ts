@@ -16,12 +16,12 @@ export interface NetworkSide {
 }
 
 /**
- * The sides into which cut links split a cluster. A frozen server does not reply, so it is on no side. Servers that
- * reach each other only through others, or only one way, form no side.
+ * Returns the sides of a network partition. A group is a side only if all its servers are linked directly and in both
+ * directions. A frozen server does not reply, so it belongs to no side.
  */
 export function findNetworkSides(world: World): readonly NetworkSide[] {
   const { servers, cuts } = world;
-  // A real server that the page cannot reach may be on any side.
+  // Report no sides if the page cannot reach a live server, because that server could be on any side.
   if (cuts.length === 0 || servers.some(({ status }) => status === 'unreachable')) return [];
   const voters = findUndisputedVoters(world);
   if (voters === null) return [];

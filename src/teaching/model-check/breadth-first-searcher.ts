@@ -45,7 +45,10 @@ export class BreadthFirstSearcher {
     return this.#frontier.length > 0;
   }
 
-  /** Extends all runs by one move. Yields each run that ends in a violation or in a new state, and null for a pause. */
+  /**
+   * Extends all runs by one move, and yields each run that ends in a violation or in a new state. It also yields null
+   * regularly, so that the caller can keep the page responsive.
+   */
   *searchNextLevel(): Generator<SearchPath | null, void> {
     const { cluster, steps, canBeLate } = this.scope;
     const maxMoves =
@@ -54,7 +57,7 @@ export class BreadthFirstSearcher {
     let [tried, nextLevelMoves] = [0, 0];
     const next: SearchPath[] = [];
     for (const before of this.#frontier) {
-      // A delayed message arrives in a later move, so the last move delays none.
+      // Delay no messages at the last depth, because there is no later move in which they could arrive.
       for (const last of listPossibleMoves(before.state, isLastLevel ? null : canBeLate)) {
         if (++tried % MOVES_PER_SLICE === 0) yield null;
         const state = applyMove(before.state, last);

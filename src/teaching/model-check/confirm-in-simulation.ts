@@ -115,7 +115,8 @@ function linkCommandOptions(
   const ids = world.servers.map(({ id }) => id);
   const inside = ids.filter((_, i) => (group & (1 << i)) !== 0);
   const outside = ids.filter((id) => !inside.includes(id));
-  // Keep the current links only if they connect exactly the move's group, which its description lists.
+  // Keep the current links only if they connect exactly the move's group, because the text shown for the step lists
+  // that group.
   const isCut = (id: string) => world.cuts.includes(linkName(inside[0] ?? '', id));
   const keepLinks =
     isLocalAction(action) || (outside.every(isCut) && !inside.some(isCut)) ? [[]] : [];

@@ -7,7 +7,10 @@ import { annotateMovesWithResults, type CounterexampleStep } from './counterexam
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
 
-/** A run after whose steps a majority is up and connected, but commits nothing for some `seconds`. */
+/**
+ * A run that stops making progress. After `steps`, a majority is up and connected, but commits nothing for `seconds`
+ * seconds.
+ */
 export interface Stall {
   readonly origin: Origin;
   readonly steps: readonly CounterexampleStep[];
@@ -29,8 +32,8 @@ const WRITE_INTERVAL_MS = 1000;
 const PAUSE_MS = 10;
 
 /**
- * Plays moves in the simulation, crashes the voters outside a majority, and sends writes. Returns a stall if nothing
- * commits although the same run commits without the edits; otherwise null.
+ * Checks a suspected stall in the simulation: plays the moves, crashes the voters outside `positions`, and sends
+ * writes. Returns the stall if the edited rules commit nothing but correct Raft does commit. Otherwise returns null.
  */
 export function* confirmStall(
   cluster: ModelCluster,
@@ -44,7 +47,7 @@ export function* confirmStall(
   const crashed = voters.filter((id) => !majority.includes(id));
   const from = played.script.world.time + PAUSE_MS;
   const { agenda, world, violation } = played.script.advanceUntil(from).withCommands(from, [
-    // The model's timers are too long for elections to start by themselves.
+    // Shorten the election timeouts, because the model's timeouts are too long for elections to start by themselves.
     { do: 'configure', settings: { electionTimeout: [STICKY_TIMEOUT_MS, 2 * STICKY_TIMEOUT_MS] } },
     { do: 'spread' },
     ...crashed.map((node) => ({ do: 'kill', node }) as const),

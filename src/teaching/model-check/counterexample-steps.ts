@@ -19,7 +19,10 @@ export type MoveResultFact = Extract<Fact, { kind: 'became-leader' | 'committed'
 export interface CounterexampleStep extends TimedMove {
   /** Elections won and entries committed since the step before. */
   readonly results: readonly MoveResultFact[];
-  /** The number of the event that the step is about: the violation, or else its last result, or else its last event. */
+  /**
+   * The number of the step's main event. This is the violation if there is one, then the last of `results`, and
+   * otherwise the step's last event.
+   */
   readonly event: number;
   /** The edited lines that decided differently from correct Raft. */
   readonly lines: readonly EditableLineName[];

@@ -28,7 +28,7 @@ type EditVariants = readonly (readonly [EditableLineName, LineEdits])[];
 /** Reuses the variants, because compiled rules are cached by the identity of the edits object. */
 const cache = new WeakMap<LineEdits, EditVariants>();
 
-/** For each edited line, all the other edits. */
+/** Returns a pair for each edited line: the line's name, and the edits without that line. */
 function editsWithOneRemoved(edits: LineEdits): EditVariants {
   const variants =
     cache.get(edits) ??

@@ -28,7 +28,7 @@ export interface ModelCheckQuery {
 
 export interface SearchCoverage {
   readonly nodes: readonly number[];
-  /** All runs with this number of steps were played with the first cluster. */
+  /** The depth, in steps, up to which the first cluster size was searched exhaustively. */
   readonly steps: number;
   readonly randomRuns: number;
 }
@@ -51,7 +51,7 @@ export function verdictOf({ broken, stall }: ModelCheckResult): Verdict {
 
 export const DEFAULT_CLUSTER_SIZES = [3, 4, 5] as const;
 
-/** The default sizes, and one more if the simulation supports it. */
+/** Returns the default cluster sizes, plus `size` if the simulation supports it. */
 export const clusterSizesWith = (size: number): readonly number[] => [
   ...new Set([...DEFAULT_CLUSTER_SIZES, size].filter(isValidClusterSize)),
 ];
@@ -74,7 +74,10 @@ const [INITIAL_RANDOM_RUNS, TOTAL_RANDOM_RUNS] = [500, 10_000];
 /** Fixed, so that the same query always has the same result. */
 const SEED = 1;
 
-/** The simulation's timers can rule out a counterexample of the model, so several are tried, up to this limit. */
+/**
+ * The maximum number of counterexamples to replay in the simulation. Several may be needed, because real timers can
+ * make a run of the model impossible.
+ */
 const MAX_CONFIRMATION_ATTEMPTS = 60;
 
 /**
@@ -104,7 +107,8 @@ class CounterexampleSearch {
     this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null, stall: null };
     const canBeLate = createDelayFilter(Object.keys(edits) as EditableLineName[], capabilities);
     const clusters = nodes.map((size) => createModelCluster(size, edits, capabilities));
-    // Without capabilities, the exhaustive search covers small clusters so deeply that random runs add little.
+    // Without capabilities, skip random runs for small clusters, because the exhaustive search already covers them
+    // deeply.
     const minSize = capabilities.length === 0 ? Math.min(BEST_RANDOM_SIZE, Math.max(...nodes)) : 1;
     this.#randomSearches = clusters
       .filter(({ world }) => world.servers.length >= minSize)
@@ -133,7 +137,7 @@ class CounterexampleSearch {
         last: null,
         before: null,
       });
-    // A run of the same length with fewer nodes is easier to follow.
+    // Include the length of the known counterexample, because an equally long run with fewer nodes is easier to follow.
     const maxSteps = Math.min(MAX_EXHAUSTIVE_STEPS, this.result.broken?.steps.length ?? Infinity);
     for (let steps = 1; steps <= maxSteps; steps++) {
       for (const searcher of this.#exhaustiveSearches.filter(({ canGrow }) => canGrow)) {

@@ -5,7 +5,10 @@ import type { ModelMessage } from './model-state.js';
 /** Kinds of messages that can cause a violation only if they arrive late or twice. */
 type MessageKind = 'vote' | 'entries' | 'success' | 'acknowledgement' | 'timeout-now' | 'snapshot';
 
-/** The messages that each line decides about. For other lines, delays make no difference worth searching for. */
+/**
+ * Maps each editable line to the kind of message worth delaying when that line is edited. Unlisted lines need no
+ * delays.
+ */
 const MESSAGE_KIND_BY_LINE: Readonly<Partial<Record<EditableLineName, MessageKind>>> = {
   'vote-reply': 'vote',
   'count-vote': 'vote',

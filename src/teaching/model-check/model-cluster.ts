@@ -15,7 +15,10 @@ export interface ModelCluster {
   readonly correct: Rules;
 }
 
-/** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
+/**
+ * True if nodes reject candidates shortly after hearing from a leader ("leader stickiness"). The model must then track
+ * time.
+ */
 export const hasLeaderStickiness = (rules: Rules): boolean =>
   rules.usesPreVote() || rules.ignoresCandidates();
 

@@ -19,7 +19,7 @@ export type ModelAction =
 export interface ModelMove {
   readonly action: ModelAction;
   readonly node: number;
-  /** A bit for each node that can be reached, including the acting node. */
+  /** A bit mask of the nodes that messages can reach in this move, including the acting node. */
   readonly group: number;
   /** The message of this step that arrives in a later one; null if there is none. */
   readonly delay: MessageDelay | null;

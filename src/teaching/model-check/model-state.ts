@@ -18,7 +18,10 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import { modelClientRequest, type ModelMove } from './model-move.js';
 
-/** A message in flight, with the positions of both nodes. Without a `reply`, it is the request. */
+/**
+ * A message in flight: the request if `reply` is null, and otherwise the reply. `from` and `to` are the array indexes
+ * of the request's sender and receiver.
+ */
 export interface ModelMessage {
   readonly request: RaftRequest;
   readonly from: number;
@@ -37,7 +40,7 @@ export interface ModelState {
   readonly servers: readonly RaftServer[];
   readonly safety: SafetyCheckerState;
   readonly late: ModelMessage | null;
-  /** The number of writes so far, so that each writes something else. */
+  /** The number of writes so far. It gives each write a distinct value. */
   readonly writes: number;
   /** The time of the last move in ms. */
   readonly now: number;
@@ -50,7 +53,7 @@ export type ModelViolation = SafetyProperty | 'panic';
 /** The simulated time per move. It is also the heartbeat interval, after which a leader resends entries. */
 const MOVE_DURATION_MS = 30;
 
-/** A move that exceeds these limits would never end. */
+/** Limits on one move. A move that exceeds them is assumed to be an endless exchange of messages. */
 const [MAX_MESSAGES, MAX_ROUND_TRIPS] = [200, 20];
 
 export const modelNodeAt = ({ servers }: ModelState, position: number): RaftNode =>
@@ -188,12 +191,15 @@ class MoveExecution {
   #restart(position: number): void {
     this.#setServer(position, crashServer(this.#server(position), this.#rules));
     this.#setServer(position, startRaftServer(this.#server(position), this.#timing, this.#rules));
-    // A process that crashes loses its connections.
+    // Drop a delayed message addressed to this node, because a crashed process loses its connections.
     const late = this.#late;
     if (late !== null && receiverIndexOf(late) === position) this.#late = null;
   }
 
-  /** Drops a message whose receiver is outside the move's group. */
+  /**
+   * Delivers a message, or delays or duplicates it if the move says so. A message to a node outside the move's group is
+   * dropped.
+   */
   #deliverOrDelay(message: ModelMessage, messageIndex: number): void {
     const { delay, group } = this.#move;
     if ((group & (1 << receiverIndexOf(message))) === 0) return;
@@ -243,7 +249,8 @@ class MoveExecution {
       this.messages.push({ request, from: position, to, sentAt: this.#timing.now, reply: null });
     }
     for (const { call, body: answer } of served.answers) {
-      // The check only looks at the command of a call that it knows as a read.
+      // Pass `GET x` for every answer, even for writes. The safety checker uses the command only for calls that began
+      // as reads.
       this.#checkFact({
         kind: 'client-answered',
         call,

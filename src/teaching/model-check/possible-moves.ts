@@ -80,7 +80,10 @@ function transferActions({ servers }: ModelState, leader: RaftNode): readonly Mo
   return isReplaced ? [] : otherVotersOf(leader).map((to) => ({ what: 'transfer', to }));
 }
 
-/** Each set of voters that the leader accepts, with and without all other nodes as learners. */
+/**
+ * Lists a membership change for each set of voters that the leader would accept. If learners are supported, each set
+ * also gets a variant in which all remaining nodes are learners.
+ */
 function reconfigureActions(
   { servers, cluster: { rules } }: ModelState,
   leader: RaftNode,

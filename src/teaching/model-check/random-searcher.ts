@@ -30,7 +30,7 @@ export class RandomSearcher {
   readonly cluster: ModelCluster;
   readonly #canBeLate: DelayFilter | null;
   readonly #visited = new Set<number>();
-  /** Indexed by risk score. */
+  /** Saved starting points for later runs, indexed by risk score. */
   readonly #pathsByRisk: readonly SearchPath[][] = [[], [], [], []];
   #rngState: number;
 
@@ -68,8 +68,8 @@ export class RandomSearcher {
   }
 
   /**
-   * Saves a risky state as a starting point for later runs. With capabilities, risks are too varied to list, so any
-   * early effect of an edit counts.
+   * Saves a risky state as a starting point for later runs. `riskScoreOf` cannot cover every capability. So with
+   * capabilities, a state early in a run is also saved if an edit changed the result of the last move.
    */
   #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
     if (path.moves.length >= MAX_STEPS - 1) return;
@@ -93,7 +93,10 @@ export class RandomSearcher {
     return this.#pick(listFaultyVariants(state, move, this.#canBeLate)) ?? move;
   }
 
-  /** Lets a late message arrive, mostly when the edited line makes a difference. */
+  /**
+   * Randomly returns a move that delivers the delayed message, or null. Delivery is much more likely if an edited line
+   * would change its result.
+   */
   #pickLateArrival(state: ModelState, bias: RunBias): ModelMove | null {
     const { late } = state;
     if (late === null) return null;

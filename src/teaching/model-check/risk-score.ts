@@ -25,13 +25,16 @@ export function riskScoreOf({ servers, late, safety }: ModelState): RiskScore {
   const hasStaleMatchIndex = nodes.some(({ rememberedMatch, log }) =>
     Object.values(rememberedMatch ?? {}).some((match) => match > log.length),
   );
-  // An acknowledgement that comes after its receiver has lost those entries.
+  // Detect a delayed acknowledgement of entries that the (former) leader no longer has in its log.
   const confirmed = late === null ? 0 : confirmedIndexOf(late.reply);
   const isOutdated = confirmed > (nodes[late?.from ?? 0]?.log.length ?? 0);
   return hasStaleMatchIndex || isOutdated || late?.request.path === '/timeout_now' ? 1 : 0;
 }
 
-/** True if a leader has not heard that its transfer worked, or if two nodes each lack the other's change of members. */
+/**
+ * True if two nodes could both act as leader. Either `one` still leads after transferring leadership while `other`
+ * leads a later term, or each node lacks the other's latest configuration entry.
+ */
 function areRivals(one: RaftNode, other: RaftNode): boolean {
   const hasYielded = one.leadership?.beyond?.hasYielded === true;
   if (hasYielded && other.leadership !== null && other.currentTerm > one.currentTerm) return true;

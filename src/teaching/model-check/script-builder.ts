@@ -170,7 +170,8 @@ export class SimulationScriptBuilder {
   }
 
   /**
-   * The exchange for a message of the model, while that message is in flight. `matchingIds` has all exchanges like it.
+   * Returns the simulated exchange that corresponds to a model message, if that message is in flight. `matchingIds`
+   * lists the move's exchanges with the same sender, receiver and path.
    */
   #findInFlight(
     message: ModelMessage,
@@ -193,7 +194,8 @@ export class SimulationScriptBuilder {
   }
 
   #delayExchange({ id }: Exchange, isCopy: boolean): SimulationScriptBuilder {
-    // A command comes before everything else at its time, so the message would not be there yet.
+    // Delay the message 1 ms later. Commands run first in their millisecond, so on replay the message would not have
+    // been sent yet.
     const at = this.world.time + 1;
     const now = this.advanceUntil(at);
     if (!isCopy)

@@ -58,7 +58,8 @@ export function localKeyOf(node: RaftNode): string {
   for (const { term, command, configuration } of node.log) {
     text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;
   }
-  // Configurations name their members, so names matter.
+  // Include the node's ID if members can change, because configurations refer to IDs and nodes are then not
+  // interchangeable.
   return hasFixedMembers(node) ? text : node.id + text;
 }
 

@@ -9,15 +9,16 @@ import { localKeyOf } from './state-hash.js';
 const MAX_ROUNDS = 6;
 
 /**
- * Yields each majority, as positions, that commits nothing from this state on, whichever of its nodes starts the
- * elections. It skips majorities that look like one in `seen`, and adds the others to it.
+ * Yields each majority (as node indexes) that cannot commit from this state, no matter which of its nodes starts the
+ * elections. `seen` records the node states of the majorities already checked, so that equivalent majorities are
+ * skipped.
  */
 export function* findStuckMajorities(
   state: ModelState,
   seen: Set<string>,
 ): Generator<readonly number[], void> {
   const { servers, cluster } = state;
-  // After a change of members, the nodes can disagree on what a majority is.
+  // Skip states after a membership change, because the nodes can then disagree on what a majority is.
   if (servers.some(({ node }) => (node.log.configured?.index ?? 0) > 0)) return;
   const keys = servers.map(({ node }) => localKeyOf(node));
   for (const majority of listMajorities(cluster.origin.members?.length ?? servers.length)) {
@@ -38,7 +39,7 @@ function listMajorities(voters: number): readonly (readonly number[])[] {
   return [all, ...groups.filter(({ length }) => length === FIGURE_2_RULES.majority(voters))];
 }
 
-/** The most up-to-date log comes first, because its node usually wins. */
+/** Sorts nodes by log, the most up-to-date first, because that node is the most likely to win an election. */
 function sortByLog(state: ModelState, positions: readonly number[]): readonly number[] {
   return positions.toSorted((a, b) => {
     const [one, other] = [modelNodeAt(state, a).log, modelNodeAt(state, b).log];

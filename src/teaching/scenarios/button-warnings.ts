@@ -21,7 +21,7 @@ export function findButtonWarnings(
     labelsOf(command).some((one) => texts.includes(one));
   const saved = branches.flatMap(({ actions }) => actions.map(({ timed }) => timed));
   const isKnownLabel = [...(origin.agenda ?? []), ...saved].some(fitsLabel);
-  // A script can take several commands for one action.
+  // Accept a label that fits any command at this time, because a script can use several commands for one action.
   const atOnce = commands.filter(({ at }) => at === first.at);
   if (isKnownLabel && !atOnce.some(fitsLabel)) return ['other-action'];
   return later.some(({ by }) => by === 'you') ? ['more-actions'] : [];

@@ -15,7 +15,7 @@ import { findLeader, rulesOf, type World } from '../../core/simulation/world.js'
 /** An exact count or an inclusive range. */
 export type CountOrRange = number | readonly [least: number, most: number];
 
-/** All of these nodes, or at least this number of any nodes. Default: at least one. */
+/** The nodes that a claim must hold on: either a list of nodes, or a minimum number of nodes. The default is 1. */
 export type NodeSelector = readonly NodeId[] | number;
 
 /** Any node, or any property. */
@@ -69,18 +69,24 @@ export type RunClaim =
   /** The snapshot's `lastIncludedIndex`; 0 if there is none. */
   | { readonly snapshot: CountOrRange; readonly on?: NodeSelector }
   /**
-   * The voters in the node's configuration, in any order. Two lists are the old and the new voters of a joint
-   * configuration; one list also matches their union.
+   * The voters in the node's configuration, in any order. For a joint configuration, give either two lists (old and new
+   * voters) or one list of all its voters.
    */
   | { readonly members: readonly NodeId[] | VoterSets; readonly on?: NodeSelector }
   /** This property has been broken; `any`: at least one has. */
   | { readonly violation: SafetyProperty | typeof CLAIM_WILDCARD }
   /** The longest series of consecutive split votes. */
   | { readonly splitVotes: CountOrRange }
-  /** The number of such events since the run began, at these nodes or at all. */
+  /**
+   * How often a kind of event has occurred since the run began, such as `{ elections: 2 }`. `on` limits the count to
+   * certain nodes.
+   */
   | CountClaim;
 
-/** A client of these nodes, or of any, has got a result for this command. A null `value` means that the key had none. */
+/**
+ * Claims that a client has received a result for the command `answered`. `on` limits which nodes may have replied. A
+ * null `value` means that the key was not set.
+ */
 interface AnswerClaim {
   readonly answered: string;
   readonly value?: string | null;
@@ -120,7 +126,7 @@ const isMatchingAnswer =
     'result' in fact.answer &&
     (value === undefined || fact.answer.result === value);
 
-/** Checks a claim at a moment, at which its count has reached `count`. */
+/** True if a claim holds at a moment. `count` is the number of matching facts so far (see `countFactsForClaim`). */
 export function claimHolds(
   claim: RunClaim,
   { world, safety, votes }: Moment,

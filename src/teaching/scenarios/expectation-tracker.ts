@@ -45,7 +45,10 @@ export class ExpectationTracker {
     return changes.findLast((change) => change.events <= events)?.statuses ?? [];
   }
 
-  /** Keeps what is known of each branch up to its first changed action, so that Undo does not replay the whole run. */
+  /**
+   * Discards each branch's cached statuses from its first changed action onwards. Earlier statuses are kept, so that
+   * Undo does not replay the whole run.
+   */
   #forgetRevertedEvents(): void {
     const { branches } = this.#run;
     for (const [id, tracked] of this.#branches) {

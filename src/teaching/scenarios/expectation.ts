@@ -94,7 +94,7 @@ function mapWithPrevious(
   return all;
 }
 
-/** Applies a moment within the deadline to an open expectation. */
+/** Updates an undecided expectation for a moment before its deadline. */
 function applyMoment(
   expectation: Expectation,
   status: ExpectationStatus,
@@ -108,7 +108,7 @@ function applyMoment(
   return decide(counted, 'never' in expectation ? 'missed' : 'met', moment);
 }
 
-/** Applies time without events since `last` to an open expectation. */
+/** Decides a pending expectation if its deadline has passed between the `last` event and `now`. */
 function applyElapsedTime(
   expectation: Expectation,
   status: ExpectationStatus,

@@ -18,7 +18,10 @@ interface LessonVisibility {
   readonly parts: readonly { readonly steps: readonly { readonly shows?: PagePart }[] }[];
 }
 
-/** The parts that are hidden at a step: all after the last one shown. None if no step uses `shows`. */
+/**
+ * Returns the page parts hidden at a lesson step: those that come after the most recent `shows` in course order.
+ * Nothing is hidden until a step sets `shows`.
+ */
 export function hiddenPagePartsAt({ parts }: LessonVisibility, step: number): readonly PagePart[] {
   const steps = parts.flatMap((part) => part.steps).slice(0, step + 1);
   const last = steps.findLast(({ shows }) => shows !== undefined)?.shows;

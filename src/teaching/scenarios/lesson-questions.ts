@@ -11,7 +11,7 @@ export interface MultipleChoiceQuestion {
   readonly answers: readonly (LessonAnswer & { readonly id: number })[];
 }
 
-/** Lists a lesson's multiple-choice questions. Open questions are omitted because they are not scored. */
+/** Lists a lesson's multiple-choice questions. Free-text questions are omitted because they are not scored. */
 export function listLessonQuestions({
   parts,
 }: Pick<Lesson, 'parts'>): readonly MultipleChoiceQuestion[] {

@@ -18,7 +18,10 @@ export interface LessonStepRange {
   readonly ends: number;
   /** The time of that event, in ms. */
   readonly at: number;
-  /** A part of the step that never happens; null if all is well. */
+  /**
+   * What the run never reaches: the button's command (`do`) or the end condition (`until`). It is null if neither is
+   * missing.
+   */
   readonly lacks: 'do' | 'until' | null;
   /** The button's command, and those that follow it in the step. Empty without a button. */
   readonly commands: readonly PlayedCommand[];
@@ -42,9 +45,12 @@ const namedCommandOf = (step: LessonStep): number | undefined =>
 const MAX_STEP_DURATION_MS = 10_000;
 
 /**
- * Plays a run of a lesson and finds the range of each step. Each begins at the end of the previous one, and ends before
- * any command that a later step names. A step that names its command contains no other action of the author. A step whose
- * end condition never holds ends after its action. Throws a RangeError if that takes too many events.
+ * Plays one run of a lesson and returns the range of events for each step. Throws a RangeError if the run has too many
+ * events.
+ *
+ * Each step begins where the previous step ends, and stops before any command that a later step's `command` refers to.
+ * A step that sets `command` includes none of the author's other recorded actions. If a step's `until` never holds, the
+ * step ends right after its action.
  */
 export function computeStepRanges({
   run: data,
@@ -58,7 +64,7 @@ export function computeStepRanges({
   const facts: Fact[] = [];
   const played: PlayedCommand[] = [];
   let moment = run.at(id, 0);
-  /** The first command, by number, and the first event that the current step must not play. */
+  /** The current step must stop before this command number and before this event number. */
   let limit = { command: firstCommandNamedFrom(0), event: Infinity };
 
   function firstCommandNamedFrom(step: number): number {
@@ -134,7 +140,7 @@ export function computeStepRanges({
         commands: [],
       };
     const acts = step.do === undefined ? null : moment.world.events;
-    // The actions of removed steps have already happened when this one begins.
+    // If actions left over from deleted steps come first, skip them by beginning right before this step's own action.
     const begins = acts !== null && nextActionEvent(start) < acts ? acts - 1 : start;
     if (named !== undefined) limit.event = nextActionEvent(moment.world.events);
     const hasEnded = step.until === undefined || advanceToEnd(step.until, deadline);

@@ -65,13 +65,16 @@ export interface LessonStep {
   readonly about?: MarkSubject;
   /** Logs shown instead of the run's. */
   readonly figure?: readonly LogFigureRow[];
-  /** Instead of a question: the learner presses the servers that are enough to commit a joint configuration. */
+  /**
+   * True to replace the question with a quiz in which the learner selects enough servers to commit a joint
+   * configuration.
+   */
   readonly bet?: boolean;
   readonly ask?: LocalizedText;
   readonly answers?: readonly LessonAnswer[];
-  /** Points for comparing an answer in the learner's own words. Replaces `answers`. */
+  /** The key points against which learners check their own free-text answer. Used instead of `answers`. */
   readonly points?: readonly LocalizedText[];
-  /** The words on a button for a command of the run, which waits for the learner. */
+  /** The label of a button that plays one of the run's commands. The run waits until the learner presses the button. */
   readonly do?: LocalizedText;
   /** The number of the button's command in the run, from 1, without random faults. Default: the next command. */
   readonly command?: number;

@@ -4,13 +4,14 @@ export const isBuiltInLesson = (name: string): boolean =>
   Object.hasOwn(LESSON_LOADERS, name) || Object.hasOwn(COURSE_EXAM_LOADERS, name);
 
 /**
- * Identifies a lesson's steps and questions. A built-in lesson gets a new version only when it is rewritten. A teacher's
- * lesson keeps its key, because students keep their progress when it is corrected.
+ * Returns the key that identifies a version of a lesson. For a built-in lesson, the key includes the version, which
+ * changes only when the lesson is rewritten. For a teacher's lesson, the key is just the name, so that students keep
+ * their progress after a correction.
  */
 export const lessonVersionKey = (name: string, version: string | undefined): string =>
   version !== undefined && isBuiltInLesson(name) ? `${name}@${version}` : name;
 
-/** Lessons that were split off, with the key of the version that contained them. */
+/** Maps each lesson that was split out of an older lesson to the version key of that older lesson. */
 const SPLIT_FROM = new Map([
   ['leases', 'still-true'],
   ['joint-consensus', 'fourth-server'],

@@ -16,8 +16,9 @@ const rolesAndLogsOf = ({ world }: Moment): string =>
     .join();
 
 /**
- * Returns the time in ms of the last role or log change soon after a moment, or after the next action if there is one.
- * If nothing changes, it allows one heartbeat interval. It does not extend the branch.
+ * Returns the time in ms at which the cluster settles: its last role or log change within a few election timeouts. The
+ * search period starts at the branch's next action, or at `time` if there is none. If nothing changes, the result
+ * allows one heartbeat interval. The branch is not extended.
  */
 export function findOutcomeTime(
   run: Pick<Run, 'branch' | 'nextAt' | 'peek'>,

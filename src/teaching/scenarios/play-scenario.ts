@@ -24,8 +24,8 @@ export interface ScenarioOutcome {
 }
 
 /**
- * Plays a scenario and passes on every moment. Ends after the last command and expectation, or at a later time in ms.
- * Throws a RangeError if that takes too many events.
+ * Plays a scenario and calls `onMoment` for every moment. It runs until the last command, the last expectation's
+ * deadline or `until` (in ms), whichever is latest. Throws a RangeError if that takes too many events.
  */
 export function playScenario(
   { run: data, view, from = 0 }: ScenarioDocument,
@@ -44,7 +44,7 @@ export function playScenario(
     ...commandTimes,
     ...expectations.map(expectationDeadline),
   );
-  // Observing the run can reveal that it differs.
+  // Replay up to the saved playback position, only to record any difference from the saved event count.
   runGeneratorToEnd(replay.findViewMoment(view));
   let last = run.at(id, 0);
   let statuses = initialExpectationStatuses(expectations, last);

@@ -83,7 +83,7 @@ export interface Lesson {
   /** Identifies progress and results even if the title changes; null if the file has none. */
   readonly name: string | null;
   readonly parts: readonly LessonPart[];
-  /** The position of the open run. */
+  /** The index in `parts` of the run currently shown. */
   readonly part: number;
   /** True for a test, which gives no feedback. */
   readonly test: boolean;
@@ -100,7 +100,7 @@ export interface LessonPart extends RunWithSavedView {
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
   readonly subject?: RunSubject;
-  /** The sender's note on the opening moment. */
+  /** A note from the person who shared the run, about the moment at which it opens. */
   readonly says?: string;
   /** Earliest opening time in ms. Everything before is played first. */
   readonly from?: number;
@@ -185,7 +185,10 @@ type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expec
 
 const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expect: expect ?? [] });
 
-/** A later run of a lesson: a scenario without its own name. The first run has the version already. */
+/**
+ * Creates a validator for a lesson's second and later runs. They have no name of their own, and inherit the first run's
+ * file version.
+ */
 const laterPartValidator =
   (fileVersion: number): Validator<LessonPart> =>
   (value, path, ctx) => {
@@ -235,7 +238,8 @@ export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): 
   const versionOf = (one: RunData) => ({
     raftarium: Math.max(subjectVersion, fileVersionOfRun(one)),
   });
-  // Built-in scenarios already define their start time. A run never opens before `from`.
+  // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
+  // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
   if (lesson === undefined) {
     return {

@@ -1,6 +1,8 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Repeats `CAPABILITY_NAMES`, whose module would bring their code into the page's first download. */
+/**
+ * A copy of `CAPABILITY_NAMES`. Importing the original would add the code of all capabilities to the initial bundle.
+ */
 const COMPARED_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',

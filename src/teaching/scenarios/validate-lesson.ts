@@ -23,7 +23,7 @@ export type LessonProblemKind =
   | 'not-in-all-languages'
   /** A warning: the button has the label of another command. */
   | 'other-action'
-  /** A warning: further actions of the author follow the button's. */
+  /** A warning: the step plays more of the author's recorded actions after the button's command. */
   | 'more-actions';
 
 /** A problem and its place. */
@@ -57,7 +57,10 @@ export function validateLesson(
   });
 }
 
-/** The numbers of steps whose question repeats an earlier number, or has answers with the same number. */
+/**
+ * Returns the indexes of steps with a duplicate ID: the question reuses an earlier question's ID, or two of its answers
+ * share an ID.
+ */
 function stepsWithSameId(lesson: Pick<Lesson, 'parts'>): ReadonlySet<number> {
   const repeated = listLessonQuestions(lesson).filter(({ id, answers }, i, questions) => {
     const repeatsAnswerId = new Set(answers.map((one) => one.id)).size < answers.length;

@@ -17,8 +17,8 @@ export interface MainEvents {
 }
 
 /**
- * A saved state for a prefix of the feed. It stores only the trailing run of mergeable events, since earlier items
- * never change.
+ * The main events for a prefix of the feed. Only the trailing items that can still be merged are stored (`run`, from
+ * index `runStart`), because earlier items never change.
  */
 interface Checkpoint {
   readonly feed: Feed;
@@ -62,7 +62,10 @@ export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): 
   return { feed, items: items ?? known.items, checkpoint };
 }
 
-/** Returns true if a client gives up at this position. Automatic requests are too frequent to list. */
+/**
+ * True if the fact at this feed position is a client's timeout. Automatic requests are excluded, because they are too
+ * frequent to list.
+ */
 function isGivenUp(feed: Feed, position: number): boolean {
   const { fact: end } = feed.at(position);
   if (end.kind !== 'client-answered' || !isClientTimeout(end)) return false;
@@ -78,7 +81,7 @@ function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkp
   return { feed, runStart, run: items.slice(runStart), previous };
 }
 
-/** The main events as they were at the last checkpoint that another feed continues. */
+/** Rewinds `known` to the last checkpoint whose feed is a prefix of `other`. */
 function atSharedCheckpoint(known: MainEvents, other: Feed): MainEvents {
   let { checkpoint } = known;
   while (checkpoint.previous !== null && !other.extends(checkpoint.feed))
@@ -95,7 +98,8 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   if (fact.kind !== 'append-accepted') return event;
   const { node, leader, term, from, stored } = fact;
   const to = from + stored - 1;
-  // A bug can store entries at other indexes than the leader's.
+  // Do not look up the commands if a bug was involved, because the follower's indexes may then differ from the
+  // leader's.
   const entries = fact.despite ? { from, to } : entriesOf(feed, position, leader, from, to, term);
   const runStartEvent = items[runStartOf(items) - 1]?.event ?? 0;
   const isCatchUp =
@@ -123,7 +127,10 @@ function hasKeptUp(feed: Feed, position: number, node: NodeId, since: number): b
   return false;
 }
 
-/** A range of a leader's entries, with the requests at its ends. By default, `term` is the leader's latest. */
+/**
+ * Returns the range `from` to `to` of a leader's entries, with the commands of the first and last entry if the feed has
+ * them. `term` defaults to the leader's latest term.
+ */
 function entriesOf(
   feed: Feed,
   position: number,
@@ -137,7 +144,7 @@ function entriesOf(
     const { fact } = feed.at(i);
     if (fact.kind === 'cluster-begun') break;
     if (!('node' in fact) || fact.node !== leader) continue;
-    // An entry that it stored before it won this term may have been replaced since.
+    // Stop at the leader's election, because entries that it stored earlier may have been replaced since.
     if (fact.kind === 'became-leader') break;
     if (fact.kind !== 'entry-stored' || fact.rule !== 'leaders-2') continue;
     if (term !== undefined && fact.term !== term) break;

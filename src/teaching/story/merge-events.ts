@@ -2,7 +2,10 @@ import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { StoryEntries, StoryEvent } from './story-items.js';
 
-/** Events of these kinds share a line once there are this many of them in one run. */
+/**
+ * For each mergeable kind of event, how many it takes to merge them into one row of the Story tab. They are counted
+ * within a "run": consecutive events of the kinds listed here.
+ */
 const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
   request: 5,
   store: 2,
@@ -24,7 +27,8 @@ export function addStoryEvent(items: StoryEvent[], added: StoryEvent): void {
 
 function runWith(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
   if (added.kind === 'store') return runWithStore(run, added);
-  // Two leaders count their commits separately, and a request to a deposed leader may never be committed.
+  // Merge commits and requests per server, because two leaders commit separately and a deposed leader may never commit
+  // its requests.
   const isPerServer = added.kind === 'commit' || added.kind === 'request';
   const similar = (added.kind === 'request' ? sinceLastCommit(run) : run).filter(
     ({ kind, nodes }) => kind === added.kind && (!isPerServer || nodes[0] === added.nodes[0]),
@@ -42,7 +46,8 @@ const sinceLastCommit = (run: readonly StoryEvent[]) =>
   run.slice(run.findLastIndex(({ kind }) => kind === 'commit') + 1);
 
 /**
- * Adds a store event. It merges with a line that has the same entries, or the same servers and the preceding entries.
+ * Adds an event in which a follower stores entries. It merges with an earlier Story row in two cases: other servers
+ * stored the same entries, or the same servers stored the entries just before.
  */
 function runWithStore(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
   if (run.some((item) => standsFor(item, added))) return run;
@@ -64,7 +69,10 @@ const haveSameLeader = (a: Fact, b: Fact) =>
   a.leader === b.leader &&
   a.term === b.term;
 
-/** True if a merged line of commits already covers this request or store event. */
+/**
+ * True if `commits` is a Story row that summarizes several commits, including the entries of the given request or store
+ * event. That event then needs no row of its own.
+ */
 function standsFor(commits: StoryEvent, { kind, fact, count, entries, appended }: StoryEvent) {
   if (commits.kind !== 'commit' || commits.count === 1 || commits.entries === undefined)
     return false;
@@ -108,8 +116,8 @@ function joinEntries(first: StoryEntries, last: StoryEntries): StoryEntries {
 type Appended = NonNullable<StoryEvent['appended']>;
 
 /**
- * Combines two counts of appended requests. Only the latest leader's count is kept, so lines with other requests stay
- * in the Story.
+ * Adds up two counts of requests that a leader has appended. If the leaders differ, only the later count is kept. The
+ * count is then incomplete, so `standsFor` does not remove the row of requests.
  */
 const joinAppended = (earlier: Appended | undefined, later: Appended): Appended =>
   earlier?.leader === later.leader
@@ -129,7 +137,7 @@ export function noteAppendedRequest(
   for (let i = items.length - 1; i >= runStart; i--) {
     const item = items[i];
     if (item?.fact.kind !== 'client-asked' || item.appended?.count === item.count) continue;
-    // A merged line only remembers its last command.
+    // Compare commands only for a single request, because a row of merged requests keeps only its last command.
     if (item.count === 1 && item.fact.command !== command) continue;
     const appended = joinAppended(item.appended, { leader, count: 1, lastIndex: index });
     items[i] = { ...item, appended };

@@ -12,10 +12,16 @@ import {
   type StoryStop,
 } from './story-items.js';
 
-/** A scenario whose stops or end are not written has no outline if it takes more events than this. */
+/**
+ * The maximum number of events to simulate when choosing stops automatically. A longer scenario gets no outline unless
+ * its author wrote the stops and the end.
+ */
 const MAX_EVENTS_SEARCHED = 5000;
 const MAX_CHOSEN_STOPS = 5;
-/** Without a later expectation, a scenario ends this many of the longest election timeouts after its last command. */
+/**
+ * By default, a scenario ends this many maximum election timeouts after its last command. An expectation with a later
+ * deadline than that command sets the end instead.
+ */
 const TIMEOUTS_AFTER_LAST_COMMAND = 2;
 
 /** Kinds of events to use as automatic stops, grouped by descending priority. */
@@ -49,7 +55,8 @@ function outlineOf(
   const { from = 0, subject } = scenario;
   const { stops: written, end, marks } = subject ?? {};
   const isFromLibrary = scenario !== saved;
-  // Written text is about the first branch, because a visitor's action always starts another.
+  // Use branch 0 if the author wrote the stops, because their text describes that branch. A visitor's action always
+  // starts a new branch.
   const isFirstBranch = isFromLibrary || (written ?? end) !== undefined;
   const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
   const script = isFromLibrary ? [] : actions;

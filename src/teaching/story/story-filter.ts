@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { FeedFilter } from '../explain/feed-filter.js';
 
-/** The lines that the Story shows. A server and a topic narrow `all`. */
+/** Selects the rows of the Story tab. `node` and `topic` apply when `scope` is `all`. */
 export interface StoryFilter extends FeedFilter {
   readonly scope: 'stops' | 'main' | 'all';
 }

@@ -9,10 +9,13 @@ import type { MarkSubject } from '../scenarios/mark-subject.js';
 /** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
 
-/** One event, or a run of similar events. A run has the time, number and fact of its last event. */
+/**
+ * A row of the Story tab for one event, or for several similar events merged together. A merged row has the time, event
+ * number and fact of its last event.
+ */
 export interface StoryEvent extends TimedFact {
   readonly kind: StoryEventKind;
-  /** The number of events in the run; 1 for a single event. */
+  /** The number of events merged into this row; 1 for a single event. */
   readonly count: number;
   readonly first: TimedFact;
   /** The servers that acted, in the order of their first event. */
@@ -48,7 +51,7 @@ export interface StoryStop {
   readonly title?: LocalizedText;
   readonly why?: LocalizedText;
   readonly about?: MarkSubject;
-  /** The main event that it stands for, if the scenario's author wrote no stops. */
+  /** The event that was chosen as this stop. It is set only if the scenario's author wrote no stops. */
   readonly event?: StoryEvent;
 }
 

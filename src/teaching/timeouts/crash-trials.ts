@@ -9,7 +9,10 @@ import { SCENARIO_LIMITS } from '../scenarios/expectation-validators.js';
 
 const TRIAL_COUNT = 100;
 
-/** Some settings never elect a leader, so each wait has limits. The three waits of a trial must fit in a scenario. */
+/**
+ * Limits on each wait in a trial, because some settings never elect a leader. A trial waits three times, and the total
+ * must stay within a scenario's time limit.
+ */
 const WAIT_LIMITS = { events: 1000, ms: SCENARIO_LIMITS.time / 4 } as const;
 
 /** A run in which the leader crashes. Times in ms. */
@@ -39,7 +42,7 @@ export const hasCrash = (trial: Trial): trial is CrashTrial => 'crashed' in tria
 export function* runCrashTrials(origin: Origin, count = TRIAL_COUNT): Generator<number, Trial[]> {
   const trials: Trial[] = [];
   for (let i = 0; i < count; i++) {
-    // The remainder keeps the sum a safe integer.
+    // Reduce the seed modulo 2³², so that adding `i` gives a safe integer.
     trials.push(runCrashTrial({ ...origin, seed: (origin.seed % 2 ** 32) + i }));
     yield i / count;
   }
@@ -47,7 +50,7 @@ export function* runCrashTrials(origin: Origin, count = TRIAL_COUNT): Generator<
 }
 
 function runCrashTrial(cluster: Origin): Trial {
-  // A head start for one server, because the first election is not what is measured.
+  // Make one server time out immediately, because only the election after the crash is measured.
   const agenda: TimedCommand[] = [
     ...(cluster.agenda ?? []),
     { at: 0, command: { do: 'time-out', node: cluster.members?.[0] ?? 'S1' } },
