@@ -38,7 +38,7 @@ export function toOwnSpelling(body: unknown): unknown {
   const own = withOwnNames(body);
   for (const field of ID_FIELDS) if (typeof own[field] === 'number') own[field] = `${own[field]}`;
   const { entries } = own;
-  // Go writes an empty slice as null.
+  // Treat null as an empty list, because Go serializes a nil slice as null.
   if (entries === null) own['entries'] = [];
   else if (Array.isArray(entries))
     own['entries'] = entries.map((entry: unknown) =>
@@ -55,7 +55,7 @@ const withOwnNames = (body: JsonObject): Record<string, unknown> =>
     ]),
   );
 
-/** Remembers how each peer writes its requests, so that it gets messages that it can read. */
+/** Remembers the JSON format of each peer's requests, so that our messages to that peer use the same format. */
 export class PeerDialects {
   readonly #dialects = new Map<NodeId, Dialect>();
 

@@ -47,8 +47,8 @@ export function kindOfRequest(
 }
 
 /**
- * Identifies the RPC by the user's options, then by the body's fields, and last by the route's name, because fields
- * with zero values may be omitted.
+ * Identifies the RPC in a request. It checks the user's route options first, and then the body's fields. It falls back
+ * to the route's name, because the body may omit fields with zero values.
  */
 function rpcOf(route: string, body: JsonObject, named: NamedRoutes): 'vote' | 'append' | null {
   const has = (names: readonly string[]) => names.some((name) => fieldOf(body, name) !== undefined);

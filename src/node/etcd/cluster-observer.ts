@@ -38,20 +38,25 @@ const LEADER_MESSAGE_TYPES: readonly EtcdMessage['type'][] = [
 ];
 
 /**
- * Infers the members' steps from the messages between them and from their disks. A member saves its term, its vote and
- * its entries before it sends anything that depends on them. Only a leader sends new entries while it saves them; such
- * a message is held back until the disk has them, so that causes come before effects.
+ * Infers the etcd members' Raft steps from the messages between them and from their disks.
+ *
+ * A member normally saves its term, vote and entries before it sends a message that depends on them. The exception is a
+ * leader, which sends new entries while it is still saving them. Such a message is held back until the entries are on
+ * disk, so that storing is reported before sending.
  */
 export class EtcdClusterObserver {
   readonly trackers = new Map<NodeId, EtcdMemberTracker>();
   readonly #founders: readonly NodeId[];
   readonly #calls = new EtcdReplyMatcher();
   #exchangeCount = 0;
-  /** For each member whose disk has changes that no message explains: since when, and its log at that time. */
+  /**
+   * Tracks the members whose disks have changes that no message explains. Each value holds the time when the change was
+   * noticed, and the member's tracked log at that time.
+   */
   readonly #unexplained = new Map<NodeId, { readonly since: number; readonly log: Log }>();
   /**
-   * Messages that should start an election, and subsequent pre-vote replies, by receiver. They are reported once the
-   * election has started.
+   * Maps a member to the messages that should make it start an election: a TimeoutNow, or the deciding pre-vote reply
+   * and any later replies. These messages are reported only once the election has started.
    */
   readonly #electionTriggers = new Map<NodeId, readonly PendingEtcdRpc[]>();
   /** For each member, the latest term in which it exited, or stepped down without seeing a higher term. */
@@ -72,7 +77,8 @@ export class EtcdClusterObserver {
     if (!sender.isActive) return false;
     const { disk } = sender;
     if (LEADER_MESSAGE_TYPES.includes(message.type)) {
-      // A late message of a former leader, whose entries may have been replaced since.
+      // Forward a former leader's late message without reporting it, because its entries may since have been replaced
+      // on disk.
       if (message.term < disk.term) return true;
       const last = Math.max(lastIndexOfEtcdMessage(message), message.commit);
       if (message.term > disk.term || last > disk.log.length) return false;
@@ -80,7 +86,8 @@ export class EtcdClusterObserver {
     }
     if (message.type === 'PreVote') this.#reportPreVote(sender, message);
     if (message.type === 'Vote') this.#reportElection(sender, message.term);
-    // A leader never grants a pre-vote, so it has stepped down, even if its log line has not been read yet.
+    // Record a step-down if the sender grants a pre-vote, which a leader never does. etcd's own output line about
+    // stepping down may not have been read yet.
     const grantsPreVote = message.type === 'PreVoteResp' && !message.reject;
     if (grantsPreVote && message.term > sender.node.currentTerm) this.onStepDown(sender);
     this.#reportRequest(sender, message, arrives);
@@ -138,8 +145,9 @@ export class EtcdClusterObserver {
   }
 
   /**
-   * Reports the last requests from a leader that has exited or was removed. etcd handles them, but its replies go into
-   * a closed stream and are never seen. Often, one of them commits the leader's own removal.
+   * Reports that a member handled the last requests from a leader that has exited or was removed. The member's replies
+   * go into a closed stream, so the proxy never sees them. These requests often announce that the leader's own removal
+   * is committed.
    */
   #reportUnrepliedRequests(tracker: EtcdMemberTracker): void {
     const { id, disk } = tracker;
@@ -152,8 +160,8 @@ export class EtcdClusterObserver {
       const isSaved = disk.term === term && logHasTermAt(disk.log, last, lastTerm);
       if (!isSaved && epochNowMs() < arrivedAt + EXPLANATION_TIMEOUT_MS) return;
       this.#calls.removeRequest(message);
-      // etcd ignores a sender whose removal it has applied, so for such a sender only new entries prove that the
-      // request was handled.
+      // A member ignores a sender once it has applied that sender's removal. So count a removed sender's request as
+      // handled only if it added new entries.
       const wasHandled = isMember(from, tracker) || !logHasTermAt(tracker.node.log, last, lastTerm);
       if (isSaved && wasHandled) reportHandledRequest(tracker, call, { term, reject: false }, null);
     }
@@ -199,8 +207,9 @@ export class EtcdClusterObserver {
   }
 
   /**
-   * Reports the election of a member that has voted for itself in `term`. The member may already be shown as a follower
-   * in that term, because replies are reported on arrival, and etcd can process two replies in the opposite order.
+   * Reports that a member started an election, given that it voted for itself in `term`. The page may already show the
+   * member as a follower in that term. This happens because we report replies in arrival order, while etcd can process
+   * two replies in the opposite order.
    */
   #reportElection(tracker: EtcdMemberTracker, term: number): void {
     const { node, id } = tracker;

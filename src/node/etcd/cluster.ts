@@ -131,7 +131,8 @@ export class EtcdCluster implements EtcdClusterContext {
   }
 
   #poll(): void {
-    // A new member asks any other for the list of members, and exits if it is not on it.
+    // Start a new member only once all running members know of it. At startup, it fetches the member list from any
+    // peer, and exits if it is not listed.
     for (const member of this.#joining) {
       const { id } = member.tracker;
       const knowsNewMember = ({ tracker: { isActive, node } }: EtcdMember) =>

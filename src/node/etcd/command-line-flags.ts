@@ -36,7 +36,7 @@ export function etcdCommandLineFlags(
     'initial-cluster-state': isFounder ? 'new' : 'existing',
     'heartbeat-interval': timing.heartbeatInterval,
     'election-timeout': timing.electionTimeout,
-    // Pre-vote is on by default only since etcd 3.5.
+    // Enable pre-vote explicitly, because it is off by default before etcd 3.5.
     'pre-vote': true,
     ...(snapshotCount !== null && { 'snapshot-count': snapshotCount }),
     // Keep all WAL files, because we derive a snapshot's content from the entries that it replaces.

@@ -31,7 +31,10 @@ export interface EtcdLogComparison {
   readonly logs: readonly SavedLog[];
   /** True if all directories belong to the same cluster. */
   readonly isOneCluster: boolean;
-  /** True for a difference that no leader can repair: within one term, or between two committed entries. */
+  /**
+   * True if the logs differ in a way that no leader can repair: the conflicting entries have the same term, or both are
+   * committed.
+   */
   readonly isBroken: boolean;
   /** The first index at which the logs differ, with their entries there, or null if all logs agree. */
   readonly differs: { readonly index: number; readonly entries: readonly SavedEntry[] } | null;
@@ -105,7 +108,8 @@ function firstDifference(a: EtcdDataDirectoryContents, b: EtcdDataDirectoryConte
   const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
   if (entry === undefined) return null;
   const { index, term } = entry;
-  // A member that was cut off can still hold an old entry where the others have committed a new one.
+  // Different terms are an error only if both members have committed the index. A member that was cut off can still
+  // hold an old, uncommitted entry there.
   return { index, isBroken: term === b.at(index)?.term || index <= Math.min(a.commit, b.commit) };
 }
 

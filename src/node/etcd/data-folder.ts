@@ -88,7 +88,7 @@ const assignedUrls = new Set<string>();
 
 /** Returns local URLs with random free ports, below the range that our own nodes use. */
 export async function findFreeAddresses(count: number): Promise<readonly string[]> {
-  // `fetch` refuses port 10080.
+  // Start above port 10080, which `fetch` refuses to connect to.
   const endpoints = consecutiveEndpoints(randomInt(10_100, 14_990), count);
   const urls = endpoints.map(({ url }) => url);
   if (!(await areEndpointsFree(endpoints)) || urls.some((url) => assignedUrls.has(url)))

@@ -84,12 +84,13 @@ export const lastRecordedVersion = (entries: readonly Entry[]): string | undefin
 
 function describePut(request: ProtobufFields): string {
   const [key, value] = [toWord(request.bytes(1)), toWord(request.bytes(2)) || '""'];
-  // `ignore_value`: only the key's lease can change.
+  // With `ignore_value` (field 5), the put keeps the value and can change only the key's lease.
   if (request.number(5) !== 0) return `SET ${truncateStart(key, MAX_KEY_LENGTH)} to its old value`;
   const isShort = `SET ${key}=${value}`.length <= MAX_KV_COMMAND_LENGTH;
   const shownKey = isShort ? key : truncateStart(key, MAX_KEY_LENGTH);
   const room = MAX_KV_COMMAND_LENGTH - `SET ${shownKey}=`.length;
-  // With `lease` or `ignore_lease`, the put fails when it is applied if the lease or the key is missing.
+  // Label a put that has `lease` or `ignore_lease` set. Such a put fails when applied if the lease or the key is
+  // missing.
   const hasLease = request.number(3) !== 0 || request.number(6) !== 0;
   return `SET ${shownKey} = ${truncateStart(value, room)}${hasLease ? ' with lease' : ''}`;
 }

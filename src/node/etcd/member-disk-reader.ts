@@ -88,8 +88,9 @@ export class EtcdMemberDiskReader {
   }
 
   /**
-   * Recovers the entries that the snapshot covers from any member's log that has its last entry, which Log Matching
-   * (§5.3) allows. Returns false if no log has that entry.
+   * Recovers the entries that this member's snapshot replaced. They are copied from any log that contains the
+   * snapshot's last entry, because by Log Matching (§5.3) all earlier entries are the same. Returns false if no
+   * member's log contains that entry.
    */
   #restoreSnapshot(): boolean {
     const { index, term } = this.#snapshot;

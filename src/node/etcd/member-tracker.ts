@@ -196,7 +196,8 @@ export class EtcdMemberTracker {
     const { id, disk } = this;
     const { term: currentTerm, vote: votedFor, start } = disk;
     const log = Log.of(disk.entries(start + 1), start === 0 ? null : disk.snapshotAt(start));
-    // The commit index on disk often lags, but entries committed before a crash stay committed.
+    // Keep the tracked commitIndex if it is higher. The value on disk often lags, and committed entries stay committed
+    // after a crash.
     const commitIndex = Math.min(Math.max(disk.commit, start, this.#node.commitIndex), log.length);
     const members = disk.log.truncate(commitIndex).configured?.configuration ?? EMPTY_CONFIGURATION;
     const empty = createEmptyNode(id, [], members);

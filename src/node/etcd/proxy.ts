@@ -63,7 +63,7 @@ export class EtcdPeerProxy {
   async open(member: NodeId, announced: string, own: string): Promise<boolean> {
     const port = portOf(announced);
     if (!port) return false;
-    // A new member can have the address of one that was removed.
+    // Reuse an existing listener, because a new member can have the address of a removed member.
     const isOpen = this.#targets.has(port) || (await this.#listen(port));
     if (!isOpen) return false;
     this.#targets.set(port, [member, portOf(own)]);
@@ -91,7 +91,10 @@ export class EtcdPeerProxy {
     for (const server of this.#servers) server.close().closeAllConnections();
   }
 
-  /** Ends the streams of repaired links that have lost a message. They cannot be continued, so etcd opens new ones. */
+  /**
+   * Closes each stream that lost a message while its link was cut, once the link is healed. Such a stream cannot
+   * continue, so etcd must open a new one.
+   */
   heal(): void {
     for (const { from, to, connection, end } of this.#streams) {
       if (connection.hasLostMessage && !this.#hooks.isCut(from, to)) end();

@@ -20,7 +20,10 @@ export interface PendingEtcdRpc {
 /** Time in ms after which a request without a reply is forgotten. */
 const MAX_CALL_AGE_MS = 10_000;
 
-/** If several requests match a reply, those that arrived at least this many ms before the latest are ruled out. */
+/**
+ * The window in ms for matching a reply when several requests fit. A request is ruled out if it arrived at least this
+ * long before the latest fitting request.
+ */
 const BATCH_WINDOW_MS = 50;
 
 /**

@@ -14,7 +14,7 @@ import { reportAppliedEntries, reportLostElection } from './report-local-steps.j
 
 /**
  * Reports that a member handled a request and replied with `message`. `arrives` is the reply's arrival time. If several
- * requests share one reply, it is given only for the last.
+ * requests share one reply, `arrives` is null for all but the last request.
  */
 export function reportHandledRequest(
   tracker: EtcdMemberTracker,
@@ -24,11 +24,13 @@ export function reportHandledRequest(
 ): void {
   const { exchange, request } = call;
   const reply = toRaftReply(request, message, tracker.node.currentTerm);
-  // Replies travel in their own stream, so one can be seen after the member has entered a later term.
+  // Skip a reply from an earlier term. Replies travel in a separate stream, so the proxy can see a reply after the
+  // member has entered a later term.
   if (reply.term < tracker.node.currentTerm) return;
   const isConsistent = () =>
     !isSuccessOrVoteGranted(reply) || matchesLog(tracker.node.log, request);
-  // Skip a request that must have been rejected, since only the reply to a later request was seen.
+  // Skip a request that does not match the member's log and has no reply of its own. The member must have rejected it,
+  // and the success that we saw belongs to a later request.
   if (arrives === null && !isConsistent()) return;
   const requestTerm = request.path === '/pre_vote' ? 0 : request.body.term;
   if (!isConsistent() || reply.term > Math.max(requestTerm, tracker.node.currentTerm))
@@ -86,7 +88,7 @@ export function reportReceivedReply(
   const { exchange, to: peer, request, reply } = call;
   if (reply === null) return;
   const input = { kind: 'reply', exchange, from: peer, status: 200, body: reply } as const;
-  // A removed server's copies no longer count.
+  // Ignore a removed server's reply unless it has a higher term, because that server's copies no longer count.
   const { node } = tracker;
   const counts = followersOf(node).includes(peer) || reply.term > node.currentTerm;
   tracker.recordStep(

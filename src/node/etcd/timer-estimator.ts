@@ -44,8 +44,9 @@ export class EtcdTimerEstimator {
   }
 
   /**
-   * Returns whether a fact fits the observed timing, which it does not if it needs a longer silence than was seen.
-   * Replies travel in their own stream, so on a busy machine they can be seen before a pre-vote that really came first.
+   * Returns false for a pre-vote that was started or granted too soon, according to the estimated election timer. This
+   * can appear to happen on a busy machine: replies travel in a separate stream, so they can be seen before a pre-vote
+   * that really came first.
    */
   isPlausible(fact: RaftFact, { leaderHeardAt }: RaftNode, at: number): boolean {
     const shortest = this.timing.electionTimeout - this.timing.heartbeatInterval;
@@ -66,7 +67,8 @@ export class EtcdTimerEstimator {
     const node = mutableCopyOfNode(source);
     node.electionTimer = node.leadership === null && canLead(node) ? electionTimer : null;
     node.leadership &&= { ...node.leadership, heartbeatTimer };
-    // An etcd candidate never repeats its requests, but starts a new election instead.
+    // Use the election timer as the retry timer, because an etcd candidate starts a new election instead of repeating
+    // its requests.
     node.candidacy &&= { ...node.candidacy, retryTimer: electionTimer };
     return node;
   }

@@ -48,7 +48,7 @@ export function toRaftReply(
   currentTerm: number,
 ): RaftReply {
   if (path === '/request_vote') return { term, voteGranted: !reject };
-  // etcd grants a pre-vote with the term that was asked for.
+  // Use the voter's own term for a granted pre-vote, because etcd's reply echoes the requested term instead.
   if (path === '/pre_vote') return { term: reject ? term : currentTerm, voteGranted: !reject };
   if (path !== '/append_entries') return { term };
   const success = !reject && term === body.term;

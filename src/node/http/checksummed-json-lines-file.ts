@@ -18,8 +18,9 @@ import { fsyncFolder, fsyncPath, writeAndSyncFile } from './durable-files.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /**
- * A file of JSON records, one per line, each after its checksum. Every record is synced before the next is written, so a
- * crash can only tear the last one, on which nothing has relied yet.
+ * A file with one JSON record per line, each prefixed with its checksum. Every record is synced before the next is
+ * written, so a crash can leave only the last record incomplete. Dropping that record is safe, because the node has not
+ * acted on it yet.
  */
 export class ChecksummedJsonLinesFile {
   readonly path: string;
@@ -65,7 +66,7 @@ export class ChecksummedJsonLinesFile {
       truncateSync(this.path, statSync(this.path).size - torn.length);
       warn(httpNodeTexts.disk.torn(this.path, torn.length, copy));
     }
-    // The previous process may have been killed between a write and its sync.
+    // Sync the file now, because the previous process may have been killed between a write and its sync.
     fsyncPath(this.path, 'r+');
     fsyncFolder(dirname(this.path));
     this.#open();
@@ -117,13 +118,13 @@ const formatRecordLine = (json: string): string =>
   `${crc32(json).toString(16).padStart(CHECKSUM_DIGITS, '0')} ${json}\n`;
 
 /**
- * Returns true if a line starts with a complete record and continues past the position of its line break. A single
- * interrupted write cannot cause that.
+ * Returns true if a line starts with a complete record, but has further data after the position where its line break
+ * should be. That means corruption, because a single interrupted write cannot cause it.
  */
 function continuesAfterRecord(line: string): boolean {
   const expected = Number.parseInt(line.slice(0, CHECKSUM_DIGITS), 16);
   let checksum = 0;
-  // A record ends with a brace.
+  // Test the checksum at each closing brace, because a record can end only there.
   for (const part of line.slice(CHECKSUM_DIGITS + 1, -2).split(/(?<=\})/)) {
     checksum = crc32(part, checksum);
     if (part.endsWith('}') && checksum === expected) return true;

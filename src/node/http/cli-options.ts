@@ -178,7 +178,8 @@ function parsePeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
 
 /**
  * Throws if a peer's host name does not resolve, which is probably a typo. Also throws if this node listens only on
- * loopback but has a remote peer: it would start endless elections and keep the cluster from having a leader.
+ * loopback but has a remote peer. The node could then receive no heartbeats from that peer, and its endless elections
+ * would keep the cluster from having a leader.
  */
 async function checkPeersReachable(
   peers: ReadonlyMap<NodeId, URL>,

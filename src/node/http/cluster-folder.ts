@@ -41,9 +41,9 @@ export function createClusterFolder(folder: string | null): string {
 }
 
 /**
- * Throws if all members now use other ports than those stored in a node's log. After a membership change, nodes call
- * the stored addresses, where another cluster may listen. Individual differences are allowed, because `POST /members`
- * can move a member.
+ * Throws if every member's port differs from the port stored in a node's log. After a membership change, nodes call the
+ * stored addresses, where another cluster may now listen. It is fine for only some ports to differ, because `POST
+ * /members` can move a member.
  */
 export function checkStoredPorts(folder: string, endpoints: readonly NodeEndpoint[]): void {
   for (const owner of endpoints) {

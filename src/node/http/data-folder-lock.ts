@@ -9,8 +9,9 @@ const MAX_ATTEMPTS = 40;
 const MAX_RETRY_DELAY_MS = 50;
 
 /**
- * Locks a folder for the process that listens at `address`, and returns a function that releases it. A killed process
- * leaves its lock behind. The lock is stale if its PID is unused, or if this process now has its address.
+ * Locks a folder for the process that listens at `address`, and returns a function that releases the lock. A killed
+ * process leaves its lock file behind. That file is ignored if the PID in it is not running, or if the address in it is
+ * `address`.
  */
 export function lockDataFolder(folder: string, address: string): () => void {
   const file = join(folder, 'lock');
@@ -28,9 +29,9 @@ export function lockDataFolder(folder: string, address: string): () => void {
 }
 
 /**
- * Runs `action` while no other process does so for this folder. File systems have no compare-and-swap, so each process
- * creates a claim file and then looks for other claims. Of two processes, at least one sees the other, withdraws, and
- * retries after a random delay.
+ * Runs `action` with exclusive access to this folder. File systems have no compare-and-swap, so each process creates a
+ * claim file and then looks for other claims. If two processes race, at least one sees the other's claim. That process
+ * deletes its own claim, and retries after a random delay.
  */
 function runExclusively(folder: string, action: () => void): void {
   const ownClaim = join(folder, `claim-${process.pid}-${randomUUID()}`);

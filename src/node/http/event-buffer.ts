@@ -4,7 +4,10 @@ import type { ReplicatedState } from '../../core/server/state-machine-state.js';
 /** The upper limit for the buffer's capacity. Events are kept for readers that reconnect. */
 const MAX_EVENTS = 1000;
 
-/** Limit for the keys in all kept events together, because each event is sent with the whole state machine. */
+/**
+ * The limit for the number of state machine keys, summed over all buffered events. It is needed because each event
+ * includes the whole state machine.
+ */
 const MAX_TOTAL_KEYS = 500_000;
 
 /** The latest events of a process in order, and readers that wait for the next one. */

@@ -266,7 +266,7 @@ export class NodeDriver implements NodeRoutesBackend {
     try {
       this.#services.disk?.save(this.#server, this.clusterId);
     } catch (error) {
-      // After a failed sync, the disk's contents are unknown, so trying again would be unsafe.
+      // Stop the node instead of retrying, because the disk's contents are unknown after a failed sync.
       this.stop();
       this.#services.onDiskFailure(error);
       return;
@@ -298,8 +298,8 @@ export class NodeDriver implements NodeRoutesBackend {
   // Calls to peers
 
   /**
-   * Sends an RPC and handles its result. The RPC is reported with the step that caused it, or with the latest step if
-   * that step was already flushed.
+   * Sends an RPC and handles its result. In the event stream, the RPC is listed under the step that caused it. If that
+   * step was already published, the RPC is listed under the latest step instead.
    */
   async #send(
     message: OutgoingRpc,

@@ -106,7 +106,7 @@ export class PeerClient {
       this.#warnIfIncompatible(to, path, result);
       return result;
     }
-    // Nothing passes a cut link, and the caller only notices after a timeout.
+    // Simulate a cut link by waiting until the deadline, because a real caller would notice only through a timeout.
     await delay(Math.max(0, deadline - epochNowMs()));
     return { failure: 'timed-out' };
   }

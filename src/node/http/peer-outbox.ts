@@ -10,8 +10,8 @@ export interface OutgoingRpc {
 const MAX_IN_FLIGHT = 4;
 
 /**
- * RPCs for one peer, which wait while too many are in flight. An RPC replaces a waiting one of the same kind, which
- * Raft treats as a lost message (§5.1). Many reads thus share one heartbeat (D§6.4).
+ * Queues the RPCs for one peer while too many are in flight. A new RPC replaces a queued RPC of the same kind. This is
+ * safe because Raft tolerates lost messages (§5.1), and it lets many reads share one heartbeat (D§6.4).
  */
 export class PeerOutbox {
   #queue: OutgoingRpc[] = [];

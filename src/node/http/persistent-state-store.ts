@@ -139,7 +139,7 @@ function checkIdentity(
 ): void {
   if (found.id !== expected.id)
     throw new UsageError(httpNodeTexts.disk.belongsToOtherNode(path, found.id, expected.id));
-  // Once the log has a configuration, `--peers` no longer defines the members.
+  // Skip the check of `--peers` once the log has a configuration, because the log then defines the members.
   if (log.configured !== null || found.peers === null) return;
   if (found.peers.join() !== expected.peers?.join())
     throw new UsageError(httpNodeTexts.disk.otherPeers(path, found.peers));

@@ -70,7 +70,8 @@ export function createNodeRoutes(
   const route = (method: 'GET' | 'POST', path: string, handler: Handler) => {
     const rejectMethod: Handler = (c) =>
       c.json({ error: httpNodeTexts.methodNotAllowed(method) }, 405, { Allow: method });
-    // Hono would treat HEAD as GET, and start an endless event stream that is never read.
+    // Require the exact method, because Hono would treat HEAD as GET and start an endless event stream that is never
+    // read.
     app.on(method, path, (c) => (c.req.method === method ? handler(c) : rejectMethod(c)));
     app.all(path, rejectMethod);
   };

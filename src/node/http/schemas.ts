@@ -54,8 +54,8 @@ const inAnySpelling = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<
   v.pipe(v.unknown(), v.transform(toOwnSpelling), schema);
 
 /**
- * The schema of an AppendEntries reply. If the reply lacks `matchIndex`, as in Figure 2, it is derived from the
- * request. Any hints are then dropped, because they may have another meaning.
+ * The schema of an AppendEntries reply. A plain Figure 2 reply has no `matchIndex`, so that value is derived from the
+ * request. Extra fields of such a reply are dropped, because they may mean something else in another implementation.
  */
 const appendReplySchema = ({ prevLogIndex, entries }: AppendEntries) =>
   v.lazy((body) =>
@@ -259,7 +259,7 @@ export function parseJsonBody<T>(
   } catch {
     return { ok: false, error: httpNodeTexts.notJson };
   }
-  // The schemas would accept a list as an object.
+  // Reject arrays here, because the schemas would accept an array as an object.
   if (!isJsonObject(value)) {
     return { ok: false, error: httpNodeTexts.invalidField('', httpNodeTexts.object, false) };
   }

@@ -14,7 +14,8 @@ interface EventSink {
 
 /**
  * Streams every event after sequence number `after` to a reader. Nothing is queued for a slow reader: if its next event
- * has left the buffer, it gets the full state instead. So does a reader that gives a different `boot` or no position.
+ * has left the buffer, it gets the full state instead. The full state is also sent if `after` is missing, or if `boot`
+ * names a different run of the process.
  */
 export async function streamNodeEvents(
   publisher: EventPublisher,

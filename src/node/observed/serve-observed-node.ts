@@ -4,7 +4,10 @@ import { serveNodeRoutes } from '../http/start-node.js';
 
 const FAULTS = ['pause', 'resume', 'cut', 'heal', 'stop', 'start'] as const;
 
-/** Serves another program's node to pages from these origins. The server outlives the node, so they can restart it. */
+/**
+ * Serves another program's node over HTTP to pages from `origins`. The HTTP server keeps running after the node stops,
+ * so that a page can restart the node.
+ */
 export function serveObservedNode(
   server: Server,
   node: NodeRoutesBackend,

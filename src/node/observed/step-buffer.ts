@@ -18,7 +18,10 @@ export interface UnpublishedMemberStep extends Omit<UnflushedStep, 'after'> {
 /** Messages that leave within this many ms after a step belong to it. */
 const STEP_WINDOW_MS = 30;
 
-/** Holds a member's steps until their messages have left, then publishes them. */
+/**
+ * Buffers a member's steps briefly, so that the messages they send can be attached to them. It then publishes the steps
+ * as events.
+ */
 export class MemberStepBuffer {
   readonly eventBuffer = new NodeEventBuffer();
   readonly #boot: string;
@@ -35,7 +38,8 @@ export class MemberStepBuffer {
   begin(step: Omit<UnpublishedMemberStep, 'sends' | 'answers' | 'after'>): UnpublishedMemberStep {
     const open = { ...step, sends: [], answers: [], after: null };
     this.#open.push(open);
-    // After a stall, timers fire before pending messages are read. `setImmediate` delays the flush until they are.
+    // Use `setImmediate` so that pending messages are read before the flush. After a stall, Node.js runs expired timers
+    // before it reads sockets.
     setTimeout(() => setImmediate(() => this.#flushUpTo(open)), STEP_WINDOW_MS);
     return open;
   }
@@ -44,7 +48,7 @@ export class MemberStepBuffer {
     return this.#open.at(-1);
   }
 
-  /** The latest open step that matches. */
+  /** Returns the latest unpublished step that satisfies `matches`. */
   find(matches: (step: UnpublishedMemberStep) => boolean): UnpublishedMemberStep | undefined {
     return this.#open.findLast(matches);
   }

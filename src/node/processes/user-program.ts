@@ -53,7 +53,10 @@ const ERROR_LINE = /\bpanic(?:ked)?[: ]|(?:Error|Exception)[: ]/;
 const SHOWN_OUTPUT_LINES = 16;
 const SHOWN_LINE_CHARS = 200;
 const POLL_MS = 10;
-/** The longest wait for the output and the port to close, which a process that has left the group can hold open. */
+/**
+ * The longest wait for the program's output pipes and port to close. A child that has left the process group can keep
+ * them open indefinitely.
+ */
 const CLOSE_TIMEOUT_MS = 2000;
 
 /** One process of the user's program. Create another to restart it. */
@@ -187,13 +190,13 @@ function explainSpawnError(program: string, code: string | undefined): string {
 }
 
 function environmentWith(values: ReadonlyMap<string, string>): NodeJS.ProcessEnv {
-  // HTTP libraries would send even requests for loopback to the proxy in HTTP_PROXY.
+  // Add loopback to NO_PROXY, because HTTP libraries would otherwise send local requests to the proxy in HTTP_PROXY.
   const noProxy = [process.env['no_proxy'] ?? process.env['NO_PROXY'] ?? [], '127.0.0.1'].flat();
   return {
     ...process.env,
     no_proxy: noProxy.join(),
     NO_PROXY: noProxy.join(),
-    // Python holds back output that goes to a pipe.
+    // Turn off Python's buffering, which would delay output that goes to a pipe.
     PYTHONUNBUFFERED: '1',
     ...Object.fromEntries(
       Array.from(values, ([name, value]) => [`RAFT_${name.toUpperCase()}`, value]),
@@ -226,8 +229,9 @@ export interface ReservedAddress {
 }
 
 /**
- * Finds a free port for a user's program. The program must open the port itself, so a second port serves as a lock:
- * other runs of Raftarium leave the first alone until `release`, also while the program starts or restarts.
+ * Finds and reserves a free port for a user's program. The program must open that port itself, so we listen on `port +
+ * PORT_COUNT` as a lock. Other Raftarium processes then avoid the port until `release` is called, even while the
+ * program starts or restarts.
  */
 export async function reserveAddress(): Promise<ReservedAddress> {
   for (let attempt = 0; attempt < MAX_PORT_ATTEMPTS; attempt++) {

@@ -1,9 +1,9 @@
 import { MAX_TERM } from '../../core/raft/term-and-role-changes.js';
 
 /**
- * The highest term that a cluster can have reached: elections take longer than a ms, so no term exceeds the ms since
- * 1970. The limit must keep growing: if it were fixed, a message with that term would leave no term for the next
- * election.
+ * Returns the highest term that a cluster can have reached, which is the number of ms since 1970, because an election
+ * takes longer than 1 ms. The limit must keep growing. With a fixed limit, one message with the highest term would
+ * leave no term for the next election.
  */
 export function maxPlausibleTerm(): number {
   return Math.min(Date.now(), MAX_TERM);

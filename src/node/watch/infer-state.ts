@@ -11,9 +11,9 @@ import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { replayMemberStep, type ObservedMemberStep } from '../observed/replay-member-step.js';
 
 /*
- * Infers a node's state from its messages. Its term, its role and a leader's commitIndex change only when one of its
- * own messages shows the change. A follower that accepts entries is assumed to handle them as Figure 2 says. Messages
- * overtake each other on their way to the proxy, so one from an earlier term changes nothing.
+ * Infers a node's state from its messages. The inferred term, role and leader's commitIndex change only when the node
+ * sends a message that shows the change. A follower that accepts entries is assumed to handle them as Figure 2 says.
+ * Messages can reach the proxy out of order, so a message from an earlier term is ignored.
  */
 
 export interface Inference {
@@ -53,7 +53,7 @@ function afterRequestingVote(
   { term, lastLogIndex, lastLogTerm }: RequestVote,
   knownLogs: readonly Log[],
 ): Inference {
-  // One of its replies may have shown the new term first.
+  // The election can be new even if the term is not, because an earlier reply from the node may have revealed the term.
   const knowsOnlyTerm = node.votedFor === null && node.leaderId === null;
   const isNewElection = term > node.currentTerm || knowsOnlyTerm;
   if (!isNewElection) return { node, facts: [] };
@@ -107,7 +107,7 @@ export function afterReplying(
     ...(isNewTerm && ({ role: 'follower', votedFor: null } as const)),
     ...(hasVoted && { votedFor: peer }),
   };
-  // The request cannot have caused a term above its own.
+  // If the reply's term is higher than the request's, the request did not cause it, so record a plain state change.
   if (isNewTerm && term > request.body.term)
     return replay({ ...node, leaderId: null }, { event: 'other', state, facts: [] });
   const log =

@@ -140,8 +140,8 @@ export class InferredNodeTracker implements EventPublisher {
   }
 
   /**
-   * Records that the node's process has exited. If `isDurable` is wrong, its messages correct the inferred state after
-   * a restart.
+   * Records that the node's process has exited. `isDurable` says whether to keep its term, vote and log. If that
+   * setting is wrong, the node's messages correct the inferred state after a restart.
    */
   recordExit(wasKilled: boolean, isDurable: boolean): void {
     this.#logBeforeCrash = this.#node.log;
@@ -159,7 +159,8 @@ export class InferredNodeTracker implements EventPublisher {
     faults: Partial<ActiveFaults> = {},
   ): UnpublishedMemberStep {
     this.#steps.finish();
-    // An inferred entry can change without its term. Comparing with an empty log makes the event contain all entries.
+    // If the log was rewritten, compare it with an empty log so that the event contains all entries. The usual
+    // comparison by term would miss an inferred entry whose command changed.
     const before = node.log.extends(this.#node.log)
       ? this.#node
       : { ...this.#node, log: Log.empty };
@@ -170,7 +171,10 @@ export class InferredNodeTracker implements EventPublisher {
   }
 }
 
-/** True if a step is not over, and has sent this kind of request only to other peers. */
+/**
+ * Returns true if a request can be added to a step. The step must be unfinished, must have sent the same kind of
+ * request, and must have sent nothing to this peer yet.
+ */
 function canJoin(
   { after, sends }: UnpublishedMemberStep,
   { to, path }: NodeStepEventRequest,

@@ -47,7 +47,8 @@ export class RpcObserver {
     { method, route, text }: ProxiedCall,
   ): CallListener | null {
     const kind = kindOfRequest(method, route, text, this.#routes);
-    // After the first RequestVote, an unknown call is most likely a forwarded client request.
+    // Warn about an unknown call only before the first RequestVote. After that, it is most likely a forwarded client
+    // request.
     const mayBeRpc = kind === 'unknown' && this.#dialect === null;
     if (mayBeRpc && !this.#hasSeenUnknownCall) {
       this.#hasSeenUnknownCall = true;

@@ -6,7 +6,10 @@ import { isIntegerText } from '../../core/kv/command.js';
 import { keyReadBy } from './leader-log.js';
 import { recentFacts } from './recent-facts.js';
 
-/** A committed write whose client has the wrong idea of it: it was never confirmed, or was executed more than once. */
+/**
+ * A committed write whose result differs from what its client believes. Either the client got no confirmation, or the
+ * write was executed more than once.
+ */
 export type ClientDisagreement = { readonly command: string; readonly index: number } & (
   | { readonly kind: 'unconfirmed' }
   | {
@@ -92,7 +95,10 @@ function recentAttempts({ clientFacts, world }: Moment): readonly WriteAttempt[]
   return attempts;
 }
 
-/** Finds the failed attempt that a request repeats. It must have failed recently, or be the latest write. */
+/**
+ * Finds the failed attempt that a request is a retry of. That attempt must have failed recently, or be the latest
+ * write.
+ */
 function findRetried(
   attempts: readonly WriteAttempt[],
   { command, client }: FactOfKind<'client-asked'>,
@@ -105,7 +111,10 @@ function findRetried(
   return same === attempts.at(-1) || at - same.end.at <= RETRY_WINDOW_MS ? same : undefined;
 }
 
-/** Assigns each committed entry to the latest attempt that had sent its command before it was appended. */
+/**
+ * Sets `committedIndex` on the attempts that were committed. Each committed entry is matched to the latest earlier
+ * attempt with the same command.
+ */
 function addCommittedIndexes(moment: Moment, attempts: readonly WriteAttempt[]): void {
   for (const { fact, event, isAutomatic } of recentFacts(moment, (attempts[0]?.event ?? 1) - 1)) {
     if (fact.kind !== 'entry-stored' || isAutomatic) continue;

@@ -113,7 +113,10 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
   return hasFailed ? { kind: 'term-not-won', term } : null;
 }
 
-/** Returns true if a term has no winner, but no split vote either, which would have had its own headline. */
+/**
+ * Returns true if a term ended with no winner and no split vote. Split votes are excluded because they get their own
+ * headline.
+ */
 function hasFailedUnnoticed({ votes, world, safety }: Moment, term: number): boolean {
   const previous = votes.length > 1 ? votes.at(votes.length - 1) : null;
   const { length: nodes } = world.servers;

@@ -45,10 +45,11 @@ export interface EpisodeReport {
   readonly episode: Episode;
   readonly action: LatestAction | null;
   /**
-   * The latest side effect that the headline's title does not mention, preceded by the commit that caused it, if any.
+   * The side effects for the headline's second line. This is the latest effect that the title does not already mention.
+   * If a commit caused that effect, the commit is listed first.
    */
   readonly sideEffects: readonly SideEffect[];
-  /** The leader whose no-op has ended the episode. */
+  /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
   readonly noOpCommitter: NodeId | null;
   readonly settingsCause: SettingsCause | null;
   readonly electionCause: ElectionCause | null;
@@ -67,7 +68,8 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
   const episode: Episode =
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
   const action = findLatestAction(earlier === null ? moment : before);
-  // Random faults come too quickly to clear the headline's second line for each, so earlier side effects are kept.
+  // Keep earlier side effects after a random fault. Such faults are too frequent to clear the headline's second line
+  // each time.
   const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
   const effects = findSideEffects(before, since);
   // `searching` is the only effect described in the present tense, so drop it once its node no longer leads.
@@ -89,7 +91,7 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
   };
 }
 
-/** Finds a disagreement about an entry that was committed since the last action or election. */
+/** Finds an unconfirmed or repeated client write among the entries committed since the last action or election. */
 export function findLatestDisagreement(moment: Moment): ClientDisagreement | null {
   const start = findLastFact(
     moment,
@@ -100,8 +102,8 @@ export function findLatestDisagreement(moment: Moment): ClientDisagreement | nul
 }
 
 /**
- * Maps a side effect to the earlier effects that take priority over it. Otherwise a log repair or a client's timeout
- * would replace them before the user has read them.
+ * Maps a side effect to the earlier effects that stay in the headline instead of it. Without this priority, a log
+ * repair or a client's timeout would replace their text before the user has read it.
  */
 const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
   searching: ['deleted', 'caught-up', 'older-writes'],
@@ -128,7 +130,8 @@ function findUnstatedEffects(
     if (found !== null && !(found.kind in YIELDS_TO)) break;
     if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
   }
-  // The reason for a lost election matters more than a repair.
+  // After a lost election, omit low-priority effects such as a log repair, so that the headline can say why it was
+  // lost.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
   return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found];
 }
@@ -153,8 +156,8 @@ export const subjectOf = (
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**
- * Returns the open question for the headline, if any. A blocked request or a lost election suppresses it, because that
- * result must be shown at once.
+ * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a blocked
+ * request or a lost election, because that result must be shown at once.
  */
 function shownOpening(moment: Moment): Opening | null {
   const isAnswered =

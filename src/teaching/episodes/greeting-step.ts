@@ -20,8 +20,8 @@ export type GreetingStep =
       readonly crashed: NodeId;
       readonly leader: NodeId;
       /**
-       * The action to suggest next. It is `send` if the new leader knows of no commit, because only another write then
-       * shows that the cluster works.
+       * The action to suggest to the user next. It is `send` if the new leader's commitIndex is 0, because only another
+       * write can then show that the cluster works.
        */
       readonly next: 'restart' | 'send';
     };

@@ -67,8 +67,8 @@ export const isRefusedVote = (
   fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused';
 
 /**
- * Returns the timeout that began the latest round of voting, or null if that is the first round and came soon after the
- * action.
+ * Returns the election timeout that began the latest round of voting. Returns null if it began the first round soon
+ * after the action, because such a timeout is an expected result of the action.
  */
 function findUnexpectedTimeout(
   { world }: Moment,
@@ -99,8 +99,8 @@ function findUnexpectedTimeout(
 }
 
 /**
- * Returns true if a fact concludes the current write, read or election. A commit does not while automatic requests are
- * on, or while the leader has more to commit.
+ * Returns true if a fact concludes the current write, read or election. A commit is not a conclusion while automatic
+ * requests are on, or while the leader has more entries to commit.
  */
 function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
   const { world } = moment;
@@ -128,7 +128,7 @@ const repeatKeyOf = ({ fact, isAutomatic, refusedRequest }: TimedFact): string =
 
 function repeatsOf(moment: Moment, action: TimedFact): readonly TimedFact[] {
   const repeats: TimedFact[] = [];
-  // Requests belong together for as long as the leader has not committed them all.
+  // Group client requests however far apart they are, for as long as the leader has not committed them all.
   const isRequest = action.fact.kind === 'client-asked' && moment.world.stream === null;
   const maxGapMs = isRequest ? Infinity : QUICK_REPEAT_MS;
   for (const timed of recentFacts(moment)) {

@@ -55,7 +55,7 @@ export function leaderAheadOf(world: World, id: NodeId): NodeId | null {
   return leader === undefined || hasWholeLog(nodeOf(world, id).log, leader) ? null : leader.id;
 }
 
-/** True if a server can reach a majority whose logs allow a vote for it. */
+/** Returns true if a server's log is up to date enough to win a majority from the voters that it can reach. */
 export function hasElectableLog(world: World, id: NodeId): boolean {
   const node = nodeOf(world, id);
   const voters = connectedNodes(world, id).filter((voter) => isUpToDateFor(node, voter));

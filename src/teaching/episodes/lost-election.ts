@@ -28,9 +28,9 @@ export interface LostElection {
 }
 
 /**
- * Describes an election that the user forced and that its candidate lost, or returns null. The result persists until
- * the next action, election or log repair, so that there is time to read it. A commit also ends it, unless the
- * candidate lost a pre-vote.
+ * Describes an election that the user forced and that its candidate lost, or returns null. The result stays in the
+ * headline until the next action, election or log repair, so that there is time to read it. A commit also clears the
+ * result, except after a lost pre-vote.
  */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
@@ -49,7 +49,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   const wins = facts.filter((fact) => fact.kind === 'became-leader');
   const isRepairing = facts.some(({ kind }) => kind === 'next-index-lowered');
   if (wins.some((win) => win.node === candidate || win.term > term || isRepairing)) return null;
-  // Another server's election matters more than a failed pre-vote.
+  // Do not report a failed pre-vote once a real election has started, because that election matters more.
   if (isPreVote && (elections.length + wins.length > 0 || node.currentTerm >= term)) return null;
   const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));
   if (last?.kind === 'committed' && world.stream === null && !isPreVote) return null;
@@ -59,8 +59,8 @@ export function findLostElection(moment: Moment): LostElection | null {
   const refusals = facts
     .filter(isRefusedVote)
     .filter((fact) => fact.candidate === candidate && fact.term === term);
-  // If no vote was refused, the candidate's own retry may be the only sign that it lost, so that retry is not a new
-  // round.
+  // Count the candidate's own retry as a new round only if a vote was refused. Otherwise the retry may be the only sign
+  // that the candidate lost.
   const isNewRound = (fact: (typeof starts)[number]): boolean =>
     fact.term > term &&
     isAttemptToLead(world, fact) &&
@@ -83,7 +83,7 @@ export function findLostElection(moment: Moment): LostElection | null {
 
 /** Simulates ahead, and returns the number of the event that best shows the result of a server's timeout. */
 export function findElectionResultEvent(timedOut: Moment, id: NodeId): number {
-  // A pre-vote takes a round trip of its own.
+  // Allow two round trips: one for a pre-vote, and one for the election.
   const end = timedOut.world.time + 2 * roundTripMs(timedOut.world);
   let moment = timedOut;
   let refusalEvent: number | null = null;
@@ -120,7 +120,8 @@ function findSingleTimeout(moment: Moment): TimedFact | null {
       if (at < timeout.at) break;
       if (fact.kind === 'timed-out-by-hand') return null;
     } else if (fact.kind === 'timed-out-by-hand' && fact.by === 'you') timeout = timed;
-    // Dropping or delaying a message is part of the election.
+    // Any later action rules out the timeout, except an action on a message, such as a drop or delay. That counts as
+    // part of the election.
     else if (isAction(timed) && !('leg' in fact)) return null;
   }
   return timeout;

@@ -58,8 +58,8 @@ export const canAnyServerLead = (world: World): boolean =>
   world.servers.some(({ id, node }) => canLead(node) && isConnectedToMajority(world, id));
 
 /**
- * Returns the question about what is in progress, such as an election or a write. Returns null if it is decided or
- * cannot progress.
+ * Returns the question that the headline asks about an ongoing election, write or the like. Returns null if the result
+ * is already known, or if nothing can progress.
  */
 export function findOpening(run: WorldWithFacts): Opening | null {
   const { world } = run;
@@ -91,7 +91,8 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
   if (situation.kind === 'handing-over')
     return { kind: 'handover', leader: situation.node, to: situation.to };
   if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
-  // Keep the question open until a vote is refused. A split vote can be certain before the diagram shows any refusal.
+  // Keep asking who wins until a vote is refused, because a split vote can be certain before the diagram shows any
+  // refusal.
   const isSplit = situation.kind === 'split' && hasRefusedVote(run, situation.term);
   return isSplit ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
 }
@@ -116,7 +117,10 @@ function connectedFollowers(world: World, leader: RaftNode): readonly RaftNode[]
   return world.servers.filter(({ id }) => ids.includes(id)).map(({ node }) => node);
 }
 
-/** True if a leader can reach a majority, and no server with a higher term. */
+/**
+ * Returns true if a leader can stay leader. It must reach a majority and must not be transferring leadership. No
+ * connected follower may have a higher term.
+ */
 export const canKeepLeading = (world: World, leader: RaftNode): boolean =>
   isConnectedToMajority(world, leader.id) &&
   leader.leadership?.beyond?.transfer == null &&

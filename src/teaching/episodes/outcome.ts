@@ -30,7 +30,7 @@ import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 /** The uncommitted writes from earlier terms that this leader does not have. */
 export interface DroppedWrites {
   readonly writes: readonly IndexedEntry[];
-  /** A server that has them all and could win an election, and then commit them. */
+  /** A server that has all of `writes`, and could still win an election and commit them. */
   readonly contender: NodeId | null;
 }
 
@@ -55,7 +55,7 @@ export interface WorkingCluster {
   /** The members that the leader can exchange messages with, including itself, and the other members. */
   readonly present: readonly NodeId[];
   readonly absent: readonly NodeId[];
-  /** A leader of an earlier term that has not heard of this one. */
+  /** A server that still leads an earlier term, because it has not heard of the current leader. */
   readonly deposed: NodeId | null;
   readonly dropped: DroppedWrites | null;
   readonly pending: PendingWrite | null;
@@ -114,7 +114,8 @@ export function findOutcome(moment: Moment): Outcome | null {
   const node = findLeader(world)?.node;
   if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
   if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
-  // A server that has forgotten its term can be leader in a term lower than that of its own entries.
+  // Report nothing if the leader's term is lower than that of its last entry, which can happen after it forgot its
+  // term.
   if (lastLogTerm(node.log) > node.currentTerm) return null;
   const { transfer, catchUp } = node.leadership?.beyond ?? {};
   if (transfer != null || catchUp !== undefined) return null;
@@ -254,8 +255,8 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outc
 }
 
 /**
- * Finds the server whose rising term deposed the previous leader. Returns null unless exactly one server timed out,
- * more than once, under that leader.
+ * Finds the server whose rising term deposed the previous leader. That server must have timed out more than once under
+ * that leader, and no other server may have timed out. Otherwise returns null.
  */
 function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
   const previous = previousLeaderOf(moment, leader);

@@ -63,7 +63,8 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
     case 'read-taken':
     case 'read-waits': {
       const isByClient = fact.rule !== 'no-op' && fact.rule !== 'members';
-      // The leader may still reach a real server that the page cannot.
+      // Report a blocked request only if the page can see every server. The leader may still reach a real server that
+      // the page cannot.
       const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
       const isBlocked = isByClient && seesAll && !isConnectedToMajority(world, node.id);
       return isBlocked
@@ -98,8 +99,8 @@ function lastOwnEntry(
   moment: Moment,
   { id, log, currentTerm }: RaftNode,
 ): { index: number; command: string; isConfiguration: boolean } | null {
-  // Check the facts first, because the entry may be in a snapshot by now. If the run began with it, only the log has
-  // it.
+  // Check the facts first, because the entry may be in a snapshot by now. Fall back to the log for an entry that
+  // existed when the run began.
   const fact = findLastFact(moment, (one) => one.kind === 'entry-stored' && one.node === id)?.fact;
   if (fact?.kind === 'entry-stored')
     return fact.term === currentTerm ? { ...fact, isConfiguration: fact.rule === 'members' } : null;
@@ -131,7 +132,8 @@ function commitOutcome(
   const configuredAt = log.configured?.index ?? 0;
   if (stored.isConfiguration || (configuredAt > from && log.has(configuredAt))) {
     const configuration = configurationOf(node);
-    // A leader that is handing over leaves a joint configuration to its successor.
+    // Report no result while the configuration is still joint. A leader that is handing over leaves the rest of the
+    // change to its successor.
     if (configuration.voters.length > 1) return null;
     const voters = newestVoterSet(configuration);
     return {

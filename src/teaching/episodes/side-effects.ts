@@ -43,8 +43,8 @@ export type SideEffect = { readonly node: NodeId } & (
 const MAX_FACTS = 200;
 
 /**
- * Yields the side effects of an action, or all recent side effects if it is null, newest first. It includes those of an
- * event whose animation the action interrupted.
+ * Yields the side effects of `action`, newest first. If `action` is null, yields all recent side effects. If the user
+ * acted while an event was being animated, that event's side effects are included.
  */
 export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
@@ -59,7 +59,7 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
     const { fact } = timed;
     if (fact.kind === 'client-answered' && isClientTimeout(fact) && moment.world.stream === null)
       yield { kind: 'client-gave-up', node: fact.node, command: fact.command };
-    // A commit holds even if its leader is gone.
+    // Report a commit even if its leader has since crashed, because the entries stay committed.
     if (fact.kind === 'committed') yield* commitOf(moment, fact, timed.event);
   }
 }
@@ -103,7 +103,8 @@ function commitOf(
   { node, from, to }: FactOfKind<'committed'>,
   commitEvent: number,
 ): readonly SideEffect[] {
-  // Automatic requests to a follower reach the leader in a later event, and then look like any other.
+  // Report nothing if automatic requests go to a follower. Once forwarded to the leader, they cannot be distinguished
+  // from the user's requests.
   if (![CURRENT_LEADER_ALIAS, node].includes(moment.world.stream?.to ?? node)) return [];
   for (const { fact, event, isAutomatic } of recentFacts(moment)) {
     if (event > commitEvent || !('rule' in fact) || fact.node !== node) continue;
@@ -174,7 +175,8 @@ function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: Ra
   const leader = findLeader(moment.world)?.node;
   if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
   if (!hasWholeLog(log, leader) || moment.safety.violations.length > 0) return false;
-  // In a membership change, the leader appends the next entry before the user could read that the follower caught up.
+  // Report nothing during a membership change, because the leader appends the next entry before the user could read
+  // that the follower caught up.
   if (leader.log.last()?.configuration !== undefined) return false;
   // A recent entry does not count as missed, because it may just have waited for the reply to the previous entry.
   const onTimeFrom = at - 3 * moment.world.settings.latency[1];

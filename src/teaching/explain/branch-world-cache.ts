@@ -45,8 +45,9 @@ export class BranchWorldCache {
   }
 
   /**
-   * Returns the event since which a condition has held continuously up to `event`. Returns 0 if it held from the start,
-   * and null if it began before the searched range. Far back, interruptions shorter than a block can be missed.
+   * Returns the event since which a condition has held continuously up to `event`. Returns 0 if the condition held from
+   * the start, and null if it began before the searched range. Beyond `MAX_LINEAR_SEARCH_EVENTS`, only one event per
+   * block is checked, so a short interruption can be missed.
    */
   findStartOfCondition(event: number, holds: (world: World) => boolean): number | null {
     const linearLimit = Math.max(this.firstEvent, event - MAX_LINEAR_SEARCH_EVENTS);

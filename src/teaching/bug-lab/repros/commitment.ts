@@ -2,7 +2,10 @@ import type { ReproCommand, BugRepro } from '../repro-builders.js';
 
 const firstEntry = { term: 1, command: 'SET x = 1' };
 
-/** S1 and S2 have an entry that the others lack. S3 completed the majority that elected its leader. */
+/**
+ * Disks on which only S1 and S2 have the first entry. S3 is in the same term, because that entry's leader needed its
+ * vote.
+ */
 const onTwoDisks = [
   { currentTerm: 1, votedFor: null, log: [firstEntry] },
   { currentTerm: 1, votedFor: null, log: [firstEntry] },
@@ -10,8 +13,8 @@ const onTwoDisks = [
 ];
 
 /**
- * In term 2, S2 acknowledges a second entry to S1. In term 3, S1 loses both to S3. In term 4, S1 leads again, and only
- * S4 gets what it has now at index 2.
+ * Commands that make S1 leader twice. In term 2, S2 acknowledges S1's entry at index 2. In term 3, S3 leads and
+ * overwrites both of S1's entries. In term 4, S1 leads again, and replicates its new entry at index 2 only to S4.
  */
 const twoTermsOfS1 = [
   { at: 20, do: 'time-out', node: 'S1' },

@@ -164,8 +164,8 @@ export const ELECTION_BUG_REPROS = {
   // No commands are needed.
   'heartbeats-do-not-count': { breaks: 'elections', settings: { latency: [10, 25] } },
 
-  // S1 leads term 1 and can no longer hear the others. S2 leads term 2 and crashes; S1's messages keep the others
-  // waiting.
+  // S1 leads term 1, and can send but no longer receive. S2 wins term 2 and crashes. S1's outdated heartbeats then keep
+  // resetting the others' election timers.
   'old-terms-restart-timer': {
     breaks: 'committed',
     nodes: 5,
@@ -181,7 +181,8 @@ export const ELECTION_BUG_REPROS = {
     ],
   },
 
-  // S1 crashes. Only S2 can win, but S3, whose log is too short, keeps asking it. The delay is random.
+  // S1 crashes, and only S2 can win because S3's log is too short. But S3's vote requests keep resetting S2's timer.
+  // How long that lasts depends on the seed.
   'refusals-restart-timer': {
     breaks: 'leaderless',
     seed: 8,

@@ -2,7 +2,7 @@ import { diskWithTerms, ELECT_S1_COMMAND, type BugRepro } from '../repro-builder
 
 /** Bugs in the no-op, fast backup, pre-vote, CheckQuorum and leadership transfer. */
 export const LEADERSHIP_BUG_REPROS = {
-  // Index 2 from term 1 is a write in S1's log, and S2's no-op in the others.
+  // Two different entries get index 2 and term 1: a write in S1's log, and S2's no-op in the other logs.
   'no-op-of-old-term': {
     breaks: 'log-matching',
     agenda: [
@@ -15,7 +15,7 @@ export const LEADERSHIP_BUG_REPROS = {
 
   'no-op-not-understood': { breaks: 'panic', agenda: [ELECT_S1_COMMAND] },
 
-  // S1 needs S2, whose log is as long as its own and ends in another term.
+  // S1 needs S2 for a majority. Their logs have the same length, but end in different terms.
   'hint-is-own-end': {
     breaks: 'committed',
     disks: [
@@ -75,7 +75,7 @@ export const LEADERSHIP_BUG_REPROS = {
     ],
   },
 
-  // S3 does not hear the leader. Its term reaches S1 through S2.
+  // S3 is cut off from the leader S1 and times out. S3's higher term reaches S1 through S2.
   'sticky-adopts-term': {
     breaks: 'successors',
     agenda: [ELECT_S1_COMMAND, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
@@ -107,7 +107,7 @@ export const LEADERSHIP_BUG_REPROS = {
     ],
   },
 
-  // x = 1 reaches S3 before S2's request for its vote.
+  // x = 1 reaches S3 before S2's RequestVote does.
   'commands-during-transfer': {
     breaks: 'leaderless',
     agenda: [

@@ -16,7 +16,7 @@ export const LOG_BUG_REPROS = {
     ],
   },
 
-  // x = 1 is committed, but S1 crashes before it can tell S2, which leads next and steps down for S3.
+  // x = 1 is committed, but S1 crashes before S2 learns of the commit. S2 becomes leader, and then steps down for S3.
   'log-cut-on-stepping-down': {
     breaks: 'leader-completeness',
     agenda: [

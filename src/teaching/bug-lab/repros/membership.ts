@@ -20,7 +20,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     ],
   },
 
-  // S3 misses its promotion, and S2 needs its vote.
+  // S3 does not learn that it was promoted to voter, and S2 needs S3's vote.
   'learner-refuses-vote': {
     breaks: 'leaderless',
     capabilities: ['single-server'],
@@ -86,7 +86,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     ],
   },
 
-  // S1 and S2 remove each other. S2 commits that with S3, and S1 wins with S4.
+  // S1 and S2 each try to remove the other. S2 commits its change with S3. S1 then wins an election with S4's vote.
   'single-without-no-op': {
     breaks: 'leader-completeness',
     nodes: 4,

@@ -175,7 +175,7 @@ function findContactCauses(
           atEvent: search.before.events,
         });
       })
-      // A late rejection also counts as contact, but has no fact to display.
+      // Skip causes that have no fact to display, such as a late rejection, which also counts as contact.
       .filter((cause) => cause?.fact != null)
   );
 }

@@ -23,7 +23,7 @@ export interface CausalStep {
   readonly at: number;
   /** The relevant facts; empty for the start of the run. */
   readonly facts: readonly Fact[];
-  /** The later events of the chain that it led to, and how. */
+  /** The links to the later events in the chain that this event caused. */
   readonly leads: readonly CausalLink[];
   /** Why the chain ends here; null if it continues. */
   readonly ends: ChainEndReason | null;
@@ -44,7 +44,10 @@ export type ChainEndReason = 'outside' | 'start' | 'timer' | 'routine' | 'far';
 
 /** An event and its causes, the earliest first. It is computed from the run and never stored. */
 export interface CausalChain {
-  /** The event of a violation that the user asked about, if this chain explains its first wrong step. */
+  /**
+   * The event of the safety violation that the user asked about. It is set if this chain explains the first wrong step
+   * that led to the violation.
+   */
   readonly violationEvent?: number;
   readonly branch: number;
   /** The explained event. */
@@ -92,7 +95,10 @@ export function buildEventCausalChain(
   };
 }
 
-/** Explains why an entry is in a node's log: how it was committed if the node knows that, or else how it was stored. */
+/**
+ * Explains why an entry is in a node's log. If the node knows that the entry is committed, the chain explains the
+ * commit. Otherwise it explains how the node stored the entry.
+ */
 export function buildEntryCausalChain(
   run: RunSource,
   branch: number,
@@ -178,7 +184,8 @@ function addCausesOf(
       }
     }
   }
-  // A real node can act by itself for reasons that were not recorded.
+  // Treat a timer event without a known cause as untraceable, because a real node can act for reasons that were not
+  // recorded.
   return ends === 'outside' && history.worldAt(event).event.kind === 'timer' ? 'far' : ends;
 }
 

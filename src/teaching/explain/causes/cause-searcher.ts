@@ -192,7 +192,8 @@ export class CauseSearcher {
     if (event !== null && sending.kind === 'command' && sending.command.do === 'duplicate') {
       const { exchange: originalId } = sending.command;
       const original = exchanges.find((other) => other.id === originalId);
-      // A copied reply shares the original's request, and with it the caller's timeout.
+      // Trace a duplicated message through its original. A copied reply shares the original's request and the caller's
+      // timeout.
       if (original !== undefined) return this.#findMessageCause({ ...original, phase }, event - 1);
     }
     const flight = currentFlightOf(exchange);

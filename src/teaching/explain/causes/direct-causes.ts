@@ -22,8 +22,8 @@ import {
 import type { BranchWorldCache } from '../branch-world-cache.js';
 
 /**
- * The direct causes of a fact, according to the rules that decided it: the message or timer behind the event, and
- * the origin of every value that the rules compared. Causes from the same event have its number.
+ * Returns the direct causes of a fact: the message or timer that triggered its event, and the events that set the
+ * values that its rule compared. A cause can also be another fact of the same event.
  */
 export function findDirectCauses(
   history: BranchWorldCache,
@@ -188,7 +188,10 @@ function findAppendedEntriesCause(
     : findStoredEntryCause('entry', f.leader, last, null, search, search.sendEvent);
 }
 
-/** Finds the step that added the entries to a follower's log, if it only confirmed entries that it already had. */
+/**
+ * Finds the step in which a follower first stored the entries that it now confirms. Returns null unless the follower
+ * already had them before this request.
+ */
 function findHeldEntriesCause(
   f: FactOfKind<'append-acknowledged'>,
   search: CauseSearcher,
