@@ -55,7 +55,10 @@ export interface LiveNodeInfo {
   readonly configuration?: Configuration;
   /** The version, member ID and client address, if the node is an etcd member. */
   readonly etcd?: EtcdMemberInfo;
-  /** True if a proxy infers its state from its messages. Such a state proves nothing about the node. */
+  /**
+   * True if a proxy infers the node's state from the messages that it relays. An inferred state may differ from the
+   * real state.
+   */
   readonly inferred?: boolean;
   /** The proxies’ warnings about the nodes’ messages, oldest first, in English. */
   readonly warnings?: readonly string[];

@@ -27,11 +27,16 @@ import type { RunTimeConverter } from './convert-reported-state.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface ExchangeLookahead {
-  /** True if the exchange has arrived or its result is known, so that its sending is reported late. */
+  /**
+   * True if the request's arrival or result has already been processed, which means that the sender's report came late.
+   */
   readonly isFinished: (name: string) => boolean;
   /** Returns the time at which a request arrives, or null if it is unknown. */
   readonly arrivalOf: (name: string) => number | null;
-  /** When its caller gets the result, and whether it is a reply; null if unknown. */
+  /**
+   * Returns when the caller receives the result of an exchange, and whether the result is a reply or a failure. Returns
+   * null if this is unknown.
+   */
   readonly outcomeOf: (name: string) => { readonly at: number; readonly answered: boolean } | null;
 }
 
@@ -47,7 +52,7 @@ const MAX_EXPIRED_EXCHANGES = 2000;
 /** Matches the sender's and the receiver's report of each RPC by the name of their exchange. */
 export class RpcMatcher {
   readonly #lookahead: ExchangeLookahead;
-  /** The open calls by name. */
+  /** The calls that have no result yet, keyed by exchange name. */
   readonly #calls = new Map<string, ObservedExchange>();
   /** The latest exchanges that were removed without a result, by name. Their messages may still arrive. */
   readonly #expired = new Map<string, Exchange>();
@@ -128,7 +133,7 @@ export class RpcMatcher {
     return [expired];
   }
 
-  /** True for a message that waits for a paused process, or that is known to arrive. */
+  /** True if an overdue message should be kept, because its receiver is paused or a queued event shows its arrival. */
   #isAwaited({ id, phase, from, to }: Exchange): boolean {
     const isReply = phase === 'reply';
     if (findServer(this.#world, isReply ? from : to)?.status === 'paused') return true;

@@ -39,7 +39,10 @@ interface KnownProcess {
 export class LiveWorldBuilder {
   #world: World;
   readonly #known = new Map<NodeId, KnownProcess>();
-  /** Each process's setup at the latest connection, and when it last appeared in the world. */
+  /**
+   * The setup of each process. `#latestSetups` is from the latest connection, and `#shownSetups` from when the process
+   * last appeared in the world.
+   */
   readonly #latestSetups = new Map<NodeId, LiveNodeSetup>();
   readonly #shownSetups = new Map<NodeId, LiveNodeSetup>();
   readonly #rpcMatcher: RpcMatcher;
@@ -133,8 +136,8 @@ export class LiveWorldBuilder {
   }
 
   /**
-   * Resets the world to a new cluster. This happens when no process is left and one starts without its old state, so
-   * its terms and entries cannot be compared with earlier ones.
+   * Resets the world to a new cluster. This happens when all processes have ended, and then a process starts without
+   * its old state. The new terms and entries cannot be compared with those of the old cluster.
    */
   #beginNewCluster(): Fact {
     const { servers, preset, capabilities } = this.#world;

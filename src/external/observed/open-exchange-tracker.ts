@@ -41,7 +41,7 @@ export interface ObservedExchangeResult {
   readonly failure: ExchangeFailure | null;
 }
 
-/** The open exchanges of an observed cluster during an event. */
+/** Tracks the unfinished exchanges (requests and their replies) of an external cluster while one event is applied. */
 export class OpenExchangeTracker {
   #open: readonly Exchange[];
   #nextId: number;
@@ -92,7 +92,7 @@ export class OpenExchangeTracker {
     const sentAt = pending.reply?.sentAt ?? this.#now;
     const reply = { status, body, failure, sentAt, arrivesAt: this.#now } as Exchange['reply'];
     this.remove(call.id);
-    // The request may be waiting for a suspended process.
+    // Keep a request that timed out before arriving, because a paused receiver may still read it.
     if (failure === 'timed-out' && pending.phase === 'request') {
       this.#put(pending, { phase: 'silent', abandoned: true });
     }

@@ -2,8 +2,8 @@ import type { RaftFact } from '../../core/raft/facts.js';
 import type { TraceRpcRequest, Trace } from '../traces/trace.js';
 
 /*
- * etcd's heartbeats have no prevLogIndex, so a follower compares nothing. They are shown as empty requests that continue
- * from their commit index.
+ * etcd's heartbeats have no prevLogIndex, so a follower does not check its log. The page shows each heartbeat as an
+ * empty AppendEntries whose prevLogIndex is the heartbeat's commit index.
  */
 
 /** Marks an accepted heartbeat, so that its caption does not claim that the logs were compared. */

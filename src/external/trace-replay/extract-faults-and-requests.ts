@@ -48,7 +48,7 @@ function commandsBetween(before: World, { event: { facts } }: World): readonly S
         return [{ do: 'kill', node: fact.node }];
       case 'restarted': {
         const { node } = fact;
-        // Some implementations don't record the end of a process.
+        // Crash the server first if it is still up, because some implementations don't record the end of a process.
         const isStillUp = before.servers.some(({ id, status }) => id === node && status === 'up');
         return [...(isStillUp ? [{ do: 'kill', node } as const] : []), { do: 'restart', node }];
       }

@@ -17,15 +17,15 @@ export interface TraceRpc {
   replyArrivedAt: number | null;
 }
 
-/** The calls of a recording, by the steps that send them, receive them and get their reply. */
+/** Maps each step that sends a request, receives a request or receives a reply to the call that it belongs to. */
 export type RpcsByTraceStep = ReadonlyMap<TraceStep, TraceRpc>;
 
 /** Number of recent messages on a link that are searched for a received one. */
 const MAX_OPEN_CALLS = 100;
 
 /**
- * Matches sent and received messages by their content, because traces have no message IDs. A received message is the
- * latest identical one; earlier ones were lost. Yields the progress from 0 to 1.
+ * Matches sent and received messages by their content, because traces have no message IDs. If several identical
+ * messages were sent, the latest is assumed to have arrived. Yields the progress from 0 to 1.
  */
 export function* matchTraceRpcs(steps: readonly TraceStep[]): Generator<number, RpcsByTraceStep> {
   const calls = new Map<TraceStep, TraceRpc>();

@@ -169,7 +169,7 @@ export class TraceMomentBuilder {
   ): RaftServer {
     const { node: id, event } = step;
     if (event === 'send') facts.push(...snapshotSentFacts(server.node, step));
-    // Usually, sending changes nothing.
+    // Keep the server unchanged if the step only sends a message and records no new state.
     if (event === 'send' && step.state === last?.state) return server;
     if (event === 'stop') {
       const stopped = crashServer(server, FIGURE_2_RULES);
@@ -181,7 +181,8 @@ export class TraceMomentBuilder {
     if (step.incarnation !== last?.incarnation) {
       const { node } = initialKnownState(step, this.#peersOf(id));
       const started = runningServer(node, this.#timerAfter(null, step));
-      // A saved event stream can repeat the whole state while the process keeps running.
+      // Report no restart if the server is still up, because a saved event stream can repeat the whole state of a
+      // running process.
       if (server.status === 'up' && event === 'other') return started;
       facts.push(last === undefined ? nodeSeenFact(started, 'first') : restartFact(node, step));
       return started;
@@ -190,10 +191,10 @@ export class TraceMomentBuilder {
     const at = this.#analysis.toRunTime(step.at);
     const waited = msSinceTimerReset(electionTimer, at);
     const { deadline } = step.state;
-    // A former leader restarts the timer, whatever the message.
+    // Do not compare deadlines for a former leader, because stepping down restarts the timer whatever the message was.
     const recordsDeadline = deadline !== undefined && last.state.role !== 'leader';
     const resets = recordsDeadline ? deadline !== last.state.deadline : undefined;
-    // The node remembers when it heard from a leader, and that must be in the run's time.
+    // Pass the run's time instead of the file's, because the node stores when it last heard from a leader.
     const replayed = replayRecordedStep(server.node, { ...step, at }, waited, resets);
     const isPossibleHeartbeat = this.isEtcd && mayBeEtcdHeartbeat(step.request);
     for (const fact of replayed.facts)

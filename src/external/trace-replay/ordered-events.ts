@@ -19,7 +19,7 @@ interface LossEvent {
   readonly call: ObservedExchange;
 }
 
-/** All events of a recording, and the positions of each step. */
+/** All events of a recording in order, and for each step the index of its event in `all`. */
 export interface OrderedReplayEvents {
   readonly all: readonly ReplayEvent[];
   readonly positions: ReadonlyMap<TraceStep, number>;

@@ -20,9 +20,11 @@ export interface ReplayedStep {
 }
 
 /**
- * Replays a recorded step on our own node, with rules that decide everything as recorded, so the same code explains the
- * step and compares it with the paper. `waitedMs` is how long its election timer has run, or 0 if unknown.
- * `resetsTimer` is given if the trace shows whether the step reset the timer.
+ * Replays a recorded step on our own Raft node, with rules that make the same decisions as the recorded server. This
+ * produces the same kinds of facts as a simulated step.
+ *
+ * `waitedMs` is how long the server's election timer has run, or 0 if unknown. `resetsTimer` is given if the trace
+ * shows whether the step reset the timer.
  */
 export function replayRecordedStep(
   before: RaftNode,
@@ -35,7 +37,7 @@ export function replayRecordedStep(
   const expected = outcome?.node ?? afterCompaction.node;
   const node = mutableCopyOfNode(withTraceNodeState(expected, step.state, expected.log));
   node.lastApplied = Math.max(step.state.lastApplied ?? node.commitIndex, node.log.start);
-  // A former leader does not know the new one yet.
+  // Clear a former leader's `leaderId`, because it does not know the new leader yet.
   if (node.leadership === null && node.leaderId === node.id) node.leaderId = null;
   const facts = [
     ...afterCompaction.facts,
@@ -98,7 +100,7 @@ function runNodeStep(
       return { node: before, facts: recordsTerm ? facts.filter(isTermFact) : [] };
     return { node, facts: facts.filter(isCertain) };
   } catch (error) {
-    // Another implementation's state can be invalid, such as an index past the end of the log.
+    // Skip the replay if the recorded state is invalid, such as an index past the end of the log.
     if (error instanceof RangeError) return null;
     throw error;
   }
@@ -128,7 +130,7 @@ function rulesMatchingStep(
     commitIndex === undefined ? byPaper : Math.max(committed, commitIndex);
   const termRises = currentTerm === undefined || currentTerm > before.currentTerm;
   const isPreVote = request?.path === '/pre_vote';
-  // Some programs grant a pre-vote with the term that was asked for.
+  // Do not adopt the term of a granted pre-vote, because some programs reply with the proposed term.
   const grantsPreVote = isPreVote && reply !== null && isSuccessOrVoteGranted(reply);
   return {
     ...FIGURE_2_RULES,
@@ -172,7 +174,7 @@ function rulesMatchingStep(
       const majority = FIGURE_2_RULES.majority(matches.length);
       const byPaper = FIGURE_2_RULES.leaderCommit(own, matches, majority, now, term);
       const to = recordedCommit(own, byPaper);
-      // Entries that it appends in the same step are reported afterwards.
+      // Leave out a commit of entries that the leader appends in this same step, because both are reported afterwards.
       return to > now.length && log?.has(to) === true ? byPaper : to;
     },
     nextIndexAfterRejection: (...args) =>

@@ -69,8 +69,8 @@ export function simulatedCounterpartOf(
 }
 
 /**
- * Adds timeouts to the agenda, so that each fault hits a node in the same role. `electionMs` is the longest time that
- * an election takes.
+ * Adds forced election timeouts to the script, so that the simulated cluster has the same leader as the real cluster at
+ * each fault. `electionMs` is the longest time that an election takes.
  */
 function withSameLeaders(
   origin: Origin,

@@ -99,7 +99,7 @@ export class TraceDeliveryResolver {
       const { arrivesAt, lost } = this.#missingDelivery(now);
       return { call, arrivesAt, lost, isUnseen: false };
     }
-    // If the receiver logs nothing, we cannot know what arrived.
+    // The receiver records no requests, so show this request only if a reply proves that it arrived.
     return replyArrivedAt === null ? null : { call, arrivesAt: now, lost: null, isUnseen: true };
   }
 

@@ -33,7 +33,7 @@ export function factsForUnexplainedChanges(
   if (term > expected.currentTerm) facts.push(newTermFact(expected, actual));
   if (actual.leadership !== null && expected.leadership === null) {
     const { count, needed, size, joint } = tallyQuorum(actual, expected.candidacy?.granted ?? []);
-    // With fewer votes than a majority, the others were not recorded.
+    // Report 0 votes if fewer than a majority are known, because the remaining votes were not recorded.
     const votes = count < needed ? 0 : count;
     const elected = { kind: 'became-leader', rule: 'candidates-2', node, term, votes } as const;
     facts.push({ ...elected, clusterSize: size, ...joint, remembers: false });
@@ -64,8 +64,9 @@ function membershipFacts(expected: RaftNode, actual: RaftNode): readonly RaftFac
 }
 
 /**
- * Returns a `snapshot-sent` fact if the step sends InstallSnapshot. Its nextIndex is null unless that entry is known to
- * be deleted, because etcd since 3.6 takes snapshots that it keeps only in memory.
+ * Returns a `snapshot-sent` fact if the step sends InstallSnapshot. The fact has a nextIndex only if the leader's known
+ * snapshot covers that index. This may not be so, because etcd since 3.6 also takes snapshots that it keeps only in
+ * memory.
  */
 export function snapshotSentFacts(
   { id: node, leadership, log }: RaftNode,

@@ -34,7 +34,10 @@ function alignProcessClocks(steps: readonly TraceStep[]): readonly TraceStep[] {
 
 const processKey = ({ node, incarnation }: TraceStep) => `${node} ${incarnation}`;
 
-/** For each pair of processes, the shortest time between two consecutive lines, by their two clocks. */
+/**
+ * For each pair of processes A and B, the smallest difference in timestamps between a line of A and a directly
+ * following line of B.
+ */
 type MinGaps = ReadonlyMap<string, ReadonlyMap<string, number>>;
 
 function minGapsBetweenProcesses(steps: readonly TraceStep[]): MinGaps {

@@ -7,7 +7,10 @@ import type { TraceStep } from './trace.js';
  */
 export function withInferredCrashes(steps: readonly TraceStep[]): readonly TraceStep[] {
   const last = new Map<NodeId, TraceStep>();
-  /** For each server, the first step since its last one in which another could not reach it. */
+  /**
+   * For each server, the first step in which a peer failed to reach it. The entry is cleared whenever the server takes
+   * a step itself.
+   */
   const firstUnreachable = new Map<NodeId, TraceStep>();
   const crashes = new Map<TraceStep, TraceStep>();
   for (const step of steps) {

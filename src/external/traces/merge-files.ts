@@ -2,9 +2,9 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { TraceRpcRequest, TraceStep } from './trace.js';
 
 /**
- * Merges the steps of several files on the first file's clock. Two machines' clocks are aligned as if the fastest
- * messages in both directions had taken equally long. If messages went only one way, the fastest took no time. The
- * order within each file stays.
+ * Merges the steps of several files, and converts their times to the first file's clock. Two clocks are aligned by
+ * assuming that the fastest message in each direction took equally long. If messages went only one way, the fastest is
+ * assumed to have taken no time. Each file's steps keep their order.
  */
 export function mergeTraceFiles(files: readonly (readonly TraceStep[])[]): readonly TraceStep[] {
   const [first = []] = files;
@@ -15,7 +15,10 @@ export function mergeTraceFiles(files: readonly (readonly TraceStep[])[]): reado
   return interleave(aligned, (file, i) => senders.get(files[file]?.[i] as TraceStep));
 }
 
-/** Merges all files by time. Sent messages come before received ones, even if the times are too coarse. */
+/**
+ * Merges the steps of all files by time. The sending of a message always precedes its arrival, even if the timestamps
+ * are too coarse to show that.
+ */
 function interleave(
   files: readonly (readonly TraceStep[])[],
   senderOf: (file: number, i: number) => StepPosition | undefined,

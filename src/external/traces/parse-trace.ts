@@ -139,9 +139,11 @@ function withUnifiedNames(builders: readonly TraceBuilder[]): readonly (readonly
 const MIN_BLANK_REPLIES = 10;
 
 /**
- * True if all replies are blank because they were recorded before the request was handled, which would make every
- * server look wrong. Blank replies are not counted if all terms are 0, or after a request beyond the end of the log,
- * where they suggest a panic.
+ * True if all recorded replies are blank. This happens if a program records each reply before handling the request, and
+ * would make every server look wrong.
+ *
+ * Returns false if all terms are 0. Replies to requests beyond the end of the log are ignored, because a blank reply
+ * there suggests a panic.
  */
 function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
   const replies = steps.flatMap((step) =>

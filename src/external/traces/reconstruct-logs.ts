@@ -72,10 +72,10 @@ export function replaceLogSuffix(
   const lastUnknown = entries.findLastIndex(({ term }) => term < 0);
   const endOfGap = gap > 0 ? from - 1 : 0;
   const newUnknownUpTo = lastUnknown >= 0 ? from + lastUnknown : endOfGap;
-  // Appended one by one, the entries share memory with the previous log.
+  // Append the placeholders one by one, so that the result shares memory with the previous log.
   let filled = known;
   for (let i = 0; i < gap; i++) filled = filled.append(UNKNOWN_LOG_ENTRY);
-  // Some programs keep entries that their snapshot covers.
+  // Skip entries that the snapshot covers, which some programs still keep in their log.
   const covered = Math.max(0, known.start + 1 - from);
   return {
     log: withEntriesFrom(filled, from + covered, entries.slice(covered)),

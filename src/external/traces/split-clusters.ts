@@ -2,8 +2,8 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { SingleClusterTrace, TraceStep } from './trace.js';
 
 /**
- * Splits a file into clusters, because a test program creates a new one for each test. A cluster begins where several
- * servers start in a row with empty disks, one of which has run before.
+ * Splits a file into clusters, because a test program creates a new cluster for each test. A cluster begins where
+ * several servers in a row start with empty disks. The first of these servers must have run before.
  */
 export function splitIntoClusters(steps: readonly TraceStep[]): readonly SingleClusterTrace[] {
   const clusters: TraceStep[][] = [];
@@ -22,10 +22,12 @@ export function splitIntoClusters(steps: readonly TraceStep[]): readonly SingleC
       started = new Set();
       active = new Set();
     }
-    // A server that waits to be added restarts with an empty disk too.
+    // Do not count a server in term 0 as active. It may be waiting to be added, so its restart with an empty disk does
+    // not indicate a new cluster.
     if (step.state.currentTerm !== 0) active.add(step.node);
     if (step.event === 'start') started?.add(step.node);
-    // Servers of the previous cluster may continue for a while.
+    // Drop steps of servers that have not started in this cluster, because the previous cluster may keep running for a
+    // while.
     if (started === null || started.has(step.node)) cluster.push(step);
   }
   return [...clusters, cluster].map((clusterSteps) => ({
@@ -63,7 +65,7 @@ export function serverIdsInSteps(steps: readonly TraceStep[]): readonly NodeId[]
     names.add(node);
     for (const voter of state.voters?.flat() ?? []) names.add(voter);
     for (const learner of state.learners ?? []) names.add(learner);
-    // The sender of a command may be a client.
+    // Leave out the sender of a command, because it may be a client.
     if (peer !== null && event !== 'command') names.add(peer);
   }
   return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));

@@ -29,8 +29,9 @@ import type { TraceFieldName, TraceRpcReply, TraceRpcRequest, TraceNodeState } f
 export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | 'rewrites'>;
 
 /**
- * Reads the structs of a program, whose fields have the names of Figure 2 in any spelling, and records which of them
- * occur. An index of -1 shows that a program counts its log from 0; it is then converted.
+ * Parses a recorded program's states and RPCs, and records which fields occur. Field names are those of Figure 2, in
+ * any naming convention. An index of -1 shows that the program counts its log from 0, so its indexes are then increased
+ * by 1.
  */
 export class TraceStateAndRpcParser {
   readonly #recordedFields: Set<TraceFieldName>;
@@ -95,7 +96,8 @@ export class TraceStateAndRpcParser {
           break;
         case 'lastlogterm':
         case 'prevlogterm':
-          // There is no entry before the first, whatever a program writes there.
+          // Read a negative or invalid term as 0, because programs write various values when there is no previous
+          // entry.
           lastTerm = parseNonNegativeInteger(field) ?? 0;
           this.#recordedFields.add(name === 'prevlogterm' ? 'prevLogTerm' : 'lastLogTerm');
           break;
@@ -208,7 +210,10 @@ export class TraceStateAndRpcParser {
     return { changes, snapshot, ...this.#locateEntries(log, from, snapshot) };
   }
 
-  /** Finds the index at which a list of entries begins. A dummy entry stands for index 0, later for the snapshot. */
+  /**
+   * Determines the log index at which a recorded list of entries begins. Some programs start the list with a dummy
+   * entry, which stands for index 0 or for the snapshot's last entry.
+   */
   #locateEntries(
     log: unknown,
     from: number | undefined,
@@ -258,7 +263,7 @@ export class TraceStateAndRpcParser {
     if (recordedTerm === undefined && accepted !== undefined)
       this.#recordedFields.add('replyWithoutTerm');
     if (typeof accepted === 'boolean') this.#recordedFields.add('answer');
-    // Some programs omit false values.
+    // Some programs omit false values, so a missing field means a rejection if an earlier reply had the field.
     else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;
     if (path !== '/append_entries') return { term, voteGranted: accepted === true };
     const matchIndex = accepted === true ? body.prevLogIndex + body.entries.length : 0;

@@ -47,9 +47,11 @@ interface ServerRecord {
 }
 
 /**
- * Builds the steps of one file. Values that a line omits are taken from the same server's previous line; values never
- * recorded since its start are unknown. Lines from an ended incarnation are ignored, because a killed instance can keep
- * running for a while in the same process.
+ * Builds the steps of one file. Values that a line omits are taken from the same server's previous line. Values that
+ * were never recorded since the server started are unknown.
+ *
+ * An incarnation is one run of a server, from start to stop. Lines from an ended incarnation are ignored, because a
+ * killed instance can keep running for a while in the same process.
  */
 export class TraceBuilder {
   readonly steps: TraceStep[] = [];
@@ -92,7 +94,7 @@ export class TraceBuilder {
     const record = this.#recordFor(node, event, parsed.boot);
     if (record === null) return;
     const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
-    // Values reported before the gap may be outdated.
+    // Forget the known state after an unreadable line, which may have changed it.
     const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
     const { boot, incarnationCount, incarnation } = record;
     const hasStopped = event === 'stop';

@@ -19,7 +19,10 @@ export interface TraceParseOptions {
   readonly patterns?: Partial<RoleChangeRegexes>;
 }
 
-/** Regular expressions that find a server's new role in a line of text, with the term as first group. */
+/**
+ * Regular expressions for a line of text. The first three detect a server's new role, and `term` captures the term in a
+ * group.
+ */
 export interface RoleChangeRegexes {
   readonly leader: RegExp;
   readonly follower: RegExp;

@@ -16,8 +16,8 @@ import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import { UNKNOWN_LOG_ENTRY, type TraceRpcReply, type TraceRpcRequest } from '../trace.js';
 
 /**
- * The traces with which CCF is validated. They contain roles, terms, commits and the number of entries. Logs cannot be
- * compared, because votes depend on the last entry that can be committed.
+ * The trace format of CCF, the Confidential Consortium Framework. It contains roles, terms, commits and the number of
+ * entries. Logs are not compared, because CCF votes by the last committable entry instead of the last entry.
  */
 export const ccfTraceFormat: TraceFormat = {
   name: 'ccf',
@@ -155,7 +155,7 @@ function parseRequest(packet: JsonObjectFields, from: NodeId): TraceRpcRequest |
   }
 }
 
-/** A message that claims more entries is probably damaged. */
+/** The maximum number of entries in a message. A higher count probably means that the line is damaged. */
 const MAX_ENTRIES = 100_000;
 
 function parseReply(packet: JsonObjectFields): TraceRpcReply | null {

@@ -42,7 +42,7 @@ export class EtcdLogReconstructor {
   readonly #logs = new Map<NodeId, Log>();
   readonly #sent = new Map<string, readonly Entry[]>();
   readonly #received = new Map<NodeId, PendingAppend>();
-  /** The log that is certainly on disk, and the one being written. */
+  /** For each server, the log that is certainly on disk, and the log that is currently being written. */
   readonly #disks = new Map<NodeId, readonly [Log, Log]>();
 
   logOf(node: NodeId): Log {
@@ -50,8 +50,9 @@ export class EtcdLogReconstructor {
   }
 
   /**
-   * Adjusts a log to a reported length. A leader's additional entries are from its term. A follower only gets entries
-   * without a message when its cluster is founded, and those are from term 1.
+   * Truncates or extends a server's log to the length that an event reports. Entries added to a leader's log get its
+   * term. Entries added to an empty log in term 1 are the cluster's bootstrap entries, and get term 1. All other added
+   * entries are unknown.
    */
   resizeLog({ node, last, term, changes }: EtcdTraceEvent): LogSuffixReplacement | undefined {
     const log = this.logOf(node);
@@ -77,7 +78,7 @@ export class EtcdLogReconstructor {
     const isOnlyLonger = log.extends(writing) && writing.extends(written);
     if (!isOnlyLonger)
       this.#logs.set(node, log.truncate(Math.min(lastCommonIndex(log, written), last)));
-    // The following entries are unknown.
+    // Pass no term or role, so that any missing entries are filled in as unknown.
     this.resizeLog({ ...event, term: 0, changes: {} });
     return { from: 1, entries: this.logOf(node).slice(1) };
   }
@@ -120,7 +121,8 @@ export class EtcdLogReconstructor {
     const { index, entries, isSnapshot } = received;
     const log = this.logOf(node);
     if (index > log.length) return this.resizeLog(event);
-    // A snapshot ends the log, unless the log has the same entry there.
+    // A snapshot replaces the whole log, unless the log already has the snapshot's last entry. So keep the log if its
+    // reported length differs from the snapshot's.
     if (isSnapshot && last !== entries.length) return this.resizeLog(event);
     this.#logs.set(node, isSnapshot ? Log.of(entries) : FIGURE_2_RULES.store(log, index, entries));
     this.resizeLog(event);
@@ -137,7 +139,7 @@ export class EtcdLogReconstructor {
   }
 }
 
-/** A log that grows by more at once is probably damaged. */
+/** The most entries by which a log can grow in one event. A larger jump probably means that the line is damaged. */
 const MAX_NEW_ENTRIES = 1_000_000;
 
 const repeatEntry = (count: number, entry: Entry): readonly Entry[] =>

@@ -69,7 +69,7 @@ function parseEvent(line: string): EtcdTraceEvent | null {
     term,
     last: parseNonNegativeInteger(log) ?? 0,
     changes: {
-      // A pre-candidate asks if it would be elected, and has not started a new term.
+      // Treat a pre-candidate as a follower, because it has not started a new term.
       role: role === 'StatePreCandidate' ? 'follower' : parseRole(role),
       currentTerm: term,
       votedFor: vote === undefined || vote === 'S0' ? null : vote,
@@ -109,8 +109,8 @@ function parseMessage(msg: JsonObjectFields): EtcdTraceMessage | null {
 }
 
 /**
- * Combines the events into steps. Received messages and proposals come with the state before them, all others with the
- * state after.
+ * Combines etcd's trace events into steps. An event for a received message or a proposal holds the state before the
+ * event. Every other event holds the state after it.
  */
 class EtcdTraceParser {
   readonly #assembler = new TraceStepAssembler();
@@ -134,7 +134,7 @@ class EtcdTraceParser {
     this.#last.set(node, event);
     const implicitStep = last === undefined ? null : this.#implicitStepKind(event, last);
     if (implicitStep !== null) this.#assembler.beginStep(line, { node, at, event: implicitStep });
-    // A message from a server to itself is not sent.
+    // Do not record a server's message to itself, because it never crosses the network.
     const isToSelf = message !== null && message.from === message.to;
     if (message !== null && !isToSelf) this.#addMessage(event, last, message, line);
     else if (name === 'InitState') {
@@ -158,9 +158,10 @@ class EtcdTraceParser {
     { name, term, changes }: EtcdTraceEvent,
     last: EtcdTraceEvent,
   ): 'other' | 'request' | null {
-    // A starting server reports everything it read, step by step.
+    // Begin no new step during startup, when a server reports the state from its disk in several events.
     if (name === 'InitState' || this.#assembler.currentEventOf(last.node) === 'start') return null;
-    // A snapshot replaces its whole state, including the members.
+    // Ignore a change from or to unknown voters, because restoring a snapshot replaces the server's whole state,
+    // including the members.
     const isRestored = changes.voters === undefined || last.changes.voters === undefined;
     if (changes.voters !== last.changes.voters && !isRestored) return 'other';
     if (name !== 'BecomeFollower') return null;
@@ -181,7 +182,7 @@ class EtcdTraceParser {
       const isLate =
         last?.name.startsWith('Receive') === true && (last.message?.term ?? term) < term;
       this.#assembler.setReply(node, toReply(message, isLate));
-      // The vote is only recorded after this event.
+      // Set votedFor from the reply, because etcd only records the vote after this event.
       const isVote = message.type === 'MsgVoteResp' && !message.reject;
       const after = isVote ? { ...changes, votedFor: message.to } : changes;
       this.#assembler.updateState(node, after, this.#logs.recordReply(event, message));
@@ -257,7 +258,7 @@ function inferRequest(
   currentTerm: number,
   log: Log,
 ): TraceRpcRequest | null {
-  // Only a reply from a later term has another term than its request.
+  // Assume that the request had the reply's term, unless that is later than the caller's own term.
   const requestTerm = Math.min(term, currentTerm);
   if (type === 'MsgVoteResp') {
     const last = { lastLogIndex: log.length, lastLogTerm: lastLogTerm(log) };

@@ -46,9 +46,9 @@ const STARTED =
 class EtcdLogParser {
   readonly #builder: TraceBuilder;
   readonly #assembler = new TraceStepAssembler();
-  /** Requests of current candidates. */
+  /** The RequestVote that each current candidate sends. */
   readonly #campaigns = new Map<NodeId, TraceRpcRequest>();
-  /** Senders whose message brought a server into a later term, in a step that is not complete yet. */
+  /** For each server with an unfinished step into a later term, the peer whose message raised the term. */
   readonly #newTermSenders = new Map<NodeId, NodeId>();
   /** Servers that were asked for a vote in a later term and have not decided yet. */
   readonly #deciding = new Set<NodeId>();
@@ -116,7 +116,7 @@ class EtcdLogParser {
     if (lost !== undefined && peer !== undefined && this.#self !== undefined) {
       this.#beginStep({ node: this.#self, event: 'other', peer });
     }
-    // etcd logs "became follower" before it logs its start.
+    // Skip the line before a start line, because etcd logs "became follower" before it logs its start.
     if (next !== undefined && STARTED.test(next.text)) return;
     for (const [pattern, handle] of this.#handlers) {
       const captures = pattern.exec(text)?.groups;
@@ -176,7 +176,7 @@ class EtcdLogParser {
       this.#beginStep({ node, event: 'timeout', changes: { ...changes, votedFor: node } });
       return;
     }
-    // The later line with its vote contains all changes.
+    // Skip a server that is deciding on a vote, because the later line with its decision contains all changes.
     if (this.#deciding.has(node)) return;
     const continuesStep = role === 'leader' || sender !== undefined;
     if (continuesStep && this.#assembler.updateState(node, changes)) return;
@@ -199,7 +199,10 @@ class EtcdLogParser {
     else this.#beginStep({ node, event: 'other', changes: { voters } });
   }
 
-  /** Records a message from a later term. The line with the decision contains the candidate's values. */
+  /**
+   * Records a message from a later term. A vote request is deferred, because only the later line with the vote has the
+   * candidate's last index and term.
+   */
   #onHigherTerm(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');
@@ -239,7 +242,8 @@ class EtcdLogParser {
     this.#newTermSenders.delete(node);
     if (isNewTerm) this.#leaders.delete(node);
     const end = this.#lastEntries.get(node);
-    // Entries that a leader stored since its election would have been reported one by one.
+    // Record a changed end of the log as a separate step. Skip this for a leader, because its new entries would then be
+    // reported one by one.
     const hasLogChanged = end?.index !== own.index || end.term !== own.term;
     if (hasLogChanged && !this.#leaders.has(node)) {
       const rewrites = this.#logEndingAt(node, own);
@@ -268,7 +272,7 @@ class EtcdLogParser {
     this.#beginStep({ node, event: 'reply', peer, request, reply });
   }
 
-  /** Returns a log update for a server of whose log only the last entry is known. */
+  /** Returns a log update that sets only a server's last entry, because the earlier entries are unknown. */
   #logEndingAt(node: NodeId, end: LastLogPosition): LogSuffixReplacement {
     const { index, term } = end;
     this.#lastEntries.set(node, end);
@@ -277,8 +281,8 @@ class EtcdLogParser {
   }
 
   /**
-   * Records a placeholder heartbeat when a server learns of its leader, because it must have received a message from
-   * it.
+   * Records a placeholder heartbeat when a server learns who the leader is, because the leader must have sent the
+   * server a message.
    */
   #onLeaderElected(captures: Captures): void {
     const node = idIn(captures, 'id');

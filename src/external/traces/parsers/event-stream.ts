@@ -41,7 +41,8 @@ class EventStreamParser {
   /** The request of each call, because replies don't repeat it. */
   readonly #calls = new Map<string, TraceRpcRequest | null>();
   /**
-   * The current incarnation for each boot ID. A `snapshot` event also begins one, because earlier steps are missing.
+   * The current incarnation (one uninterrupted run of a server) for each boot ID. A `snapshot` event also begins a new
+   * incarnation, because earlier steps are missing.
    */
   readonly #incarnations = new Map<string, string>();
 
@@ -57,7 +58,8 @@ class EventStreamParser {
     const isStep = isJsonObjectFields(input) && isJsonObjectFields(state) && typeof at === 'number';
     if (node === undefined || !isStep) return this.#builder.addUnreadableLine(line);
     const run = stringifyValue(boot);
-    // An address that outlives its process also reports its disk after a crash, and that it starts again.
+    // Also begin an incarnation at a `stop` or `start` fault, because a stream that outlives its node reports these
+    // under the same boot ID.
     const begins =
       input['kind'] === 'snapshot' ||
       input['fault'] === 'start' ||

@@ -116,7 +116,8 @@ class AuthorResolver {
     const known = [...(this.#byLogger.get(logger) ?? [])].map((name) => names.get(name) ?? name);
     const [one, another] = new Set(known);
     if (one !== undefined) return another === undefined ? one : undefined;
-    // A name with a number is usually the server's.
+    // Use the logger's name as the server's name. If it has no number, it may be shared, so add the builder's id in all
+    // files but the first.
     const isFirst = this.#builder.id === 1 || /\d/.test(logger);
     return isFirst ? (parseServerName(logger) ?? logger) : `${logger} ${this.#builder.id}`;
   }
@@ -148,7 +149,8 @@ class ElectionParser {
       case 'initial configuration':
         return { node, at, event: 'start' };
       case 'entering candidate state': {
-        // The term is mentioned before it begins, and again if nobody has replied.
+        // Ignore a repeated term. A candidate logs its next term before starting it, and logs it again if nobody has
+        // replied.
         const isAgain = term === this.#terms.get(node)?.term;
         if (term === undefined || isAgain) return null;
         this.#terms.set(node, { term, hasBegun: false });
@@ -165,7 +167,7 @@ class ElectionParser {
           : { ...begins, changes: { ...begins.changes, ...changes } };
       }
       case 'entering follower state': {
-        // The server may have moved to a later term without logging it.
+        // Mark the term and vote as unknown, because the server may have moved to a later term without logging it.
         const changes = { role: 'follower', currentTerm: undefined, votedFor: undefined } as const;
         return { node, at, event: 'other', changes };
       }

@@ -24,7 +24,7 @@ export const raftariumTraceFormat: TraceFormat = {
     const structs = new TraceStateAndRpcParser(builder.recordedFields);
     for (const [i, line] of lines.entries()) {
       yield;
-      // Tests print other text between the lines.
+      // Skip lines that are not JSON, because tests print other text between the records.
       if (!line.startsWith('{')) {
         if (line.includes('"ev":')) builder.addUnreadableLine(i + 1);
         continue;

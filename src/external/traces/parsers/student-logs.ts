@@ -67,9 +67,9 @@ function parseChanges(
     return previousRole === 'leader' ? {} : { role, currentTerm: undefined };
   }
   const changes = role === undefined ? {} : { role };
-  // A message can be from an earlier term.
+  // Ignore a term that is not higher than the known term, because the line may be about an old message.
   if (term === undefined || term <= known) return changes;
-  // No leader keeps its role in the next term.
+  // The term has risen, so a leader must have stepped down.
   return {
     ...(previousRole === 'leader' && { role: 'follower' as const }),
     ...changes,
