@@ -3,7 +3,7 @@ import type { Mark, RowPlace } from '../../../teaching/marks/mark-types.js';
 
 /**
  * A position in a log row, with the symbol drawn there. A `dot` marks the other value of a comparison. A `hollow` tick
- * marks a copy of an entry that does not count yet.
+ * marks a copy of an entry while the counted copies are not enough to commit it.
  */
 export interface SignedPlace extends RowPlace {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';

@@ -4,7 +4,7 @@ import type { DiagramSelection } from '../../store/app-state.js';
 import { placeMenuBeside } from './menu-placement.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 
-/** The selected element, in the cluster or in the space-time diagram. */
+/** CSS selectors for the selected element of each kind, in the cluster diagram or the space-time diagram. */
 const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
   node: '[data-node][aria-pressed="true"], .lane-names [aria-pressed="true"]',
   clients: '.clients[aria-pressed="true"]',
@@ -26,8 +26,9 @@ const KEPT_FREE_SELECTORS = [
 ];
 
 /**
- * Keeps a menu beside the selected element, which it looks for in the menu's parent. A click elsewhere dismisses the
- * menu. If the element was pressed with a key, the focus moves into the menu, and back afterwards.
+ * Keeps a menu beside the selected element, which must be inside the menu's parent. A click elsewhere dismisses the
+ * menu. If the user selected the element with the keyboard, the focus moves into the menu, and returns when the menu
+ * closes.
  */
 export function useMenuAnchor(
   kind: DiagramSelection['kind'],
@@ -53,9 +54,9 @@ export function useMenuAnchor(
       opener = anchor;
       menu.querySelector('button')?.focus({ preventScroll: true });
     });
-    // A message is marked as selected in the next frame.
+    // Wait one frame, because a message's element gets its `selected` class only in the next frame.
     const frame = requestAnimationFrame(() => {
-      // An invisible menu must not keep playback paused.
+      // Dismiss a menu that cannot be shown, or it would keep playback paused.
       if (findAnchor() === null || menu.offsetWidth === 0) dismiss();
       observer.observe(menu);
       observer.observe(region);
@@ -93,23 +94,27 @@ function boxesIn(parent: ParentNode, selector: string): Box[] {
   return [...parent.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
 }
 
-/** The share of a lane that its menu leaves free. The rest is mostly beyond the playhead. */
+/**
+ * The fraction of a space-time lane's width that the server's menu must not cover. The rest is mostly beyond the
+ * playhead.
+ */
 const LANE_SHARE = 0.9;
 
-/** The size of the part of a line that its menu leaves free, in px. */
+/** The size in px of the area in the middle of a selected link or message line that the menu must not cover. */
 const LINE_ANCHOR_SIZE = 28;
 
 /** Returns the box beside which a menu is placed. */
 function boxOfAnchor(anchor: Element, region: Box, menu: Box): Box {
   const box = anchor.getBoundingClientRect();
-  // Beside a lane's name, a wide menu would hide most of the lane.
+  // Anchor a wide menu to the lane itself. Beside the server's name, the menu would hide most of the lane.
   if (anchor.matches('.lane-names *') && menu.width > region.width / 2) {
-    // Above or below the lane, it would hide most of a low diagram.
+    // If the menu is also tall, extend the anchor to the diagram's full height. Above or below the lane, the menu would
+    // hide most of the diagram.
     const { y, height } = menu.height > 0.6 * region.height ? region : box;
     return { x: box.x, y, width: LANE_SHARE * region.width, height };
   }
   if (!anchor.matches('.pressable-link, .way')) return box;
-  // A slanted line has a large box, so its menu is placed beside its middle.
+  // Anchor the menu to the middle of the line, because a slanted line has a large bounding box.
   return {
     x: box.x + (box.width - LINE_ANCHOR_SIZE) / 2,
     y: box.y + (box.height - LINE_ANCHOR_SIZE) / 2,

@@ -105,7 +105,7 @@ function NameField({ branch, onDone }: { readonly branch: Branch; readonly onDon
       maxLength={MAX_NAME_LENGTH}
       onKeyDown={(event) => {
         if (event.key !== 'Enter') return;
-        // The key would otherwise press that button.
+        // Prevent Enter from also pressing the Rename button, which gets the focus next.
         event.preventDefault();
         event.currentTarget.parentElement?.querySelector<HTMLElement>('.rename')?.focus();
       }}

@@ -18,7 +18,10 @@ export interface CounterexampleSearchState extends ModelCheckResult {
 const rulesKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
   JSON.stringify([edits, capabilities]);
 
-/** True if a search is about the same rules, and has either covered all the cluster sizes or found a counterexample. */
+/**
+ * Returns true if an existing search also answers `question`. The search must use the same rules. It must also include
+ * all the requested cluster sizes, unless it has found a counterexample.
+ */
 export const answersQuestion = (
   { question: asked, broken }: CounterexampleSearchState,
   question: ModelCheckQuery,

@@ -14,9 +14,9 @@ export type SearchProgressUpdate = Partial<
 >;
 
 /**
- * Searches for a counterexample, yielding an update if something changed and otherwise undefined. It measures the
- * edits' performance cost after the first result, so that a stopped search has it too. That is skipped for edits that
- * are unsafe or stall.
+ * Searches for a counterexample. Yields an update if something changed, and otherwise undefined. The performance cost
+ * of the edited rules is measured early, so that it is available even if the user stops the search. The measurement is
+ * skipped if the edits are unsafe or stall the cluster.
  */
 export function* runSearchJob(
   question: ModelCheckQuery,

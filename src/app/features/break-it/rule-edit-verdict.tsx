@@ -27,7 +27,7 @@ interface Props {
   readonly search: CounterexampleSearchState | null;
 }
 
-/** Says whether Raft survives the changed rules, and offers to show it. */
+/** Says whether the edited rules break Raft. If they do, a button plays a run that shows the failure. */
 export function RuleEditVerdict({ question, bug, search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const { showIt } = useBugLabWords();

@@ -6,8 +6,8 @@ import { useScenarioWords } from '../scenarios/words.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 /**
- * The button beside a safety violation in a challenge, where a violation can be the goal or a step towards it. Once a
- * goal is missed, it renders its children instead.
+ * The button beside a safety violation in a challenge, where causing a violation can be part of the goal. If the user
+ * has missed a goal, `children` is rendered instead.
  */
 export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): Markup {
   const { raftarium } = useApp();

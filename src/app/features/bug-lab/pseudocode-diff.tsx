@@ -5,8 +5,8 @@ import './pseudocode-diff.css';
 const CLASS_BY_SIGN = { '-': 'wrong', '+': 'corrected', ' ': 'both' } as const;
 
 /**
- * Pseudocode with wrong and correct lines. Each is marked for screen readers, and the first of a group also has a
- * label.
+ * Renders a pseudocode diff. Every changed line is labelled as wrong or correct for screen readers. The label is
+ * visible only on the first line of each group.
  */
 export function PseudocodeDiff({ lines }: { readonly lines: readonly BugDiffLine[] }) {
   const words = useBugLabWords();

@@ -5,7 +5,7 @@ import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.j
 import { openRerunWithoutBug } from './rerun-without-bug.js';
 import { useViolationProofWords } from './words.js';
 
-/** Repeats the same commands without the bug, if that is known to help. */
+/** A button that replays the run's commands without the bug. It is shown only if a correction is known. */
 export function RerunWithoutBugButton({ violation }: { readonly violation: SafetyViolation }) {
   const words = useViolationProofWords();
   const bugNames = useWords().bugNames;

@@ -5,8 +5,9 @@ import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
- * Repeats the same commands without the bugs that are active at `violationMoment`, and opens the new branch at the same
- * time. Outside free play, the branch is a detour, so Exit returns to the broken run.
+ * Replays the run's commands without the bugs that are active at `violationMoment`, and opens the new branch at the
+ * same simulated time. In a mode such as a scenario, the branch is temporary (a detour), so Exit returns to the broken
+ * run.
  */
 export async function openRerunWithoutBug(
   raftarium: Raftarium,
@@ -15,7 +16,8 @@ export async function openRerunWithoutBug(
 ): Promise<void> {
   const run = raftarium.run();
   const { undoHistory } = raftarium.store.getState();
-  // The user can act while the rerun is computed, so it runs on a copy, which is discarded if they do.
+  // Compute the rerun on a copy, because the user can change the run in the meantime. In that case, the copy is
+  // discarded.
   const copy = run.copy();
   const work = rerunWithCorrectRaft(copy, raftarium.branch().id, violationMoment);
   const rerun = await loadWithProgress(raftarium, work);

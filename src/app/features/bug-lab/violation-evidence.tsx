@@ -37,7 +37,8 @@ export function ViolationEvidencePanel({ violation }: { readonly violation: Safe
   const currentEvent = useAppState((state) => state.moment.world.events);
   const firstWrongStep = evidence.find((item) => item.wrong) ?? evidence.at(-1);
   const { safety } = useWords();
-  // After an earlier wrong step, a node can violate the property by following every rule.
+  // Count the violating event as a cause only if it is the first wrong step. After an earlier wrong step, a node can
+  // violate the property while following every rule.
   const isCause = ({ event }: ViolationEvidence) =>
     event < violation.event || firstWrongStep?.event === event;
   const effects = evidence.filter((item) => item.wrong && !isCause(item));

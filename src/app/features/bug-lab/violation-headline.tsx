@@ -12,8 +12,8 @@ import { RerunWithoutBugButton } from './rerun-button.js';
 import { ChallengeGoalButton } from './challenge-goal-button.js';
 
 /**
- * Announces a violated safety property. At the violating event, it explains the violation; later it appears beside the
- * headline. "Why?" shows the steps that led to it.
+ * Reports a violated safety property. At the violating event, the headline explains the violation. At later events, a
+ * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation.
  */
 export function ViolationHeadline() {
   const words = useWords();

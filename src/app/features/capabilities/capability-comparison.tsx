@@ -23,7 +23,7 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
   );
   const results = useAnnouncedRef<HTMLElement>();
   useEffect(() => {
-    // The card or button that opened the comparison is gone.
+    // Move the focus to the results, because the card or button that opened the comparison is no longer on the page.
     if (mayTakeFocus()) results.current?.focus({ preventScroll: true });
     // In presenter mode, stay paused, because the lecturer steps through it from the start.
     if (raftarium.store.getState().presenting) return;

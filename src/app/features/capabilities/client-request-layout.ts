@@ -34,8 +34,8 @@ export function layOutClientRequests(
     }));
 
   /**
-   * Places the calls' labels in the given form. If room is short, those of the shortest calls are dropped first, and
-   * those of stale reads last.
+   * Places the labels of the client calls, using the given text length. If there is too little room, the shortest calls
+   * lose their labels first, and stale reads lose theirs last.
    */
   function placeLabels(form: 'long' | 'timed' | 'short') {
     const collisions = new CollisionMap({ ...layout, x: 0, y: 0 });

@@ -17,11 +17,11 @@ export interface ChartClientRequest {
   readonly to: number;
   /** The reply, or null if the client is still waiting at the end. */
   readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
-  /** True for a read that misses a write which was acknowledged before it began. */
+  /** True if this read is stale: it does not reflect a write that was acknowledged before the read began. */
   readonly isStale?: boolean;
 }
 
-/** A period with the same cut links. Times in ms. */
+/** A time range, in ms, during which the set of cut links does not change. */
 interface CutPeriod {
   readonly from: number;
   readonly to: number;

@@ -80,7 +80,7 @@ function announceSteps(
   });
 }
 
-/** A bar that has a term's colour while a node leads it. */
+/** Draws a bar along the time axis. Wherever the run has a leader, the bar has the colour of that leader's term. */
 const LeaderBar = memo(function LeaderBar({
   runs,
   side,

@@ -9,7 +9,10 @@ const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
 /** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
 export const isScreenBlack = (): boolean => document.querySelector('dialog.black') !== null;
 
-/** Handles keys before the page does, so that none acts on the hidden run. Returns a function that ends this. */
+/**
+ * Intercepts key presses during a comparison, so that they do not act on the user's own, hidden run. Returns a function
+ * that removes the listeners.
+ */
 export function interceptComparisonKeys(
   runs: PairedRuns,
   raftarium: Raftarium,
@@ -23,7 +26,8 @@ export function interceptComparisonKeys(
     if (!leavesComparison) runs.step(direction);
     else if (lecture.items[lecture.at] === `comparison/${comparison}`)
       lecture.stepToItem(direction);
-    // Stepping past the edge exits, because a presentation remote has no key for Exit.
+    // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
+    // Exit.
     else raftarium.setComparison(null);
   }
   function stepByStop(direction: 1 | -1): void {

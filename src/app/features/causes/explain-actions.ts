@@ -47,14 +47,18 @@ export function clickedEntryAt(state: AppState): ClickedEntry | null {
   return explainClickedEntry(moment, entry.node, entry.index);
 }
 
-/** Highlights and explains the event in the headline, or the last one before it that has a sentence. */
+/**
+ * Highlights and explains the event that the headline describes. If the headline describes no single event, an earlier
+ * event is used: the latest outcome, or else the latest recorded fact.
+ */
 export function explainCurrentEvent(raftarium: Raftarium): void {
   raftarium.pause();
   const { moment } = raftarium.playhead();
   const lastEvent = findOutcome(moment)?.event ?? moment.feed.last()?.event ?? 0;
   const event = headlineEventOf(raftarium.store.getState())?.events ?? lastEvent;
   const violation = moment.safety.violations.findLast((one) => one.event === event);
-  // Only a simulated step can be compared with correct Raft.
+  // Look for the first wrong step only in a simulated run, because only simulated steps can be compared with correct
+  // Raft.
   if (violation !== undefined && raftarium.runSource() instanceof Run)
     explainFirstWrongStep(raftarium, violation);
   else explainEvent(raftarium, event);

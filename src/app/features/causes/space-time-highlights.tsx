@@ -24,7 +24,7 @@ export function SpaceTimeCauseHighlights({ chain, layout, x }: Props) {
   ));
 }
 
-/** The numbers of the causes in the space-time diagram, below each lane and before its time. */
+/** Draws the number of each cause in the space-time diagram, below the node's lane and just left of the event. */
 export function SpaceTimeCauseNumbers({ chain, layout, x }: Props) {
   const currentEvent = useAppState((state) => state.moment.world.events);
   return (

@@ -68,7 +68,7 @@ export function StageCauseHighlights({ chain, geometry }: Props) {
   );
 }
 
-/** The numbers of the steps on the rings of their nodes, on the side that faces the others. */
+/** Draws the number of each cause on its node's ring, on the side that faces the centre of the cluster. */
 export function StageCauseNumbers({ chain, geometry }: Props) {
   return nodesInChain(chain).map((id) => {
     const spot = findNodePlacement(geometry, id);
@@ -83,7 +83,7 @@ export function StageCauseNumbers({ chain, geometry }: Props) {
   });
 }
 
-/** A path on which causal messages travelled, with the newest of them. */
+/** One direction of a link that messages of the causal chain used, with the newest such message. */
 interface MessagePath {
   readonly key: string;
   readonly flight: MessageFlight;

@@ -79,7 +79,8 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
     // Send the canonical form, as in a log. Released versions of the page can only read that form in links.
     const command = formatKvCommand(parsed.command);
     const { moment } = raftarium.playhead();
-    // Repeating an unanswered request is a retry, as it is without sessions.
+    // If the user repeats an unanswered command, reuse its session and sequence number, so that the request counts as a
+    // retry.
     const session =
       !isRead &&
       rules.hasSessions() &&

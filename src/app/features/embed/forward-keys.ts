@@ -1,6 +1,6 @@
 /**
- * Passes a presentation remote's key and the keyboard focus to the slides around this iframe. Cross-origin slides only
- * get the focus, unless they are made with reveal.js, which listens to messages.
+ * Passes a presentation remote's key press and the keyboard focus to the slide deck that embeds this iframe. A
+ * cross-origin deck cannot receive the key event, so it gets a reveal.js message instead, which other decks ignore.
  */
 export function forwardKeyToParentPage({ key, code, keyCode }: KeyboardEvent): void {
   const { parent } = window;

@@ -7,7 +7,7 @@ import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { createShareLink } from '../share/use-share-link.js';
 import { visibleExerciseCode } from '../../store/modes/log-sheet-actions.js';
 
-/** Opens the frame's run at the same moment, or its lesson or exercise, in a new tab. */
+/** A link that opens the embedded run, lesson or exercise in a new tab. A run opens at the current moment. */
 export function OpenFullPageLink() {
   const { wholePage } = useWords().top;
   const words = useCatalogWords(shareWords);

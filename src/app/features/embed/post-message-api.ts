@@ -20,7 +20,7 @@ export function servePostMessageApi(
   raftarium: Raftarium,
   api: ConsoleApi,
 ): void {
-  // The messages contain no secrets: the embedding page chose the run itself.
+  // Any target origin is safe, because the messages describe only the run that the embedding page chose.
   const post = (message: object) => parentWindow.postMessage(message, '*');
   const countTotals = createRunEventCounter();
   function describeState(state: AppState) {

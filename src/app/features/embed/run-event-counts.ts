@@ -14,7 +14,8 @@ export interface RunEventCounts {
 const ZERO_TOTALS: RunEventCounts = { elections: 0, wins: 0, term: 0, commits: 0 };
 
 /**
- * Returns a function that counts up to a moment. It continues its last count if the moment extends the previous one.
+ * Returns a function that computes the run's totals up to a moment. If the moment continues the history of the previous
+ * call, only the new facts are counted.
  */
 export function createRunEventCounter(): (moment: Moment) => RunEventCounts {
   let factsCounted = 0;

@@ -38,7 +38,7 @@ function captureElement(element: Element, context: CaptureContext): Drawable[] {
   ];
 }
 
-/** `instanceof` needs the DOM classes of the element's own window. */
+/** Returns an element's own window, because `instanceof` works only with that window's DOM classes. */
 function windowOf(element: Element) {
   return element.ownerDocument.defaultView as Window & typeof globalThis;
 }

@@ -38,7 +38,7 @@ export function captureHtmlText(
       const line = lines.at(-1);
       const last = line?.runs.at(-1);
       const gap = last === undefined ? Infinity : box.left - last.end;
-      // A gap that is wider than a space holds something else, such as an icon.
+      // Start a new text line after a gap wider than a space, because the gap holds something else, such as an icon.
       const continuesLine = line !== undefined && Math.abs(line.y - y) <= 2 && gap < box.height / 2;
       if (!continuesLine) lines.push({ y, runs: [run], box });
       else if (gap < 1) line.runs.push(run);

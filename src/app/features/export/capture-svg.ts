@@ -77,7 +77,7 @@ export function svgElementToPath(element: SVGElement): string | null {
         : roundedRectPath(attribute('x'), attribute('y'), width, height, r);
     }
     case 'line': {
-      // These lengths can be percentages.
+      // Read the resolved coordinates, because the attributes can be percentages.
       const { x1, y1, x2, y2 } = element as SVGLineElement;
       return `M${x1.baseVal.value},${y1.baseVal.value}L${x2.baseVal.value},${y2.baseVal.value}`;
     }
@@ -103,13 +103,13 @@ function captureHatching(
   const line = pattern?.querySelector('path');
   if (!pattern || !line) return [];
   const { stroke, strokeWidth } = getComputedStyle(line);
-  // A line at the edge of its pattern shows only half its width.
+  // Halve the stroke width, because the line lies on the edge of its pattern tile, which clips the other half.
   const width = Number.parseFloat(strokeWidth) / 2;
   const pitch = Number(pattern.getAttribute('width')) * Math.SQRT2;
   const { x, y, width: w, height: h } = element.getBBox();
   const isRound = element.localName === 'circle';
   const path = range(Math.ceil((x + y) / pitch) * pitch, x + y + w + h, pitch).map((sum) => {
-    // All points whose x + y equals this sum, between the edges of a box or of the circle in it.
+    // Each hatch line consists of the points where x + y equals `sum`. Clip the line to the shape's box or circle.
     const middle = (sum + x + w / 2 - y - h / 2) / 2;
     const half = Math.sqrt(Math.max(0, (w * w) / 4 - (sum - x - w / 2 - y - h / 2) ** 2 / 2) / 2);
     const from = isRound ? middle - half : Math.max(x, sum - y - h);
@@ -165,7 +165,10 @@ export function captureSvgText(
   });
 }
 
-/** A background for text that crosses lines. Other programs would draw the text's stroke over neighbouring letters. */
+/**
+ * Returns a background rectangle that keeps text legible over lines. It replaces the text's outline stroke, which other
+ * programs would draw over neighbouring letters.
+ */
 function textBackground({ y, runs, clip }: DrawableTextLine, fill: PaintColor): DrawablePath {
   const [{ size, x: left }, { end: right }] = [runs[0]!, runs.at(-1)!];
   const path = roundedRectPath(left - 2, y - 0.85 * size, right - left + 4, 1.1 * size, 2);

@@ -115,7 +115,10 @@ function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
   return { ...position, speed, ...(isInBeat && { beatEvent: moment.world.events }) };
 }
 
-/** A scenario's default clip, in ms: from one stop to the next, around or up to a time. Null if there is none. */
+/**
+ * Returns a scenario's default clip range in ms: from the last stop before `time` to the first stop at or after `time`.
+ * Returns null if either stop is missing.
+ */
 export function stretchAround(state: AppState, time: number): readonly [number, number] | null {
   const stops = followsStops(state) ? activeStops(state) : [];
   const [from, to] = [stops.findLast(({ at }) => at < time), stops.find(({ at }) => at >= time)];

@@ -68,7 +68,7 @@ function fontAttributes({ family, size, weight, spacing, paint }: StyledTextRun)
   return {
     'font-family': family,
     'font-size': size,
-    // Older programs only support multiples of 100.
+    // Round the font weight, because older programs support only multiples of 100.
     'font-weight': weight === 400 ? null : Math.round(weight / 100) * 100,
     'letter-spacing': spacing === 0 ? null : spacing,
     ...paintAttributes('fill', paint),

@@ -32,7 +32,9 @@ export const PICTURE_SIZE_PX = { width: 1920, height: 1080 };
 
 /** A hidden copy of the page's views, with its own size and its own playhead. */
 export interface OffscreenPage {
-  /** The drawables of a clip's frame, or else of the page's own playhead, from back to front. */
+  /**
+   * Captures the given clip frame as drawables, from back to front. Without a frame, it captures the current playhead.
+   */
   readonly capture: (frame?: ClipFrame) => Promise<readonly Drawable[]>;
   /** A canvas with the page's fonts and a given width in px, and a function to paint on it. */
   readonly createCanvas: (width: number) => {
@@ -46,7 +48,8 @@ export async function openOffscreenPage(
   raftarium: Raftarium,
   options: PictureOptions,
 ): Promise<OffscreenPage> {
-  // A clip can reach a cluster that the page has not drawn yet. Its styles must be there before they are copied.
+  // Load the capabilities' styles before the page's styles are copied. A clip can reach a cluster with capabilities
+  // that the page has not drawn yet.
   await Promise.all([loadLanguage(options.language), loadCapabilities()]);
   const frame = document.createElement('iframe');
   Object.assign(frame.style, {

@@ -67,7 +67,10 @@ export function PictureContent({
   );
 }
 
-/** Renders the run's logs, or the figure of an unanswered lesson question, whose answer the logs would reveal. */
+/**
+ * Renders the run's logs. While a lesson question with its own figure is unanswered, renders that figure instead,
+ * because the logs would reveal the answer.
+ */
 function PictureLogs() {
   const current = useActiveStep();
   const figure = current?.phase === 'awaiting-answer' ? current.step.figure : undefined;

@@ -68,7 +68,8 @@ function PictureActions({
   }
 
   async function copy(): Promise<void> {
-    // Some browsers allow clipboard access only during the click, so they get a promise.
+    // Give the clipboard a promise instead of awaiting the picture, because some browsers allow clipboard access only
+    // during the click.
     const picture = renderPictureFile(raftarium, { ...options, note }, 'png');
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture })]);
     setStatus(words.copied);

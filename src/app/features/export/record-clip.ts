@@ -52,7 +52,7 @@ export async function recordClip(
       drawFrame(frames[Math.round(fraction * (frames.length - 1))]),
     );
     for (const [i, frame] of frames.entries()) {
-      // Waiting lets the page respond while a frame repeats.
+      // A repeated frame needs no drawing, but yield to the browser anyway, so that the page stays responsive.
       if (frame === frames[i - 1]) await new Promise((resolve) => setTimeout(resolve));
       else await drawFrame(frame);
       signal.throwIfAborted();

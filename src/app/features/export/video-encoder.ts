@@ -11,7 +11,7 @@ import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 /** Creates a video encoder. It prefers H.264, which all slide programs and players support. */
 export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSecond) => {
   const { width, height } = canvas;
-  // WebKit on Linux only initialises its encoders when asked about playback, and crashes without that.
+  // Call `canPlayType` first, because WebKit on Linux initialises its encoders only then, and otherwise crashes.
   document.createElement('video').canPlayType('video/mp4');
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'av1', 'vp8'], {
     width,

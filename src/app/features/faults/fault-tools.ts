@@ -34,7 +34,7 @@ export function startManualMode(raftarium: Raftarium): void {
   raftarium.selectTab('story');
   startTool(raftarium, {
     name: 'by-hand',
-    // The menu opens without Inspect, which would hide the list of events.
+    // Open the server's menu without switching to the Inspect tab, which would hide the list of possible next events.
     onNodePress: (id) => raftarium.select({ kind: 'node', id }),
     onMessagePress: ({ id }) => raftarium.dispatch({ do: 'deliver', exchange: id }),
   });

@@ -72,7 +72,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
     .filter(Boolean)
     .join(', ');
-  // Some labels repeat the term or the kind of message.
+  // Omit details that the description already has, such as the term or the kind of message.
   const details = messageLabelOf(exchange, pageWords)
     .meaning.split(' · ')
     .filter((part) => !description.includes(part));

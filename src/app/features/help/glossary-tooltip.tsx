@@ -6,10 +6,16 @@ import { useCatalogWords } from '../../ui/app-context.js';
 import { positionTooltip } from './tooltip-position.js';
 import './glossary-tooltip.css';
 
-/** With this delay, a passing pointer opens no tooltip, and a pointer that leaves a term can reach its tooltip. */
+/**
+ * The delay before a tooltip opens or closes. It keeps a passing pointer from opening a tooltip, and gives the user
+ * time to move the pointer onto an open tooltip.
+ */
 const HOVER_DELAY_MS = 120;
 
-/** Explains a term while the pointer is on the term or the tooltip, while the term has the focus, or after a tap. */
+/**
+ * Shows the definition of a glossary term. The tooltip opens on hover, focus or tap, and stays open while the pointer
+ * is over it.
+ */
 export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Element }) {
   const anchor = useTooltipAnchor(initialTarget);
   const words = useCatalogWords(glossaryWords);
@@ -21,7 +27,7 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
     if (anchor === null || element === null) return undefined;
     const { clientWidth: width, clientHeight: height } = document.documentElement;
     const size = { width: element.offsetWidth, height: element.offsetHeight };
-    // Terms in the panel are stacked, so the tooltip must not cover the next one.
+    // In the side panel, put the tooltip beside the glossary term, because below it would cover the next term.
     const side = anchor.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
     const { x, y } = positionTooltip(anchor.getBoundingClientRect(), size, { width, height }, side);
     element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
@@ -38,7 +44,8 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
     <div className="meaning popup" id={id} role="tooltip" ref={box}>
       {words.meanings[field]} <span className="cite">{formatPaperReference(field, words)}</span>
     </div>,
-    // The tooltip goes into the same landmark as its term. While a dialog is open, nothing outside it is visible.
+    // Render the tooltip in the same dialog or ARIA landmark as its glossary term, because an open dialog hides
+    // everything outside it.
     anchor.closest('dialog, header, main, .transport') ?? document.body,
   );
 }
@@ -61,7 +68,7 @@ function useTooltipAnchor(initialTarget: Element): Element | null {
       top = element?.getBoundingClientRect().top ?? 0;
       setAnchor(element);
     }
-    // Only a moving pointer counts, not one that rests while the page changes below it.
+    // React only to pointer movement, so that no tooltip opens when the page changes under a resting pointer.
     function onPointerMove({ target, pointerType }: PointerEvent): void {
       if (pointerType === 'touch') return;
       const term = termElementAt(target);
@@ -73,7 +80,8 @@ function useTooltipAnchor(initialTarget: Element): Element | null {
       if ((target as Element).matches(':focus-visible')) showNow(termElementAt(target));
     }
     function onClick({ target }: MouseEvent): void {
-      // Elements that open a list or fields must not be covered.
+      // On a click, show a tooltip only for plain glossary terms. On a control, the tooltip would cover the list or
+      // fields that the control opens.
       const element = termElementAt(target);
       showNow(element?.matches('.explained') === true ? element : null);
     }

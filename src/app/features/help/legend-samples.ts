@@ -16,7 +16,7 @@ import type {
 
 /** Nodes and messages for the legend, as they occur in real runs. */
 
-/** The term of everything here, except for some entries. */
+/** The Raft term of all sample servers and messages. Some sample log entries are from earlier terms. */
 const TERM = 3;
 
 const entries: readonly Entry[] = [

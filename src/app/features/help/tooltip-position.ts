@@ -5,8 +5,9 @@ import type { Size } from '../../ui/use-element-size.js';
 const GAP_PX = 10;
 
 /**
- * Centres a tooltip on the first side of a box that has enough room, or else puts it in the box's lower right corner.
- * It always stays within the window. The order is right, left, below, above; with 'below', the last two come first.
+ * Positions a tooltip on the first side of `box` that has room, and always within the window. 'beside' tries right,
+ * left, below, above. 'below' tries below, above, right, left. If no side has room, the tooltip goes in the box's lower
+ * right corner.
  */
 export function positionTooltip(
   box: Box,

@@ -3,7 +3,7 @@ import type { Exchange } from '../../../core/simulation/exchange.js';
 import { formatCurlCommand } from './curl-command.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
 
-/** Copies the command and confirms it. */
+/** A button that copies an exchange's request as a curl command, and reports whether copying succeeded. */
 export function CopyAsCurlButton({ exchange }: { readonly exchange: Exchange }) {
   const words = useMessageInspectorWords();
   const [outcome, setOutcome] = useState('');

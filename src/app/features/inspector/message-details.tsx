@@ -48,7 +48,10 @@ interface ProgressProps {
   readonly progress: ExchangeStatus;
 }
 
-/** Shows the receiver's decision and its reason. Until it has decided, this shows the purpose of the message. */
+/**
+ * Shows what the receiver decided about a message, and why. Before the receiver has decided, shows the message's
+ * purpose instead.
+ */
 function Decision({ progress }: ProgressProps) {
   const { exchange, status, received } = progress;
   const words = useRunWords();

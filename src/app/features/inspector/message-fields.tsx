@@ -13,7 +13,10 @@ import { useMessageInspectorWords } from './use-exchange-status.js';
 interface Props {
   readonly progress: ExchangeStatus;
   readonly isReply: boolean;
-  /** True for the compact inline form, which marks only the request fields that were checked when the reply arrived. */
+  /**
+   * True for the compact inline form. In that form, ticks and crosses appear only on request fields that the sender
+   * checked when the reply arrived.
+   */
   readonly isBrief?: boolean;
 }
 
@@ -30,7 +33,7 @@ export function MessageFields({
     if (!isBrief) return (isReply ? heard : received)?.checks[name];
     return isReply ? undefined : heard?.checks[`request.${name}`];
   };
-  // The heartbeats of some other systems name no previous entry.
+  // Hide the prevLog fields if the heartbeat named no previous entry, as happens in some other Raft implementations.
   const lacksPrevious = received?.facts.some((fact) => 'uncompared' in fact) === true;
   const fields = Object.entries(body).filter(
     ([name]) => !(lacksPrevious && name.startsWith('prevLog')),
@@ -63,7 +66,7 @@ function Field({ name, value, holds, target }: FieldProps): Markup {
   return (
     <div className={holds === false ? 'fails' : undefined} {...usePointingProps(target)}>
       <dt>
-        {/* `matchIndex` in a reply differs from the leader's variable of the same name. */}
+        {/* Use another glossary entry for a reply's `matchIndex`, which is not the leader's variable. */}
         <FieldName field={name === 'matchIndex' ? 'vouched' : name}>{name}</FieldName>
       </dt>
       <dd>
@@ -88,7 +91,7 @@ function formatValue(value: unknown): string {
   return value instanceof Object ? '{…}' : String(value);
 }
 
-/** The first entry, and the number of the others. */
+/** Renders the first entry, followed by a count of the remaining entries, such as "+2". */
 function FirstEntry({ entries }: { readonly entries: readonly Entry[] }): Markup {
   const [first] = entries;
   if (first === undefined) return <>[ ]</>;

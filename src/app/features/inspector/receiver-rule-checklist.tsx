@@ -9,7 +9,7 @@ import { useWords } from '../../ui/app-context.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
-/** The receiver's rules, up to the one that decided. */
+/** Lists the rules that the receiver checked for a request, ending with the rule that decided the outcome. */
 export function ReceiverRuleChecklist({
   progress: { exchange, received },
 }: {

@@ -7,7 +7,10 @@ type SentRequest = Pick<Exchange, 'path' | 'request'>;
 /** A longer list shows only its first and last entry. */
 const MAX_ENTRIES = 3;
 
-/** The fields in which a request differs from the previous one, with both values if their short forms differ too. */
+/**
+ * Lists the fields in which a request differs from the previous request, such as "term 1 → 2". If both values
+ * abbreviate to the same text, only the field's name is listed.
+ */
 export function describeRequestChanges(
   { path, request }: SentRequest,
   previous: SentRequest | null,

@@ -138,7 +138,7 @@ function RowGroup({
   );
 }
 
-/** Replaces the dash for no value, which would look like a part of the arrow. */
+/** Shows a missing value as ∅ in "old → new", because the usual dash would look like part of the arrow. */
 const besideArrow = (value: VariableValue): VariableValue => (value === NO_VALUE ? '∅' : value);
 
 function ValueCell({

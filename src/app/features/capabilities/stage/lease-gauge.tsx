@@ -34,7 +34,10 @@ function contactAt({ moment: { world }, time }: Playhead, id: string) {
   return node === undefined ? null : leaderQuorumContact(world, node, time);
 }
 
-/** A crown that empties while no majority replies, as the lease or CheckQuorum's time runs out. */
+/**
+ * Draws the leader's crown as a gauge of the time left in its lease or CheckQuorum timeout. The gauge drains until a
+ * majority replies.
+ */
 export function LeaderCrownGauge({
   id,
   isEmpty,
@@ -62,7 +65,10 @@ export function LeaderCrownGauge({
   );
 }
 
-/** The remaining time of a leader's lease. It replaces the time until the next heartbeat, so it has room in every label. */
+/**
+ * Shows the remaining time of a leader's lease. This text replaces the heartbeat countdown, so the caption needs no
+ * extra room.
+ */
 export function LeaseCountdownText({
   id,
   lines,

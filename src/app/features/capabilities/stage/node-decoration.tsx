@@ -58,7 +58,10 @@ interface MembershipScene {
   readonly choice: MemberSelection;
 }
 
-/** Decorates a learner, a server outside the cluster, and a server in a draft or a guess. */
+/**
+ * Returns the decoration of a learner or of a server outside the cluster. It also marks servers that the user picks
+ * while editing a membership change or answering a question about one.
+ */
 export function membershipDecoration(
   server: RaftServer,
   scene: MembershipScene,
@@ -106,7 +109,7 @@ function decorateByMembership(
     ...(role !== null && isFollower && { className: role === 'learner' ? role : 'outsider' }),
   };
   if (status !== 'up') return decoration;
-  // A removed server that does not know it yet still has a role and a countdown.
+  // Keep the usual role and countdown if the server still has them, as when it has not yet learned of its removal.
   const hasCountdown = canLead(node) || node.electionTimer !== null || node.leadership !== null;
   if (hasCountdown) return part === null ? decoration : { ...decoration, roleDetail: part };
   const longestLog = Math.max(node.log.length, findLeader(scene.world)?.node.log.length ?? 0);
