@@ -19,16 +19,16 @@ const openMenus = (): readonly HTMLElement[] => [
 
 /**
  * Makes the browser's Back button close a menu or act like Exit, by pushing a history entry for each open menu and
- * mode. The mode in which the page opened has no entry, so Back returns to the referring page. `updateAddress` corrects
- * the URL of an older entry.
+ * mode. The mode in which the page opened gets no entry, so Back there returns to the referring page. `updateAddress`
+ * is called after going back, because the older entry's URL may be outdated.
  */
 export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () => void): void {
   const { store } = raftarium;
   const { history } = window;
   let at = isOwnHistoryEntry(history.state) ? history.state.at : 0;
-  // A sheet can be opened before this module has loaded.
+  // Do not count an open sheet as an initial mode, because the user may have opened it before this module loaded.
   let initialDepth = Math.max(0, countActivePageModes({ ...store.getState(), sheet: null }) - at);
-  // The entries after this one were added only for menus.
+  // The index of the last history entry that belongs to a mode. Any later entries belong to menus.
   let lastModeEntry = at;
   history.replaceState({ at }, '');
 
@@ -40,11 +40,12 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     while (at < needed) history.pushState({ at: ++at }, '');
   }
   addEntries();
-  // Leaving a mode takes several changes of the state, and those must not add the entry again.
+  // Add history entries only when the number of modes changes. Leaving a mode takes several state updates, and the
+  // earlier updates must not add that mode's entry again.
   store.subscribe((state, before) => {
     if (countActivePageModes(state) !== countActivePageModes(before)) addEntries();
   });
-  // This event does not bubble.
+  // Listen in the capture phase, because `toggle` does not bubble.
   document.addEventListener('toggle', addEntries, { capture: true });
 
   window.addEventListener('popstate', ({ state }) => {

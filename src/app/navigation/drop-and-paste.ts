@@ -11,7 +11,7 @@ export function listenForDropAndPaste(raftarium: Raftarium): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    // Entries are available only during the event.
+    // Get the file system entries synchronously, because they are available only during the drop event.
     const entries = [...(event.dataTransfer?.items ?? [])]
       .filter(({ kind }) => kind === 'file')
       .map((item) => item.webkitGetAsEntry());
@@ -49,7 +49,7 @@ async function openDropped(
 async function readFolder(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
   const reader = folder.createReader();
   const entries: FileSystemEntry[] = [];
-  // Chrome returns 100 entries at a time.
+  // Read until a batch is empty, because Chrome returns only 100 entries at a time.
   for (;;) {
     const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
       reader.readEntries(resolve, reject);

@@ -26,7 +26,7 @@ export function LoadProblemsBanner() {
   );
 }
 
-/** Differences from the saved run, and fields that were ignored. */
+/** Warns that a reopened run differs from the saved run, or that fields in its file were ignored. */
 export function LoadWarningsBanner() {
   const words = useCatalogWords(fileProblemWords);
   const { raftarium } = useApp();

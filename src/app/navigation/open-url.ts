@@ -32,8 +32,9 @@ import { loadLogQuestions } from '../features/log-questions/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
 /**
- * Opens the page's first run, and returns whether there was one. After a reload, it is the run that was open.
- * Otherwise, it is the run in the URL or this tab's last run. Also offers to connect to any real nodes in the URL.
+ * Opens the page's first run, and returns whether there was a run to open. A reload restores the run that was open.
+ * Otherwise, the run comes from the URL, or else from this tab's storage. If the URL lists real nodes, the page offers
+ * to connect to them.
  */
 export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   if (isEmbedded()) return openRunFromUrlOrTab(raftarium, null);
@@ -151,7 +152,7 @@ async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Prom
 
 function canRestore({ url, run }: SavedBrowserTab): boolean {
   if (url !== window.location.href) return false;
-  // A recording whose files were not saved in time can still be loaded from its URL.
+  // Restore a recording only if its files were saved in time. Otherwise, it is loaded from its URL.
   if (typeof run !== 'string') return run.packed !== null;
   // A lesson from another server may have been corrected, so it is fetched again.
   return !(isLesson(run) && remoteLessonUrl() !== null);

@@ -117,7 +117,7 @@ async function restoreTraceFiles(
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
   if (detour !== null) await restoreStoredDetour(raftarium, detour);
-  // The Inspect tab shows how the branch differs from the recorded run.
+  // Open Inspect on a simulated branch, because that tab shows how the branch differs from the recording.
   if (branch > 0) raftarium.selectTab('inspect');
   return true;
 }

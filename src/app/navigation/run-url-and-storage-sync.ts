@@ -36,7 +36,8 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
     });
   };
   window.addEventListener('hashchange', ({ newURL }) => {
-    // Back and Forward lead to runs that the page still has.
+    // Do not reopen the URL after Back or Forward to one of the page's own history entries, because the page still has
+    // that run.
     if (!isOwnHistoryEntry(window.history.state)) openAddress(newURL);
   });
   // Handles an address that was entered before this module loaded.
@@ -60,8 +61,8 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
 }
 
 /**
- * Saves the run after each action, and warns once if it is too long to reopen or storage is full. A warning when the
- * page unloads would come too late.
+ * Saves the run after each action. It warns once if the run is too long to reopen or if storage is full, because a
+ * warning during unload would come too late.
  */
 function saveAfterActions(raftarium: Raftarium): void {
   let warnedRun: Run | null = null;

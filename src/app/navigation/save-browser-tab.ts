@@ -18,7 +18,7 @@ import { detourToStore } from './stored-detour.js';
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
   const { playing, previousRun, leaderAttempt, branch, sheet } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN, sheet === 'make' ? true : undefined);
-  // A recorded run can only be restored from its files.
+  // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.runToCover();
   const ownRuns = ownRunsToStore(open);

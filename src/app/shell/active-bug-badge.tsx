@@ -3,14 +3,18 @@ import { partsHiddenByLesson } from '../store/modes/lesson-view.js';
 import { useApp, useWords, useAppState } from '../ui/app-context.js';
 import { capitalizeName } from '../ui/formatting.js';
 
-/** Shows the active bug or edit in red as a reminder. Clicking it opens Break it. Beside a mode's name, only its icon is visible. */
+/**
+ * A red badge that names the active bug or rule edit, and opens Break it when clicked. If the top bar also shows a
+ * mode's name, the badge shrinks to its icon.
+ */
 export function ActiveBugBadge() {
   const words = useWords();
   const { raftarium } = useApp();
   const { mistakes } = useAppState((state) => state.moment.world.oddities);
   const preset = useAppState((state) => state.moment.world.preset);
   const editedLineCount = useAppState((state) => Object.keys(state.moment.world.edits).length);
-  // A lesson that has not reached terms yet uses a bug only to imitate a system that is simpler than Raft.
+  // Hide the badge until a lesson has introduced terms. Such early steps use a bug only to imitate a system that is
+  // simpler than Raft.
   const isBeforeRaft = useAppState((state) => partsHiddenByLesson(state).includes('terms'));
   const names = [...new Set(Object.values(mistakes))].map((name) =>
     capitalizeName(words.bugNames[name]),

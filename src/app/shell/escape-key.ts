@@ -14,14 +14,14 @@ const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
 ]);
 
 /**
- * Handles Escape. It first clears a selection, or hides a story's controls or the phone's panel. Otherwise, it acts
- * like Exit.
+ * Handles Escape. It first clears the selection, or closes a panel that the user has opened. If there is nothing to
+ * clear or close, it acts like Exit.
  */
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;
   const mayExit = !state.presenting || BRIEF_MODES.has(currentPageMode(state));
-  // A lecturer who closes a menu still wants the panel.
+  // In presenter mode, keep the panel open if something is selected. Escape then only closes the selection's menu.
   const keepsPanel = state.presenting && state.selection !== null;
   if (
     isRunInView &&
@@ -41,7 +41,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
 
 function hasSomethingToDismiss(state: AppState): boolean {
   const { selection, causalChain, isPanelExpanded, tool } = state;
-  // The message that a question is about was not selected by the user.
+  // Ignore a message that Predict selected for its question, because the user did not select it.
   const isAskedAbout = tool?.name === 'predict' && selection?.kind === 'message';
   const hasSelection = selection !== null && !isAskedAbout;
   return hasSelection || causalChain !== null || isPanelExpanded;

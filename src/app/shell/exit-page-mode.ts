@@ -9,8 +9,8 @@ import { isEmbedded } from '../ui/is-embedded.js';
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'subject', 'presenting']);
 
 /**
- * Returns whether the page offers Exit. In an iframe, the user cannot exit the content or the presenter mode that its
- * author chose.
+ * Returns whether the page offers Exit. In an iframe, the user cannot exit the embedded content or presenter mode,
+ * because the host page's author chose them.
  */
 export function canExitPageMode(state: AppState): boolean {
   const mode = currentPageMode(state);

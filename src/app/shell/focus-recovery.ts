@@ -13,9 +13,10 @@ interface FocusFallback {
 }
 
 /**
- * If the focused control disappears or becomes disabled, moves the focus to its region instead of the start of the
- * page. Only a field passes the focus to its replacement, because another button would do something else on the next
- * key press. Focus from a mouse click is not tracked.
+ * Keeps the keyboard focus nearby when the focused control disappears or becomes disabled. The focus moves to the
+ * surrounding region instead of the start of the page. If an input field was replaced, the new field gets the focus. A
+ * replacement button does not, because the next key press would trigger a different action. Focus from a mouse click is
+ * not tracked.
  */
 export function installFocusRecovery(): void {
   let fallbacks: readonly FocusFallback[] = [];

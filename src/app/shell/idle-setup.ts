@@ -36,7 +36,7 @@ export async function finishSetupWhenIdle(
   const api = (await import('../store/console-api.js')).createConsoleApi(raftarium);
   Object.assign(window, { raftarium: api });
   if (isEmbedded()) (await loadEmbed()).servePostMessageApi(window.parent, raftarium, api);
-  // Fetched in advance, so that Share opens at once, but after all that the page needs.
+  // Prefetch Share's code, so that the menu opens at once. Do this last, so that it delays nothing that the page needs.
   void loadShare();
 }
 

@@ -14,8 +14,8 @@ export function installKeyboardShortcuts(
   let isFocusFromPointer = false;
 
   /**
-   * Handles the keys of a presentation clicker before any control sees them, so they work wherever the last click was.
-   * Lists and sliders keep the arrow keys if they were focused by keyboard.
+   * Handles a presentation clicker's keys in the capture phase, so that the keys work whichever control has the focus.
+   * A list or slider that was focused by keyboard still receives the arrow keys.
    */
   function onKeyDownCapture(event: KeyboardEvent): void {
     const { shiftKey, target } = event;
@@ -160,8 +160,8 @@ function blur(target: EventTarget | null): void {
 }
 
 /**
- * Blurs a button after a mouse click, so that Space plays the run instead of pressing the button again. An iframe
- * returns the focus to its parent page, so that a clicker still moves the slides.
+ * Blurs a button after a mouse click, so that Space plays the run instead of pressing the button again. In an iframe,
+ * it also focuses the parent page, so that a presentation clicker still advances the parent's slides.
  */
 function blurAfterClick({ detail, target }: MouseEvent): void {
   if (detail === 0 || !matches(target, '*')) return;

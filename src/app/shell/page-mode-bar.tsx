@@ -70,7 +70,7 @@ function ModeName() {
       </p>
     );
   }
-  // In a recording, the title of a branch says that it is simulated.
+  // Show the title on a recording's branches too, because it tells the user that the branch is simulated.
   const isRecordingOrBranch = isRecorded && (mode === 'subject' || mode === 'detour');
   const recordingKind = isSimulated ? branchName : words.modes.recording;
   const kind = isRecordingOrBranch ? recordingKind : name;

@@ -42,8 +42,8 @@ import './layout/presenter-window.css';
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
 
 /**
- * The lecturer's popup: the cluster, the logs, the controls and notes. It is a portal of the projector's page, so it
- * needs no network.
+ * The lecturer's popup, with the cluster, the logs, the controls and notes. The main page renders it through a React
+ * portal, so it needs no network.
  */
 export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { raftarium, ...app } = useApp();
@@ -87,7 +87,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     popupDocument.title = words.presenterWindow.title;
   }, [popupDocument, theme, language, text, words]);
 
-  // The projector only shows the run.
+  // Flag the main page while the popup is open, so that the projector shows only the run.
   useEffect(() => {
     const { documentElement: projector } = document;
     projector.toggleAttribute('data-has-presenter-window', true);
@@ -132,7 +132,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   );
 }
 
-/** The headline on the projector, and the one that the clicker leads to. */
+/** Shows the lecturer the current headline, and the headline that the next clicker press will bring. */
 function NowAndNext() {
   const pageWords = useWords();
   const { presenterWindow, end } = useCatalogWords(presenterWords);

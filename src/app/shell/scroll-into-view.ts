@@ -1,11 +1,11 @@
 import { mayTakeFocus } from '../ui/is-embedded.js';
 
 /**
- * Scrolls sections into view when they open at the lower edge of their region, and the text field in use when the
- * keyboard of a phone takes half of the page.
+ * Enables two kinds of automatic scrolling. A section scrolls into view when it is expanded near the bottom of its
+ * region. The focused text field scrolls into view when a phone's keyboard opens.
  */
 export function enableAutoScrollIntoView(): void {
-  // The toggle event does not bubble.
+  // Listen in the capture phase, because `toggle` does not bubble.
   document.addEventListener('toggle', revealOpenedDetails, { capture: true });
   window.visualViewport?.addEventListener('resize', () => {
     const { activeElement } = document;

@@ -32,7 +32,7 @@ export function shortcutActionFor(
   const lowerKey = key.toLowerCase();
   if (isRunPausedBySheet(state) && !KEYS_IN_SHEETS.has(lowerKey)) {
     if (state.sheet === 'logs') return logAnswerActionFor(raftarium, key);
-    // A clicker closes the sheet with its next step.
+    // In presenter mode, let the key through, because a clicker's next step closes the sheet.
     if (!presenting) return null;
   }
   const withSelectedNode = (action: (id: string) => void) =>
@@ -125,8 +125,9 @@ export function shortcutActionFor(
 }
 
 /**
- * Returns a clicker key's action in the logs sheet, which reveals the answers one by one and pages through long ones.
- * Outside presenter mode, it returns null once all are revealed, so that the key scrolls.
+ * Returns the action of a clicker key in "Ask about any logs". The keys reveal the answers one by one, and page through
+ * long answers. Outside presenter mode, it returns null once all answers are revealed, so that the key scrolls
+ * normally.
  */
 function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | null {
   const { presenting, logSheet } = raftarium.store.getState();
@@ -147,8 +148,8 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
   stepByStop(direction) {
     const state = raftarium.store.getState();
     const isInClass = state.presenting && state.lecture !== null;
-    // Outside a lecture, stepping past a scenario's end opens the suggested sequel, and stepping back from the sequel's
-    // start returns.
+    // Outside a lecture, stepping past a scenario's end opens the suggested next scenario. Stepping back from a
+    // scenario's start returns to the previous scenario.
     const place = isInClass ? undefined : currentStop(state)?.place;
     if (direction === 1 && place === 'end')
       void loadScenarios().then(({ openSequel }) => openSequel(raftarium));

@@ -196,7 +196,7 @@ function OverflowMenu({ children }: { readonly children: ReactNode }) {
     >
       {(close) => (
         <>
-          {/* Share opens a menu of its own, which closes with this one. */}
+          {/* Keep the ☰ menu open when Share is clicked, because closing it would also close Share's submenu. */}
           <div
             className="nav-menu"
             role="presentation"

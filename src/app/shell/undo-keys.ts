@@ -21,14 +21,14 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
       ctrlKey: false,
       metaKey: false,
     })?.toLowerCase();
-    // ⌘Y opens the browser's history.
+    // Accept Y only with Ctrl, because ⌘Y opens the browser's history.
     if (letter !== 'z' && !(letter === 'y' && ctrlKey)) return;
     const state = raftarium.store.getState();
     const isRunCovered =
       isRunPausedBySheet(state) ||
       state.comparison !== null ||
       page.querySelector('dialog[open]') !== null;
-    // A request that could not be sent stays in its field.
+    // Even after Enter, a non-empty field keeps its native undo, because it holds a request that could not be sent.
     const field = hasUnsentText ? ':read-write' : ':read-write:not(:placeholder-shown)';
     const isTyping = page.activeElement?.matches(field) === true;
     if (isRunCovered || isTyping) return;

@@ -69,7 +69,9 @@ interface ToolHandlers {
   readonly onMessagePress?: (exchange: Exchange) => void;
   /** True if links are only drawn, and cannot be pressed. */
   readonly ignoresLinks?: boolean;
-  /** Decides whether the run stops for a question about the event after a moment. */
+  /**
+   * Decides whether playback pauses for a question about the next event. `moment` is the state just before that event.
+   */
   readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
   /** Returns what to highlight at a moment, instead of that moment's event. */
   readonly subjectAt?: (moment: Moment) => MarkSubject | undefined;
@@ -100,7 +102,10 @@ export interface LessonProgress {
   readonly said: Readonly<Record<number, number | null>>;
 }
 
-/** Stops before an event to ask about it, or after it to show the answer. Null for no question. */
+/**
+ * When playback pauses for a question: before the event to ask, or after the event to show the answer. Null means that
+ * it does not pause.
+ */
 export type QuestionPauseTiming = 'before' | 'after' | null;
 
 /** The last prediction question, and the number of answers and correct ones. */
@@ -109,8 +114,8 @@ export interface PredictionState {
   readonly answerCount: number;
   readonly correctCount: number;
   /**
-   * Questions answered correctly for one node, which are not repeated for the others in this run. The keys come from
-   * `questionKey`.
+   * The `questionKey` of each correctly answered question. Questions with these keys are skipped for the rest of the
+   * run, even if they are about another node.
    */
   readonly masteredQuestions: readonly string[];
   readonly run: Run | null;
@@ -154,7 +159,10 @@ export interface Lecture {
   readonly items: readonly string[];
   /** The index of the current item. */
   readonly at: number;
-  /** Opens the next or previous item if a step leads there. Returns whether it does. */
+  /**
+   * Opens the next or previous lecture item if a step in this direction would leave the current item. Returns whether
+   * the step was handled.
+   */
   readonly stepToItem: (direction: 1 | -1) => boolean;
   /** Opens the item at a position, if there is one. */
   readonly openItem: (at: number) => void;
@@ -176,7 +184,7 @@ export interface SenderNote {
   readonly events: number;
 }
 
-/** The moment and the tab at which a command started a detour on another branch. */
+/** The position and panel tab to which Exit returns after a detour, which is a branch on which the user experiments. */
 export interface DetourStart {
   readonly branch: number;
   readonly playhead: Playhead;
@@ -206,8 +214,8 @@ export interface CoveredRun {
 /** An entry of the mode stack: an active mode, and the state to which Exit returns from it. */
 export type StackedMode =
   /**
-   * A scenario, lesson or other run with a description is open. `returnTo` is null if the user added the description to
-   * their own run, and Exit then stays in that run. The mode remains even if an action replaces the scenario's run.
+   * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
+   * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
    */
   | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
   /** The run shows the effect of changed rules. */
@@ -217,7 +225,7 @@ export type StackedMode =
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: CoveredRun };
 
-/** A sheet as the user left it for a demonstration. */
+/** The sheet that started a demonstration run, and that Exit reopens. */
 export interface LeftSheet {
   readonly sheet: SheetName;
   readonly openQuestion?: QuestionName;
@@ -241,7 +249,9 @@ export interface UndoHistory {
   readonly undone: readonly (UndoableAction & { readonly after: CoveredRun })[];
 }
 
-/** The events of a branch from the user's last action to the result of Make leader. */
+/**
+ * A use of the Make leader action. It covers a branch's events from the user's last action to the election's result.
+ */
 export interface LeaderAttempt {
   readonly node: NodeId;
   readonly branch: number;
@@ -268,7 +278,7 @@ export interface RunState {
   readonly modeStack: readonly StackedMode[];
   /** The opening moment of a scenario, at which its description is the headline. */
   readonly describedMoment: Moment | null;
-  /** The scenarios whose ends led to the open one, with the latest one last. */
+  /** The scenarios that the user watched before this one by following the suggestion at each end, oldest first. */
   readonly earlierScenarios: readonly ScenarioName[];
   /**
    * True once the user has asked for the action row and the panel, which scenarios, presenter mode and embeds hide at
@@ -284,7 +294,7 @@ export interface RunState {
   readonly clientRequest: ClientRequestStatus | null;
   /** The visible part of the timeline in ms; null for the whole run. */
   readonly timeWindow: TimeWindow | null;
-  /** Notes on the opened run, until the user closes them. */
+  /** The warnings from opening the run, such as ignored fields. They stay until the user dismisses them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
   readonly leaderAttempt: LeaderAttempt | null;
@@ -306,7 +316,7 @@ export interface AppState extends RunState {
   readonly isFastForwarding: boolean;
   /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
   readonly strikes: readonly StrikeMark[];
-  /** The current branch up to its end. It contains the moment. */
+  /** The current branch, including its events after `moment`. */
   readonly branch: Branch;
   /** All branches, as of the last change to their list or names. */
   readonly branches: readonly Branch[];
@@ -328,9 +338,9 @@ export interface AppState extends RunState {
   readonly comparison: CapabilityName | null;
   /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
   readonly logSheet: LogSheet | null;
-  /** The assignment that the sheet of an exercise shows, as written in its link. */
+  /** The code of the assignment that the exercise sheet shows, as written in the assignment's link. */
   readonly exerciseCode: string;
-  /** The learner's question whose answer the list of scenarios shows. */
+  /** The frequently asked question that is expanded in the Scenarios sheet, or null. */
   readonly openQuestion: QuestionName | null;
   /** The real processes on the page, or null for a simulated run. */
   readonly liveSource: LiveClusterSource | null;
@@ -340,7 +350,8 @@ export interface AppState extends RunState {
   readonly speed: number;
   readonly tab: PanelTab;
   /**
-   * The tab that the user chose. `tab` differs while it temporarily shows an element's details or an event's causes.
+   * The panel tab that the user chose. The visible `tab` can differ temporarily, to show an element's details or an
+   * event's causes.
    */
   readonly baseTab: PanelTab;
   readonly sheet: SheetName | null;
@@ -367,8 +378,8 @@ export interface AppState extends RunState {
   /** The addresses with which the Connect sheet opens. */
   readonly attachOffer: string;
   /**
-   * The last recording or changed scenario that the user has left. It is never their own run, which Exit and Undo
-   * restore.
+   * The last recording or changed scenario that the user has left. The user's own run is never stored here, because
+   * Exit and Undo restore that run.
    */
   readonly previousRun: CoveredRun | null;
   readonly preferences: Preferences;

@@ -4,7 +4,7 @@ import type { AppState } from './app-state.js';
 const hasSomethingToInspect = ({ selection, causalChain }: AppState): boolean =>
   selection !== null || causalChain !== null;
 
-/** Brings back the user's own tab once nothing is selected or explained any more, for whatever reason. */
+/** Switches back to the tab that the user chose once Inspect has neither a selection nor an event's causes to show. */
 export function leaveInspectWhenDeselected(store: StoreApi<AppState>): void {
   store.subscribe((state, before) => {
     const isDeselected = hasSomethingToInspect(before) && !hasSomethingToInspect(state);

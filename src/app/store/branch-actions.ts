@@ -13,7 +13,7 @@ export function createBranchActions(
 ) {
   const { getState: get, setState: set } = controller.store;
   return {
-    /** Opens another branch, at the same time if it is long enough. */
+    /** Opens another branch. The playhead keeps its time, or moves to the branch's end if the branch is too short. */
     goToBranch(id: number): void {
       const { run } = controller;
       const { time } = controller.playhead;

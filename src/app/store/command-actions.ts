@@ -42,12 +42,13 @@ export function createCommandActions(
   const { stopPolicy } = controller;
 
   /**
-   * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
-   * so that the script can continue unchanged afterwards.
+   * Carries out a command at the playhead. If the playhead is in the past, the command starts a new branch. A scripted
+   * run always branches, so that the script can continue unchanged afterwards.
    */
   function carryOut(command: SimulationCommand): void {
     const { liveSource, tool, presenting } = get();
-    // On a phone, the expanded panel covers the command's effect. In presenter mode it lies beside the cluster.
+    // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
+    // because it is beside the cluster.
     if (!presenting && get().isPanelExpanded) set({ isPanelExpanded: false });
     if (liveSource !== null) {
       liveSource.dispatch(command);
@@ -79,7 +80,10 @@ export function createCommandActions(
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
-  /** Carries out commands as one action, which Undo takes back as a whole. An unfinished Make leader goes on if it can. */
+  /**
+   * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
+   * where possible.
+   */
   function dispatchAll(commands: readonly SimulationCommand[]): void {
     if (commands.length === 0) return;
     recorder.asOneAction(commands, () => {
@@ -122,14 +126,17 @@ export function createCommandActions(
   return {
     dispatchAll,
 
-    /** Makes a simulated server the leader, or lets it lose one election. A paused run plays to the result. */
+    /**
+     * Tries to make a simulated server the leader. If the server cannot win, it runs for election once and loses. A
+     * paused run plays until the result.
+     */
     makeLeader(node: NodeId): void {
       recorder.asOneAction('make-leader', () => {
         if (withdrawAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
           controller.pause();
         startAttempt(node);
       });
-      // Playing would leave the mode in which the user chooses each event.
+      // In manual mode, jump to the result instead of playing, because playing would end that mode.
       if (get().tool?.name === 'by-hand') return skipToResult(controller);
       const playsToResult = !get().playing && unfinishedAttempt(controller) !== null;
       if (playsToResult) play();

@@ -3,8 +3,8 @@ import { greetingStepOf, type GreetingStep } from '../../teaching/episodes/greet
 import type { AppState } from './app-state.js';
 
 /**
- * Returns the episode, such as a write or an election, that the headline follows. It stays undecided until the deciding
- * message's animation ends, whereas a command starts the next episode at once.
+ * Returns the episode, such as a write or an election, that the headline describes. If a message decides the episode,
+ * the outcome is withheld until that message's animation ends. A command starts the next episode without such a delay.
  */
 export function currentEpisode({ moment, beat, isInBeat }: AppState): EpisodeReport {
   const isDeciding = isInBeat && moment.world.event.kind === 'message';

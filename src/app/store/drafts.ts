@@ -61,8 +61,8 @@ export interface Drafts {
 const STORAGE_PREFIX = 'raftarium.draft.';
 
 /**
- * The key prefix of a flag that a draft did not fit into local storage. Without the flag, the tab would mistake the
- * older version there for another tab's edit.
+ * The prefix of the storage keys that flag a draft as too large for local storage. Without the flag, this tab would
+ * mistake the older version in local storage for another tab's edit.
  */
 const UNSHARED_PREFIX = `${STORAGE_PREFIX}unshared.`;
 

@@ -10,8 +10,8 @@ import { followsStops } from './playback/scenario-stops.js';
 
 /**
  * Returns the crashed server whose in-flight messages the headline offers to drop, or null. During playback, the offer
- * appears only while the clock pauses for a crash that the user caused. Lessons, scripted scenarios and manual mode
- * have their own buttons.
+ * appears only while the clock pauses for a crash that the user caused. There is no offer in lessons, scripted
+ * scenarios or manual mode, because those show their own buttons.
  */
 export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId | null {
   const {

@@ -2,7 +2,10 @@ import type { RaftServer } from '../../core/server/raft-server.js';
 import type { World } from '../../core/simulation/world.js';
 
 const TIMER_FIELDS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leaderHeardAt']);
-/** The objects that contain timers. They are compared in depth, since they are replaced whenever a timer is set. */
+/**
+ * The fields whose values contain timers. These values are compared field by field, because setting a timer replaces
+ * the whole object.
+ */
 const FIELDS_WITH_TIMERS = new Set(['server', 'leader', 'node', 'leadership', 'candidacy']);
 
 /**

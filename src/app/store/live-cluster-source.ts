@@ -4,7 +4,9 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 /** Real processes that the page shows instead of its own run. */
 export interface LiveClusterSource {
   readonly run: RunSource;
-  /** True if the servers' state is inferred from their messages, and so must not be judged. */
+  /**
+   * True if the servers' state is inferred from their messages. Such state must not be checked against Raft's rules.
+   */
   readonly isInferred?: boolean;
   /** The time in ms up to which all events are known. */
   readonly latestTime: () => number;

@@ -1,8 +1,9 @@
 import { predictionStateOf, type AppState, type PendingQuestion } from './app-state.js';
 
 /**
- * The question at the playhead: right before its message arrives or, once it is answered, right after. Null
- * elsewhere, so a question that was left is asked again.
+ * Returns the Predict question to display at the playhead, or null. An unanswered question is displayed just before its
+ * event, and an answered question just after. If the user seeks away from an unanswered question and returns, it is
+ * asked again.
  */
 export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestion | null {
   const pending = predictionStateOf(tool)?.pending;

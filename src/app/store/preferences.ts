@@ -14,15 +14,21 @@ export interface Preferences {
   readonly skipQuiet: boolean;
   /** True if steps also stop at heartbeats and lost messages. */
   readonly everyEvent: boolean;
-  /** True if Inspect shows a message's JSON, and all about a server. */
+  /** True if Inspect shows full details: a message's JSON, and all of a server's state. */
   readonly inspectDetails: boolean;
-  /** True to open with the greeting and its offer of lesson 1. Accepting the offer ends this. */
+  /**
+   * True if the page opens with the first-visit introduction, which offers lesson 1. Accepting that offer sets it to
+   * false.
+   */
   readonly newcomer: boolean;
 }
 
 const STORAGE_KEY = 'raftarium.preferences';
 
-/** The saved settings. Missing or invalid ones follow the browser. */
+/**
+ * Reads the saved preferences. A missing or invalid value gets a default, which for the theme and language comes from
+ * the browser.
+ */
 export function readPreferences(): Preferences {
   const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';

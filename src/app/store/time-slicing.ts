@@ -11,7 +11,7 @@ export function startTimeSlice(minSteps = MIN_STEPS_PER_SLICE): () => boolean {
   return () => ++steps >= minSteps && performance.now() >= end;
 }
 
-/** Lets the page draw and handle input. A timer would waste 4 ms each time. */
+/** Lets the page draw and handle input. It uses a MessageChannel, because `setTimeout` would waste 4 ms each time. */
 export async function yieldToBrowser(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   await new Promise((resolve) => {

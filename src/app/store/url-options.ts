@@ -19,7 +19,7 @@ const OPTION_VALUES = {
 
 type OptionName = keyof typeof OPTION_VALUES;
 
-/** The options from the page's address. Missing ones follow the user's settings, or the run. */
+/** The options from the page's URL. If an option is missing, the user's preference or the run's own setting applies. */
 export interface UrlOptions {
   readonly preferences: Partial<Preferences>;
   /** Simulated ms per real ms. */

@@ -105,8 +105,8 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     },
 
     /**
-     * Selects an element and opens its details. A challenge stays in view until the second press on a node. In
-     * presenter mode the details would squeeze the cluster, so they only open on request.
+     * Selects an element and opens its details in Inspect. If a challenge's card is showing, a node's details open only
+     * on the second click. In presenter mode, it only selects, because the details would take space from the cluster.
      */
     inspect(selection: DiagramSelection): void {
       const { tab, subject, presenting, selection: before } = get();
@@ -119,7 +119,10 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       if (!isFirstPress || !showsChallenge) this.openTemporaryTab('inspect');
     },
 
-    /** Opens a tab but keeps `baseTab`, to return to later. In presenter mode the tab stays, unless it covers a task. */
+    /**
+     * Opens a panel tab without changing `baseTab`, so that the panel can switch back later. In presenter mode, the
+     * switch is permanent, unless the panel is needed for something like a lesson or a challenge.
+     */
     openTemporaryTab(tab: PanelTab): void {
       const stays = get().presenting && controlsDisplayOf(get(), false) !== 'fixed';
       set({ tab, sheet: null, areControlsRequested: true, ...(stays && { baseTab: tab }) });
@@ -135,7 +138,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false });
     },
 
-    /** Opens the list of scenarios with the answer to a question, or with none. */
+    /** Opens the Scenarios sheet with a question's answer expanded. Pass null to expand no answer. */
     showQuestion(openQuestion: AppState['openQuestion']): void {
       set({ openQuestion, sheet: 'scenarios', isPanelExpanded: false });
     },
@@ -174,7 +177,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Turns presenter mode on or off: large text, the cluster with the log or the lesson, and no selection. */
     setPresenting(presenting: boolean): void {
-      // The question about logs is the only sheet that is shown to a class.
+      // Close any sheet except "Ask about any logs", which is the only sheet meant for a class to see.
       const sheet = get().sheet === 'logs' ? 'logs' : null;
       const { subject, liveSource } = get();
       const beforePresenting = presenting && !isFreePlay(get()) ? { subject, liveSource } : null;

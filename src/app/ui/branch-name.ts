@@ -3,7 +3,10 @@ import type { Words } from '../../i18n/en/words.js';
 import { commandLabel } from '../../i18n/command-labels.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 
-/** The user's name for a branch, or else the action that began it. A file can have a branch without either. */
+/**
+ * Returns the name that the user gave a branch, or else a label for the branch's first action. A branch from a file may
+ * have neither, and is then named by its number.
+ */
 export function branchDisplayName(
   { id, name, parent, fork, actions }: Branch,
   { branches, commandLabels }: Words,

@@ -5,7 +5,10 @@ import type { Markup } from './jsx/jsx-runtime.js';
 interface Props<Value> {
   /** The current draft, or undefined if there is nothing to discard. */
   readonly draft: Value | undefined;
-  /** A draft that the sheet keeps while it shows something else, such as a link's content. */
+  /**
+   * A saved draft that the sheet is not displaying, for example because a link supplied other content. The button
+   * offers to restore it.
+   */
   readonly kept?: Value | undefined;
   /** True if the label should say that the run takes the place of the draft. */
   readonly usesRun?: boolean;

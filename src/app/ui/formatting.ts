@@ -22,7 +22,7 @@ export function termHueClass(term: number): string {
   return `t${term === 0 ? 0 : ((term - 1) % TERM_COLOR_COUNT) + 1}`;
 }
 
-/** The classes with a term's hue and its stripes, which only entries show. */
+/** Returns the CSS classes for a term's hue and stripe pattern. Only log entries display the stripes. */
 export function termColorClass(term: number): string {
   const color = termHueClass(term);
   const stripes = termStripes(term);

@@ -11,8 +11,9 @@ export type FrameCallback = (playhead: Playhead) => void;
 
 export interface FrameLoop {
   /**
-   * Calls the function now and on every frame that changes something. While the run plays, `intervalMs` is the minimum
-   * real time between two calls, unless the panels change. Returns a function that unsubscribes.
+   * Calls `draw` now, and then on every frame in which something changes. During playback, calls are at least
+   * `intervalMs` of real time apart, but a change in the panels always causes a call. Returns a function that
+   * unsubscribes.
    */
   add(draw: FrameCallback, intervalMs?: number): () => void;
 }
@@ -46,7 +47,8 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
     drawnMoment = moment;
     const minIntervalMs = reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : 1;
     for (const subscriber of subscribers) {
-      // Functions with the same interval share their frames, so the browser only computes one layout.
+      // Align the calls to multiples of the interval. Callbacks with the same interval then run in the same frame, so
+      // the browser computes only one layout.
       const slot = Math.floor(now / Math.max(minIntervalMs, subscriber.intervalMs));
       if (!mustRedraw && (slot === subscriber.slot || playhead === subscriber.playhead)) continue;
       subscriber.slot = slot;
@@ -80,9 +82,9 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
 interface Subscriber {
   readonly draw: FrameCallback;
   readonly intervalMs: number;
-  /** The number of the interval in which it was last called. */
+  /** The number of the time interval in which `draw` was last called. */
   slot: number;
-  /** The playhead that it drew last. */
+  /** The playhead that was last passed to `draw`. */
   playhead: Playhead;
 }
 

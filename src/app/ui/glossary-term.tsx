@@ -1,7 +1,10 @@
 import type { ReactNode } from 'react';
 import type { GlossaryId } from '../../i18n/glossary-paper-references.js';
 
-/** A name with an explanation on hover, focus and tap. Other controls have their own `data-field`. */
+/**
+ * Shows a term whose glossary tooltip opens on hover, focus or tap. An existing control needs no such wrapper, and can
+ * set `data-field` itself.
+ */
 export function GlossaryTerm({
   field,
   tabIndex,

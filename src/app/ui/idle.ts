@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 let hasBeenIdle = false;
 
 /**
- * The longest wait for idle time, in ms. A slow device is never idle during playback, but deferred work must not delay
- * its first frames.
+ * The longest wait for idle time, in ms. A limit is needed, because a slow device is never idle during playback. It is
+ * long enough that deferred work does not delay the first frames.
  */
 const IDLE_TIMEOUT_MS = 1500;
 

@@ -8,8 +8,8 @@ export function isEmbedded(): boolean {
 }
 
 /**
- * Returns whether the page may move the focus or scroll. An iframe that the reader is not using must not, since that
- * would disturb its parent page.
+ * Returns whether the page may move the focus or scroll. In an iframe, this is allowed only while the iframe is focused
+ * or hovered, so that it does not disturb the parent page.
  */
 export function mayTakeFocus(): boolean {
   return !isEmbedded() || document.hasFocus() || document.documentElement.matches(':hover');

@@ -41,14 +41,14 @@ export class ErrorBoundary extends Component<
 }
 
 /**
- * Reports a missing part. Browsers remember failed fetches, and a new release has other file names, so only
- * reloading the page helps. The tab keeps the run meanwhile.
+ * Reports that part of the page's code failed to load, and offers a reload, which keeps the run. Fetching the code
+ * again would not help, because browsers remember failed imports, and a new release has other file names.
  */
 export function LoadFailedNotice() {
   const words = useWords().missing;
   const [isOffline, setOffline] = useState(false);
   async function retry(): Promise<void> {
-    // Without a network, a reload would lose the page.
+    // Check that the server is reachable first, because reloading while offline would lose the page.
     const isReachable = await fetch(window.location.pathname, {
       method: 'HEAD',
       cache: 'no-store',

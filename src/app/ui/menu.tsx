@@ -47,7 +47,8 @@ export function MenuButton({ label, button, buttonLabel, className, children }: 
   }, [isOpen, menu]);
   function onBeforeToggle({ newState, target }: ToggleEvent): void {
     if (target !== menu) return;
-    // The browser would return the focus only later, when the focused item is already gone.
+    // Return the focus to the button now. The browser would try only later, when the focused menu item has already been
+    // removed.
     if (menu.querySelector(':focus-visible') !== null) anchor.current?.focus();
     setOpen(newState === 'open');
   }
@@ -94,7 +95,10 @@ function placeMenu(menu: HTMLElement, button: HTMLElement): void {
   });
 }
 
-/** The lower edge of the headline, if the menu would hide most of it and fits below it. Otherwise 0. */
+/**
+ * Returns the smallest y coordinate for a menu's top edge, which is normally 0. A wide menu would hide most of the
+ * headline, so it starts below the headline if there is room.
+ */
 function highestTopOf(menu: HTMLElement): number {
   const page = menu.ownerDocument;
   const headline = page

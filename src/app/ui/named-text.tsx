@@ -12,8 +12,8 @@ const OPENING_PUNCTUATION = /[\p{Ps}\p{Pi}]*$/u;
 const CLOSING_PUNCTUATION = /^(?:['’]s\b)?[\p{Pe}\p{Pf}\p{Po}]*/u;
 
 /**
- * Renders a sentence with the names of servers, entries and terms styled as in the diagrams. Pointing at a name
- * highlights its object there.
+ * Renders a sentence with the names of servers, entries and terms styled as in the diagrams. Hovering over a name
+ * highlights that object in the diagrams.
  */
 export function NamedText({
   text,

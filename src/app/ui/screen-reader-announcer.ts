@@ -41,8 +41,8 @@ export function createAnnouncer() {
     },
 
     /**
-     * Announces the result of a user's action, together with its other effects. A later text on the same topic replaces
-     * it, and an empty one withdraws it.
+     * Announces the result of a user's action, batched with the action's other announcements. A later text with the
+     * same `topic` replaces the pending text, and an empty text cancels it.
      */
     announceNow(text: string, topic = text): void {
       if (text === '') {

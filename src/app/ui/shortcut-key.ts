@@ -20,12 +20,13 @@ const US_SYMBOL_BY_CODE: Readonly<Record<string, string>> = {
 };
 
 /**
- * The key as shortcuts name it, or null for a combination that belongs to the browser. On a layout without Latin
- * letters, a key counts as the one at its place on a US keyboard.
+ * Returns the key name used to look up a shortcut, or null for a combination that the browser should handle. On a
+ * layout without Latin letters, it returns the key at the same position on a US keyboard.
  */
 export function shortcutKeyOf({ key, code, ctrlKey, metaKey, altKey }: KeyPress): string | null {
   if (metaKey) return null;
-  // Many layouts type symbols with Option, or with AltGr, which Windows reports as Ctrl and Alt.
+  // Accept symbols typed with Alt. Many layouts need Option or AltGr for symbols, and Windows reports AltGr as
+  // Ctrl+Alt.
   if (altKey) return ASCII_SYMBOL.test(key) ? key : null;
   if (ctrlKey) return null;
   const isNonLatin =

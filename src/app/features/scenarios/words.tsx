@@ -17,7 +17,7 @@ export function useLocalizedText(wording: LocalizedText | null): string | undefi
   return wording === null ? undefined : localizeText(wording, language);
 }
 
-/** The title of a run: from its file, from the library, or a general one. */
+/** Returns a run's title from its file or from the scenario library. An untitled run gets a generic title. */
 export function useRunTitle(subject: RunSubject | null): string {
   const words = useScenarioWords();
   const title = useLocalizedText(subject?.title ?? null);

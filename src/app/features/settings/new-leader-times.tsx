@@ -12,7 +12,7 @@ interface Props {
   readonly draft: SetupDraft;
 }
 
-/** The time that the draft's cluster takes to replace a crashed leader. */
+/** Plots how long a cluster with the settings entered in Setup takes to replace a crashed leader. */
 export function NewLeaderTimes({ draft }: Props) {
   const words = useClusterSetupWords().newLeader;
   return (

@@ -24,7 +24,7 @@ export function MinMaxFields({
   readonly onChange: (range: NumberRange) => void;
 }) {
   const { ms } = useClusterSetupWords();
-  // Each end moves the other one if necessary, so the range stays valid.
+  // Raising the minimum above the maximum also raises the maximum, and vice versa, so the range stays valid.
   return (
     <>
       <NumberField

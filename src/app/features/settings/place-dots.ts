@@ -8,7 +8,10 @@ const MARGIN = { left: 6, bottom: 24, beforeLonger: 26 } as const;
 /** The width, in dots, of the block for trials that took longer than the axis shows. */
 const LONGER_COLUMNS = 5;
 
-/** Stacks the trials, which come fastest first, in columns above an axis in ms. */
+/**
+ * Computes the position of each trial's dot. Dots are stacked in columns above a time axis in ms. `trials` must be
+ * sorted fastest first.
+ */
 export function placeDots(
   trials: readonly CrashTrial[],
   { electionTimeout, latency }: SimulationSettings,

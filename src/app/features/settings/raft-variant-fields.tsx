@@ -25,7 +25,7 @@ const CAPABILITY_GROUPS = [
   ['members', ['learners', 'single-server', 'joint-consensus']],
 ] as const;
 
-/** The kind of Raft in a draft, and its capabilities. */
+/** The Setup fields for choosing a Raft variant and its capabilities, such as pre-vote. */
 export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
   const words = useCatalogWords(capabilityWords);
   const variant = raftVariantOf(draft);

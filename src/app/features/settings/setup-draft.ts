@@ -44,7 +44,10 @@ export const SETUP_DRAFT: DraftKey<SetupDraft> = {
   }),
 };
 
-/** The position of the dot, from 0, whose run the user left Setup to watch. */
+/**
+ * The storage key for the trial that the user clicked in Setup's plot, as an index from 0. The plot selects that trial
+ * again when the user returns.
+ */
 export const WATCHED_TRIAL_DRAFT: DraftKey<number> = {
   name: 'setup.watched',
   validate: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
@@ -72,8 +75,8 @@ export function allowsMembershipChanges(capabilities: readonly CapabilityName[])
 }
 
 /**
- * Returns the servers that start as voters. The draft's `outsiders` are excluded only if the cluster can add them
- * later, and if a member is left.
+ * Returns the servers that start as voters, which are all except the draft's `outsiders`. If the cluster cannot add
+ * members later, or if every server is an outsider, all servers start as voters.
  */
 export function initialVotersOfDraft(draft: SetupDraft): readonly NodeId[] {
   const ids = serverIdsOf(draft);
@@ -107,7 +110,10 @@ const clusterOf = (one: SetupDraft) =>
 export const isSameSetup = (one: SetupDraft, other: SetupDraft): boolean =>
   clusterOf(one) === clusterOf(other) && settingsToApply(one, other) === null;
 
-/** The changed settings if the running cluster can take them; null if there are none, or if it needs a restart. */
+/**
+ * Returns the changed settings, to be applied to the running cluster. Returns null if nothing has changed, or if the
+ * changes require a new cluster.
+ */
 export function settingsToApply(
   before: SetupDraft,
   draft: SetupDraft,

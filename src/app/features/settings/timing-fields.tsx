@@ -96,7 +96,7 @@ export function TimingFields({ draft: { settings, seed }, onChange }: SetupDraft
 
 interface SettingProps {
   readonly name: string;
-  /** The glossary entry that explains it. */
+  /** The id of the glossary entry that explains this setting. */
   readonly field?: string;
   readonly children: ReactNode;
 }
@@ -120,7 +120,8 @@ interface RangeProps {
 }
 
 /**
- * Two inputs for a range. If one end passes the other, it moves that end too, but not while the user is still typing.
+ * Two inputs for a range. Raising the minimum above the maximum also raises the maximum, and vice versa. That
+ * adjustment waits until the user has finished typing.
  */
 function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
   const words = useClusterSetupWords();

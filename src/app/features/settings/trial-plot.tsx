@@ -27,7 +27,7 @@ interface TrialPlotProps {
   /** The trials to plot, fastest first. */
   readonly trials: readonly CrashTrial[];
   readonly settings: SimulationSettings;
-  /** True while the trials are those of an earlier draft. */
+  /** True while the plot still shows results for earlier settings. */
   readonly isStale: boolean;
   readonly summaryId: string;
   readonly onWatch: (trial: CrashTrial, position: number) => void;

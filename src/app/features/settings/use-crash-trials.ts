@@ -9,7 +9,10 @@ interface DraftTrials {
   readonly trials: readonly Trial[];
 }
 
-/** The latest trials, with their draft. While the user types, that can be an earlier draft. */
+/**
+ * Returns the most recently computed trials, together with the Setup draft that they used. While the user types, the
+ * result can lag behind `draft`.
+ */
 export function useCrashTrials(draft: SetupDraft): DraftTrials | null {
   const [latest, setLatest] = useState<DraftTrials | null>(null);
   useEffect(

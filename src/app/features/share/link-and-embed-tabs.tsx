@@ -35,7 +35,8 @@ export function ShareLinkTab({
   const ofRun = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();
-  // An open question or comparison hides the run, and is shared instead of it.
+  // The logs sheet, a learner's question or a comparison may be covering the run. The link then opens that screen, so
+  // describe the screen instead of the run.
   const ofCover = useAppState((state) => {
     if (state.sheet === 'logs') return words.logs;
     if (visibleQuestion(state) !== null) return words.question;
@@ -142,7 +143,8 @@ function NoLinkNote() {
 /** The texts that say what the link opens: a question about logs, a recording, a lesson, or this moment of a run. */
 function useExplanations(): ShareWords['lesson'] {
   const words = useCatalogWords(shareWords);
-  // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.
+  // A link to a lesson opens at the recipient's own saved step. If the sender has left the lesson's branch, the link
+  // contains a plain run instead.
   const isLesson = useAppState(
     ({ subject, tool, branch }) =>
       subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,

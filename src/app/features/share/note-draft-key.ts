@@ -8,8 +8,9 @@ import type { AppState } from '../../store/app-state.js';
 import { textDraftKey, type DraftKey } from '../../store/drafts.js';
 
 /**
- * Returns the key of the note that the user is writing about a run. The key depends on the run's content, so the note
- * survives a reload, and is not sent with another run. Two students' runs of one scenario differ only in their actions.
+ * Returns the storage key for the note that the user is writing about a run. The key is a checksum of the run, so the
+ * note survives a reload and is never sent with another run. It includes the user's actions, because nothing else
+ * distinguishes two runs of one scenario.
  */
 export function noteDraftKey(
   origin: Origin,

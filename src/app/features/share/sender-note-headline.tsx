@@ -4,7 +4,10 @@ import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import './share-form.css';
 
-/** The sender's note on this moment. A button shows the page's own headline. */
+/**
+ * Shows the note that a link's sender attached to this moment. A button dismisses the note and restores the normal
+ * headline.
+ */
 export function SenderNoteHeadline() {
   const words = useCatalogWords(shareWords);
   const { raftarium } = useApp();

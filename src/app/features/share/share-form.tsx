@@ -45,7 +45,7 @@ export function ShareForm() {
   const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
   const note = acceptsNote ? typed : '';
   const setNote = (text: string): void => setDraft(text === senderNote ? undefined : text);
-  // Other people's browsers cannot reach the user's real servers from a frame.
+  // Omit the Embed tab for real servers, because other people's browsers cannot reach those servers.
   const runTabs = TABS.filter((name) => name !== 'embed' || !isLive);
   const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
   const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
@@ -59,7 +59,7 @@ export function ShareForm() {
         tabs={tabs.map((name) => [name, words.tabs[name]])}
         selected={tab}
         onSelect={(name) => {
-          // A picture shows one moment, which must not change before it is saved.
+          // Pause for the Picture tab, so that the moment does not change before the picture is saved.
           if (name === 'picture' && !isLive) raftarium.pause();
           setTab(name);
         }}

@@ -11,7 +11,9 @@ import { createRunLink } from '../../urls/create-run-link.js';
 interface ShareLink {
   /** The link to share. It is undefined until it is ready, and null if the run cannot be shared as a link. */
   readonly link: string | null | undefined;
-  /** The link at this instant. While the run plays, `link` is only updated by this function. */
+  /**
+   * Creates a link to the current moment. During playback, the `link` field changes only when this function is called.
+   */
   readonly latestLink: () => Promise<string | null>;
 }
 

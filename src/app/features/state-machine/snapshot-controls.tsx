@@ -16,11 +16,14 @@ interface Props {
   readonly initialId: string;
 }
 
-/** Takes a snapshot, or switches snapshots on. Recorded servers and etcd decide that for themselves. */
+/**
+ * The controls for taking a snapshot or enabling snapshots. They are not offered for recordings or etcd, whose servers
+ * decide when to take snapshots.
+ */
 export function SnapshotControls({ world, initialId }: Props) {
   const words = useCatalogWords(stateMachineWords);
   const isOn = rulesOf(world).compacts();
-  // Only the attachment's type is imported, so that a simulated run does not load it.
+  // Cast instead of using `instanceof`, so that a simulated run does not load the code of `ClusterAttachment`.
   const isAllowed = useAppState(
     ({ liveSource }) =>
       liveSource === null ||
@@ -53,7 +56,8 @@ function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDo
       nodes: world.servers.length,
       preset: 'figure-2',
       capabilities: [...world.capabilities, 'snapshots'],
-      // Servers only start outside if the cluster can add them later.
+      // Keep the initial members only if membership changes are enabled. Otherwise, the remaining servers could never
+      // join.
       ...(allowsMembershipChanges(world.capabilities) && initialMembersOf(world)),
     });
     onDone();

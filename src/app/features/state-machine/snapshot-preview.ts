@@ -11,14 +11,18 @@ export function worldAfterSnapshot(world: World, { id, node }: RaftServer, index
   return applyUserCommand(world, { at: world.time, command: { do: 'compact', node: id, index } });
 }
 
-/** An index that a follower lacks, that is not in flight, and that the leader has compacted; null if there is none. */
+/**
+ * Returns the index of an entry that a follower can only get through a snapshot, or null. The follower lacks that
+ * entry, no message in flight carries it, and the leader has compacted it.
+ */
 export function indexNeedingSnapshot(
   { id, status, node: { log } }: RaftServer,
   world: World,
 ): number | null {
   const leader = findLeader(world)?.node;
   if (leader?.log.snapshot == null || !followersOf(leader).includes(id)) return null;
-  // Other systems, whose timers are only estimated, can keep entries behind their snapshot: etcd keeps 5,000.
+  // Make no claim about other Raft implementations, which are recognized by their estimated timers. They may keep
+  // entries that a snapshot covers. For example, etcd keeps 5,000.
   if (leader.leadership?.heartbeatTimer.unsure !== undefined) return null;
   const { lastIncludedIndex: last, lastIncludedTerm } = leader.log.snapshot;
   const hasEntry = (index: number, term: number) =>

@@ -7,7 +7,7 @@ import {
 } from '../../../core/server/state-machine-state.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
-/** Maximum number of keys, and of clients. */
+/** The most keys that are listed for a state machine. The same limit applies to its clients. */
 const MAX_ITEMS = 40;
 
 /** Returns whether a snapshot's data is missing. A recording can mention a snapshot without containing its data. */

@@ -31,7 +31,7 @@ export function StateMachineValuesView() {
   const shownId = (findServer(world, selectedId) ?? findLeader(world) ?? world.servers[0])?.id;
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // Pressing a snapshot opens this view, and removes the element that had the focus.
+    // Take the focus if nothing has it. Clicking a snapshot opens this view and removes the clicked element.
     const page = list.current?.ownerDocument;
     if (page?.activeElement === page?.body) list.current?.focus({ preventScroll: true });
   }, []);

@@ -104,7 +104,7 @@ function Rows({
   useEffect(() => {
     const panel = list.current?.closest('.panel');
     if (followedRow === undefined || panel == null) return undefined;
-    // The observer reports after the next layout, and again when a collapsed panel opens.
+    // Scroll from a ResizeObserver, because it fires after the next layout, and again when a collapsed panel opens.
     const observer = new ResizeObserver(() => scrollToCurrentRow(panel, playing));
     observer.observe(panel);
     return () => observer.disconnect();
@@ -123,7 +123,10 @@ function Rows({
   );
 }
 
-/** Scrolls the panel, never the page. While the run plays, the rows stay still for a user who has scrolled up. */
+/**
+ * Scrolls the panel to the current row, without scrolling the page. During playback, it does nothing while the user has
+ * scrolled up and is pointing at the panel.
+ */
 function scrollToCurrentRow(panel: Element, playing: boolean): void {
   const item = panel.querySelector('.story li:has([aria-current])');
   const row = item?.getBoundingClientRect();

@@ -25,7 +25,7 @@ export function rowPlayheadPosition(index: number, reachedCount: number): RowPla
   return index < reachedCount ? 'past' : 'coming';
 }
 
-/** A stop or a main event. */
+/** A row of the Story tab for a scenario stop or a main event. */
 export const StoryItemRow = memo(function StoryItemRow({
   item,
   position,
@@ -58,7 +58,9 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   );
 }
 
-/** Any event, with its number of repetitions and the rule that decided it. */
+/**
+ * A row in the Story tab's list of all events. It shows how often the event was repeated, and which rule decided it.
+ */
 export const FactRow = memo(function FactRow({
   timedFact,
   times,

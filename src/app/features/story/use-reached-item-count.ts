@@ -2,7 +2,9 @@ import { isItemReached, type StoryItem } from '../../../teaching/story/story-ite
 import { storyTime } from '../../store/playback/scenario-stops.js';
 import { useAppState } from '../../ui/app-context.js';
 
-/** The number of items up to the last one that the playhead has reached. */
+/**
+ * Returns how many Story items the playhead has reached, counting from the first item through the last reached item.
+ */
 export function useReachedItemCount(items: readonly StoryItem[]): number {
   return useAppState((state) => {
     const position = { events: state.moment.world.events, time: storyTime(state) };

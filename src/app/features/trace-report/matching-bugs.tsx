@@ -7,7 +7,10 @@ import { PseudocodeDiff } from '../bug-lab/pseudocode-diff.js';
 import { openBugRepro } from '../bug-lab/open-bug-repro.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 
-/** The bugs from the lab that would have the same effect, each with its diff and its shortest run. */
+/**
+ * Lists the known bugs that would cause the recording's wrong step. Each has a pseudocode diff and a button that opens
+ * its shortest run.
+ */
 export function MatchingKnownBugs({ bugs }: { readonly bugs: readonly BugName[] }) {
   const words = useBugLabWords();
   const judge = useCatalogWords(traceFindingWords);

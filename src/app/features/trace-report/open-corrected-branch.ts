@@ -11,8 +11,8 @@ const CLEAR_BUGS: SimulationCommand = { do: 'mistake', mistake: null, node: null
 const BRANCH_LENGTH_MS = 1000;
 
 /**
- * Shows what correct Raft would have done instead of a step. On a new branch, the page's own nodes continue from the
- * moment before, with the same messages in flight. The branch is a detour, so Exit returns to the recording.
+ * Shows what correct Raft would have done instead of a recorded step. A new branch simulates the cluster from just
+ * before that step, with the same messages in flight. Exit returns to the recording.
  */
 export function openCorrectedBranch(
   raftarium: Raftarium,
@@ -29,7 +29,7 @@ export function openCorrectedBranch(
     raftarium.goToBranch(id);
     raftarium.markAsDetour(detourStart);
   });
-  // The branch starts with a command, followed by the event that replaces the step.
+  // Seek two events past the fork: the command that starts the branch, and the event that replaces the recorded step.
   raftarium.seekEvent(fork + 2);
   raftarium.selectTab('inspect');
 }
@@ -63,7 +63,10 @@ function playTo(run: RecordedRun, branch: number, time: number): void {
   while (run.nextAt(branch, tip) <= time) tip = run.next(branch, tip);
 }
 
-/** The command that causes the same event on a server; null for messages, which arrive anyway. */
+/**
+ * Returns a command that reproduces a recorded timeout or restart in the simulation. Returns null for other events,
+ * because messages in flight arrive without a command.
+ */
 function commandCausing({ event: { facts } }: World): SimulationCommand | null {
   for (const fact of facts) {
     if (fact.kind === 'election-started') return { do: 'time-out', node: fact.node };

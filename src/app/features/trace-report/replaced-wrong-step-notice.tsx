@@ -7,7 +7,7 @@ import { formatMs } from '../../ui/formatting.js';
 import { forkEventBefore } from './open-corrected-branch.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 
-/** Shown on a branch with the correct step: the wrong step that it replaces. */
+/** Describes the recording's wrong step while the user views the simulated branch that corrects it. */
 export function ReplacedWrongStepNotice() {
   const run = useRecordedRun();
   return run && <AvoidedStep run={run} />;

@@ -185,7 +185,10 @@ function ViolationList({ run }: RunProps) {
 
 const MAX_REPEATS_LISTED = 12;
 
-/** The other findings of one severity, collapsed, since the first one usually causes them. */
+/**
+ * Lists the remaining findings of one severity. The list starts collapsed, because they usually follow from the finding
+ * shown at the top of the report.
+ */
 function OtherFindings({ run, severity }: RunProps & { readonly severity: FindingSeverity }) {
   const words = useCatalogWords(traceFindingWords);
   const { again } = useCatalogWords(traceReportWords).verdict;

@@ -12,8 +12,8 @@ import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
 /**
- * The kinds of headline that an author writes. While they load, the event's headline is not used as a fallback, because
- * different text would flash up.
+ * The kinds of headline that an author writes. While their code loads, the current event's headline is not shown as a
+ * placeholder, because that unrelated text would flash up.
  */
 const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
   'description',

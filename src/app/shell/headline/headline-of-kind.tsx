@@ -38,7 +38,10 @@ const HEADLINE_COMPONENTS = {
   run: CurrentEventHeadline,
 };
 
-/** Shows the headline of the given kind. In a recorded run, a wrong step comes before the run's own headline. */
+/**
+ * Shows the headline of the given kind. If a recorded server broke a rule at this event, that finding replaces the
+ * event's normal headline.
+ */
 export function HeadlineOfKind({ kind }: { readonly kind: HeadlineKind }) {
   const Component = HEADLINE_COMPONENTS[kind];
   const mayShowWrongStep = useIsRecorded() && (kind === 'run' || kind === 'broken');

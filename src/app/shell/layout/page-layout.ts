@@ -39,7 +39,8 @@ export const canMoveActionsToBar = (state: AppState, isRecorded: boolean): boole
 function lessonLayoutOf(state: AppState): PageLayout {
   const step = currentLessonStep(state) ?? {};
   if (state.subject?.lesson?.test === true || step.points !== undefined) return 'lesson-card';
-  // Hide the run if its servers differ from the figure's, or if it would give the answer away.
+  // If the step has its own figure of logs, hide the run unless there is something to watch. The run's servers may
+  // differ from the figure, or give away the answer.
   const hasNothingToWatch = hasOpenLessonQuestion(state) || (step.do ?? step.until) === undefined;
   if (step.figure !== undefined && hasNothingToWatch) return 'lesson-card';
   const hidden = partsHiddenByLesson(state);
@@ -48,7 +49,7 @@ function lessonLayoutOf(state: AppState): PageLayout {
   return hidden.includes('log') ? 'lesson-cluster' : 'lesson';
 }
 
-/** The diagram that stays if a step leaves no room for both. */
+/** Returns which diagram to keep if a lesson step has no room for both the cluster and the logs. */
 export function diagramOfStep(state: AppState): 'cluster' | 'logs' {
   const step = currentLessonStep(state);
   const about = (hasOpenLessonQuestion(state) ? undefined : step?.seenAbout) ?? step?.about ?? {};
@@ -57,15 +58,18 @@ export function diagramOfStep(state: AppState): 'cluster' | 'logs' {
 }
 
 /**
- * Returns how the panel is displayed when it has no column of its own. Choices and causes are shown inline, without a
- * tap.
+ * Returns how the panel is displayed when it has no column of its own. It appears inline, without a tap, if it asks the
+ * user for input or lists an event's causes.
  */
 export function panelFormOf(state: AppState): 'expanded' | 'inline' | 'closed' {
   if (state.isPanelExpanded) return 'expanded';
   return showsCauses(state) || storyNeedsUserInput(state) ? 'inline' : 'closed';
 }
 
-/** True if the lecturer has opened the panel. A lesson or a tool needs the cluster, so its card stays below the logs. */
+/**
+ * Returns whether the panel gets its own column in presenter mode, which it does once the lecturer opens it. The card
+ * of a lesson or tool stays below the logs instead, so that the cluster remains visible.
+ */
 export function panelNeedsColumn(state: AppState, isRecorded: boolean): boolean {
   const controls = controlsDisplayOf(state, isRecorded);
   if (!state.presenting || state.embedding === 'parts' || controls === 'hidden') return false;

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
 /**
- * Returns true once the element's children have overflowed it. The result stays true after the caller has made room,
- * until `content` or the element's size changes. Pass null as `content` to turn the check off.
+ * Returns true once the element's children have overflowed the element. The result stays true even if the caller then
+ * makes room. It resets when `content` or the element's size changes. Pass null as `content` to turn the check off.
  */
 export function useHasOverflowed(
   ref: RefObject<HTMLElement | null>,

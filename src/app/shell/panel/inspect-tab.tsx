@@ -5,12 +5,15 @@ import { Inspector } from '../../features/inspector/lazy.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 
-/** The causes of the explained event, or else the selection or the step. A violation's evidence precedes the causes. */
+/**
+ * The Inspect tab. It shows an event's causes if the user has asked for them, and otherwise the selected element or the
+ * current step. The evidence for a safety violation appears above the causes.
+ */
 export function InspectTab() {
   const isExplaining = useCausalChain() !== null;
   const selection = useAppState((state) => state.selection);
   const isRecorded = useIsRecorded();
-  // The wrong steps of a recorded run are in its Story.
+  // Skip a recording's violations here, because the Story tab already reports them.
   const hasVerdict = useAppState(
     ({ branch }) =>
       branch.parent !== null || (!isRecorded && branch.tip.safety.violations.length > 0),

@@ -101,7 +101,8 @@ export class ClusterAttachment implements LiveClusterSource {
   }
 
   /**
-   * Polls a proxy for its warnings. The event stream cannot carry them, because an unreadable message causes no step.
+   * Polls a proxy for its warnings, such as about a message that it could not parse. The event stream cannot carry
+   * warnings, because it only reports the steps of nodes.
    */
   async #pollWarnings(origin: string): Promise<void> {
     if (this.#closed) return;
@@ -213,7 +214,7 @@ export class ClusterAttachment implements LiveClusterSource {
     return command.do !== 'compact' || !this.store.getState().nodes.some(isBehindProxy);
   }
 
-  /** The reason why these nodes will not take a fault, if that is known beforehand. */
+  /** Returns why the real nodes would reject a fault command, or undefined if no reason is known in advance. */
   refusalOf(command: SimulationCommand): 'onlySimulated' | 'noRestart' | 'noFaults' | undefined {
     const { nodes } = this.store.getState();
     switch (command.do) {
@@ -301,7 +302,7 @@ export class ClusterAttachment implements LiveClusterSource {
       response === null
         ? ({ failure: 'connection-reset' } as const)
         : toClientReply(response.status, parseClientReplyBody(response.body));
-    // The live view lags by this delay, so the reply must not appear earlier.
+    // Delay the reply by as much as the live view lags, so that it does not appear before the events that caused it.
     await new Promise((resolve) => {
       setTimeout(resolve, MIN_DISPLAY_DELAY_MS);
     });
@@ -336,7 +337,8 @@ const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
 const isInferred = ({ info }: LiveNode) => info?.inferred === true;
 
 /**
- * Returns whether a node is reached through a proxy. Its address then outlives its process, so the page can restart it.
+ * Returns whether a node is reached through a proxy. The proxy stays reachable when the node's process stops, so the
+ * page can restart the node.
  */
 const isBehindProxy = (node: LiveNode) => isEtcd(node) || isInferred(node);
 
@@ -354,7 +356,10 @@ function noticeForFailure(
     : { kind: 'refused', node, reason: error.slice(0, 200) };
 }
 
-/** The nodes that a step calls or is called by. etcd also reports its present members with each step. */
+/**
+ * Returns the nodes that a step sends to or receives a request from. For etcd, it adds the current members, which etcd
+ * reports with each step.
+ */
 function peersInStep(
   { input, sends, state }: NodeStepEvent,
   isEtcdCluster: boolean,

@@ -3,10 +3,13 @@ import { Log } from '../../../core/raft/log.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { NodeStepEvent, NodeStepEventInput } from '../../../core/server/node-step-event.js';
 
-/** Limit for the kept steps. The older half becomes a snapshot when it is reached. */
+/** The most steps that are kept. At this limit, the older half is compacted into one snapshot for each node. */
 const MAX_STEPS = 60_000;
 
-/** A node's older steps, reduced to the last one, the full log, and the input that names its capabilities. */
+/**
+ * A summary that replaces a node's older steps. It holds the last of those steps, the node's full log, and the step
+ * input that lists the node's capabilities.
+ */
 interface CompactedSteps {
   readonly step: NodeStepEvent;
   readonly log: Log;

@@ -36,7 +36,7 @@ export function faultRequestsFor(
     case 'cut':
       return [faultRequest(command.from, 'cut', command.to)];
     case 'heal':
-      // Either end can have cut the link.
+      // Heal the link at both nodes, because either node may have cut it.
       return [
         faultRequest(command.from, 'heal', command.to),
         faultRequest(command.to, 'heal', command.from),

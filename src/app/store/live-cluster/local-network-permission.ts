@@ -9,7 +9,10 @@
  */
 const ADDRESS_SPACES = ['loopback', 'local', 'public'] as const;
 
-/** The current names of the permissions, and the common name in Chrome 142 to 144. */
+/**
+ * The permission names to try for each address space. The first is the current name. Chrome 142 to 144 used the second
+ * name for both spaces.
+ */
 const PERMISSION_NAMES: Readonly<Record<'loopback' | 'local', readonly string[]>> = {
   loopback: ['loopback-network', 'local-network-access'],
   local: ['local-network', 'local-network-access'],
@@ -26,7 +29,10 @@ export function addressSpaceOf(origin: string): (typeof ADDRESS_SPACES)[number] 
   return LOCAL_HOST.test(hostname) ? 'local' : 'public';
 }
 
-/** The permission that a page needs for an address; null if it needs none, or if the browser does not have it. */
+/**
+ * Returns the status of the permission that the page needs to reach an origin. Returns null if no permission is needed,
+ * or if the browser does not implement such permissions.
+ */
 export async function queryLocalNetworkPermission(
   origin: string,
 ): Promise<PermissionStatus | null> {
@@ -37,7 +43,7 @@ export async function queryLocalNetworkPermission(
     return null;
   for (const name of PERMISSION_NAMES[space]) {
     try {
-      // A name that the browser does not know makes it throw; then the next one is tried.
+      // The query throws if the browser does not know this permission name, in which case the loop tries the next name.
       return await navigator.permissions.query({ name: name as PermissionName });
     } catch {
       continue;

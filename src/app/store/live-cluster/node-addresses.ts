@@ -9,7 +9,7 @@ export type AttachProblem =
   | { readonly kind: 'bad-address'; readonly text: string }
   | { readonly kind: 'too-many'; readonly most: number }
   | { readonly kind: 'nobody-answers' }
-  /** The browser does not allow the page to reach them. */
+  /** The browser does not allow the page to reach the nodes. */
   | { readonly kind: 'not-allowed' }
   /** No reply to a page that was opened from disk, which has no origin for `--cors`. */
   | { readonly kind: 'opened-as-file' }
@@ -79,7 +79,10 @@ function parseOrigin(text: string): string | null {
  */
 type NodeInfoReply = LiveNodeInfo | null | undefined;
 
-/** The nodes of a cluster by name: those that replied, and the others that they know. */
+/**
+ * Lists a cluster's nodes: the nodes that replied, and the peers named in their replies. Returns a problem if the
+ * replies do not describe one cluster.
+ */
 export function resolveClusterNodes(
   origins: readonly string[],
   replies: readonly NodeInfoReply[],
@@ -94,7 +97,8 @@ export function resolveClusterNodes(
       nodes.set(id, { id, origin, info: null });
     }
   }
-  // With membership changes, the other nodes may not list this one yet, or not anymore.
+  // If the members can change, accept a node that the other nodes do not list. It may be waiting to join, or may have
+  // been removed.
   const hasDynamicMembers = replies.every(
     (reply) => reply == null || reply.configuration !== undefined,
   );

@@ -61,14 +61,17 @@ export class NodeConnection {
     this.#listener.onConnected(info);
     const { boot } = info;
     if (boot !== this.#boot) this.#seq = 0;
-    // Request the whole state again. Only a step shows that a process is reachable, and a crashed or paused node has no
-    // new step to send.
+    // If there are no new steps, request the whole state again. The page only treats a process as reachable once a step
+    // arrives, and a crashed or paused node would send none.
     else if (info.seq === this.#seq) this.#seq = null;
     this.#boot = boot;
     this.#listen();
   }
 
-  /** Requests all steps after the last known one. If that is unknown, it starts with the whole state. */
+  /**
+   * Opens the event stream after the last step received. If that step's number is unknown, the stream starts with the
+   * node's whole state.
+   */
   #listen(): void {
     const after = this.#seq === null ? {} : { after: `${this.#seq}` };
     const query = new URLSearchParams({ boot: this.#boot, ...after });

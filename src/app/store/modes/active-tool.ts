@@ -11,7 +11,7 @@ export function setActiveTool(
   tool: Tool | null,
 ): void {
   const { tool: current } = getState();
-  // Clear the selection that a Predict question made, because it would otherwise open its action menu.
+  // Clear the selection that a Predict question made. Otherwise, the selected element's action menu would open.
   if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
   const baseTool = lessonToolOf(current);
   if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
@@ -22,8 +22,8 @@ export function setActiveTool(
 }
 
 /**
- * Lets the active tool handle play or a step, and returns whether it did. If it did not, a tool that hides a lesson's
- * step or a lecture's headline is cleared, and the lesson gets its chance.
+ * Offers a Play or Step press to the active tool, and returns whether the press was handled. If the tool declines and
+ * is hiding a lesson's step or a lecture's headline, the tool is closed. The press is then offered to the lesson.
  */
 export function delegateToTool(
   controller: PlayheadController,

@@ -22,8 +22,8 @@ export function simulatedPosition({
 }
 
 /**
- * Returns the tool to restore with a suspended run. The membership tool is dropped, because it stops tracking its run
- * once that is suspended.
+ * Returns the tool to restore with a suspended run. The membership tool is dropped, because it stops tracking a run
+ * when the run is suspended.
  */
 const toolToResume = (tool: Tool | null): Tool | null =>
   tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;

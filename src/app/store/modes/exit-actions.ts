@@ -38,10 +38,10 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
 
     /** Leaves every mode, back to free play. */
     exitAll(): void {
-      // The run to which a mode returns can itself be on a detour.
+      // Check again after each exit, because the restored run may have active modes of its own, such as a detour.
       while (currentPageMode(get()) !== null) {
         exit();
-        // A counterexample or a demonstration leads back to a sheet.
+        // Close the sheet that leaving a counterexample or a demonstration reopens.
         actions.toggleSheet(null);
       }
     },

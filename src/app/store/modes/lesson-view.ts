@@ -22,8 +22,9 @@ export const showsFigure2Names = ({ subject, sheet }: AppState): boolean =>
 const firesTimer = ({ command }: TimedCommand) => command.do === 'time-out';
 
 /**
- * True if a lesson's script decides who times out: it will fire a timer, or has done so and made all timeouts too long
- * to matter. The countdowns would then point at the wrong server.
+ * Returns whether a lesson's script decides which server times out. The election countdowns would then suggest the
+ * wrong server. This applies while a scripted timeout is still to come. If the lesson has lengthened the election
+ * timeouts, it also applies after a scripted timeout.
  */
 export function areElectionsScripted(state: AppState): boolean {
   const { lesson } = state.subject ?? {};
@@ -45,7 +46,10 @@ export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): re
   return tab !== 'story' || sheet === 'make' ? [] : parts;
 }
 
-/** True if a lesson's text replaces the run's own headlines. On a detour they return, once terms are explained. */
+/**
+ * Returns whether a lesson's text replaces the normal event headlines. While the learner experiments on another branch,
+ * the normal headlines are shown, provided that the lesson has introduced terms or presenter mode is on.
+ */
 export function isNarratedByLesson(state: AppState): boolean {
   const hidden = partsHiddenByLesson(state);
   return isOnDetour(state)

@@ -1,6 +1,6 @@
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 
-/** The three answers, in the order in which a clicker reveals them. */
+/** The three answers in "Ask about any logs", in the order in which a presentation clicker reveals them. */
 export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
 
 export type LogAnswerName = (typeof LOG_ANSWER_NAMES)[number];

@@ -7,8 +7,9 @@ const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean 
   findMode(modeStack, name) !== undefined;
 
 /**
- * A predicate for each mode, in the order in which Exit leaves them. Modes with a state to return to are on the mode
- * stack. The others only change the view, and are active while their field is set.
+ * For each mode, a function that tests whether it is active. The modes are listed in the order in which Exit leaves
+ * them. A mode that must restore an earlier state is on the mode stack. The other modes only change the view, and are
+ * active while their field in `AppState` is set.
  */
 const IS_ACTIVE = {
   sheet: ({ sheet }) => sheet !== null,
@@ -36,7 +37,10 @@ export const currentPageMode = (state: AppState): PageMode | null =>
       IS_ACTIVE[mode](state) && !(mode === 'presenting' && wasRunOpenedWhilePresenting(state)),
   ) ?? null;
 
-/** Returns whether Exit leaves the open run before presenter mode. A planned class is left as a whole instead. */
+/**
+ * Returns whether the current run was opened after presenter mode began. Exit then closes the run first, and stays in
+ * presenter mode. The items of a planned lecture do not count, because Exit ends the lecture as a whole.
+ */
 function wasRunOpenedWhilePresenting(state: AppState): boolean {
   const { beforePresenting: before, subject, liveSource, lecture } = state;
   if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
@@ -44,13 +48,13 @@ function wasRunOpenedWhilePresenting(state: AppState): boolean {
   return before === null || !isSameSubject(subject, before.subject);
 }
 
-/** The number of modes between the page and free play. */
+/** Returns the number of active modes, which is 0 in free play. */
 export const countActivePageModes = (state: AppState): number =>
   MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
 
 /**
- * Returns whether a sheet hides the run. If the lecturer's window is open, sheets appear there instead, except for the
- * question about logs, which is meant for the class.
+ * Returns whether a sheet hides the run. If the lecturer's popup is open, sheets appear in the popup and hide nothing.
+ * The exception is "Ask about any logs", which the class is meant to see.
  */
 export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boolean =>
   sheet === 'logs' || (sheet !== null && presenterWindow === null);

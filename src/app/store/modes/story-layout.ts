@@ -8,8 +8,8 @@ import type { AppState } from '../app-state.js';
 export type ControlsDisplay = 'fixed' | 'shown' | 'hidden';
 
 /**
- * Returns the panel's visibility. Scenarios, presenter mode and embeds hide it at first, unless it holds a task or a
- * report.
+ * Returns the panel's visibility. Scenarios, presenter mode and embeds hide the panel at first. It is always visible if
+ * it holds a lesson, a challenge, a tool's choices or a recording's report.
  */
 export function controlsDisplayOf(state: AppState, isRecorded: boolean): ControlsDisplay {
   const { subject, tool, presenting, embedding, areControlsRequested, tab } = state;

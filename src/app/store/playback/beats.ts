@@ -11,8 +11,8 @@ import { beatScaleAt } from './playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
 /**
- * How long playback pauses, in real ms, to explain what a server did under an edited rule and what it would have done
- * otherwise.
+ * How long playback pauses, in real ms, when an edited rule changes a server's decision. The user needs this time to
+ * read what the original rule would have done.
  */
 const DEVIATION_MS = 10_000;
 
@@ -48,8 +48,8 @@ export function beatMsOnPage(state: AppState, event: MarkedEvent, fullMs: number
 }
 
 /**
- * Returns the highlight to draw, or null. A single server's view has none. If playback does not pause for animations,
- * only won elections and deleted entries are highlighted.
+ * Returns the highlight to draw, or null. Nothing is highlighted while the cluster is shown from one server's
+ * viewpoint. If playback does not pause for animations, only won elections and deleted entries are highlighted.
  */
 export function visibleBeat(state: AppState): Beat | null {
   const { beat, playing, viewpoint } = state;

@@ -28,25 +28,28 @@ export interface TimedBeat {
 
 type FactKind = MarkedEvent['fact']['kind'];
 
-/** The real time that a stretch may take at the default speed. */
+/** The longest that playback between two scenario stops should take, in real ms at the default speed. */
 const TARGET_MS = 8000;
 /**
- * The least real time that a fast-forward must save. It first waits for the headline to be read, which would cancel out
- * a smaller gain.
+ * The least real time that a fast-forward must save. Playback waits for the headline to be read before it
+ * fast-forwards, and that wait would cancel out a smaller gain.
  */
 const MIN_GAIN_MS = 1500;
 const MIN_FACTOR = 3;
 /** The maximum duration of the fast part, in real ms at the default speed, without highlight animations. */
 const MAX_DURATION_MS = 2500;
 /**
- * The longest pause for a crash, a new leader or a similar change during a fast-forward, in real ms. There is only one
- * word to read.
+ * The longest pause for a crash, a new leader or a similar change during a fast-forward, in real ms. It can be short,
+ * because the label of such a change is a single word.
  */
 const CLUSTER_CHANGE_MS = 700;
 /** Normal speed resumes this many simulated ms before a highlighted event, so that the user sees its message arrive. */
 const ARRIVAL_MS = 10;
 
-/** For each decision that depends on a majority, the kind of fact that is counted towards it. */
+/**
+ * Maps each decision that needs a majority to the kind of fact that is counted. For example, becoming leader counts
+ * granted votes.
+ */
 const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
   'became-leader': 'vote-granted',
   committed: 'append-accepted',
@@ -54,9 +57,9 @@ const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
 };
 
 /**
- * Plans a fast-forward from the time `from`, in ms, to the events that lead to a stop. Animations are skipped only if
- * the stretch would still be too long. `normalMs` is its real duration without fast-forward. Returns null if there is
- * little to gain.
+ * Plans a fast-forward from the time `from`, in ms, until just before the events that lead to a scenario stop.
+ * `normalMs` is the real time that reaching the stop would normally take. Animations are skipped only if speeding up is
+ * not enough. Returns null if little time would be saved.
  */
 export function planFastForward(
   from: number,
@@ -83,8 +86,9 @@ export function evenFastForward(from: number, until: number, speed: number): Fas
 }
 
 /**
- * Returns the time of the event that is still highlighted at the stop. If that event counts a majority, it returns the
- * time of the last vote or copy counted.
+ * Returns the time from which the events before a stop must play at normal speed. This is the time of the event that is
+ * still highlighted at the stop. If that event is a majority decision, such as a commit, it is the time of the last
+ * vote or copy counted.
  */
 function startOfFinalBeats(stop: StoryStop, beats: readonly TimedBeat[]): number {
   const events = beats.map(({ event: { fact, after } }) => ({ kind: fact.kind, at: after.time }));
@@ -103,7 +107,8 @@ function withoutRoutine(
   until: number,
   stop: StoryStop,
 ): readonly TimedBeat[] {
-  // Keep the last commit, because showing followers learn of it makes no sense without it.
+  // Keep the animation of the last commit. Otherwise, followers would be shown learning of a commit that the user never
+  // saw.
   const lastDecision = beats.findLast(({ event }) => event.fact.kind !== 'commit-learned')?.event;
   const lastCommit = lastDecision?.fact.kind === 'committed' ? lastDecision : null;
   const kept: TimedBeat[] = [];

@@ -31,7 +31,10 @@ const DROP_OFFER_MS = 6000;
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
 type Marks = Pick<AppState, 'beat' | 'strikes'>;
 
-/** The shortest pause for reading a new verdict, in real ms. The verdict then stays until the next highlight. */
+/**
+ * The shortest pause, in real ms, for reading a new verdict (a server's decision in a few words, shown beside its log).
+ * The verdict then stays until the next highlight.
+ */
 const NEW_VERDICT_MS = 1300;
 
 /**
@@ -41,7 +44,7 @@ const NEW_VERDICT_MS = 1300;
 const verdictTextsOf = (beat: Beat | null): readonly string[] =>
   beat === null ? [] : verdictsOf(beat).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
 
-/** True if a moment's event brings a verdict that no row showed before it. */
+/** Returns whether a moment's event produces a verdict text that was not already displayed beside some server's log. */
 function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   const latest = recent.at(-1);
   if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
@@ -80,8 +83,8 @@ export class MarkFinder {
 
   addEvent(before: Moment, moment: Moment): void {
     const recent = this.#cache.get(before);
-    // Extend the cache only for consecutive events. Scripted commands that were due can run just before a user's
-    // command.
+    // Extend the cached list only if `moment` directly follows `before`. Events can lie in between, because due
+    // scripted commands run just before a user's command.
     if (recent !== undefined && moment.world.events === before.world.events + 1)
       this.#cache.set(moment, withWeighedEvent(recent, before, moment));
   }

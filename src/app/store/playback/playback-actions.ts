@@ -92,8 +92,8 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
   }
 
   /**
-   * Publishes the playhead to the panels, if the throttle allows it. While the panels are out of date, the diagrams
-   * stay at `drawn` to match them.
+   * Publishes the playhead to the panels, if the throttle allows it. Otherwise, the diagrams stay at the earlier
+   * playhead `drawn`, so that they agree with the outdated panels.
    */
   function redrawPanels(now: number, drawn: Playhead): void {
     if (differOnlyInAnimatedParts(get().moment, controller.playhead.moment)) {
@@ -156,7 +156,8 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     /** Stops the clock without changing `playing`, until the returned function is called. */
     holdClockForMenu(close: () => void): () => void {
       openMenus.add(close);
-      // The panels can be a few events behind, and the menu must offer what is possible now.
+      // Publish the playhead first. The store can be a few events behind, and the menu must offer the actions that are
+      // possible now.
       if (get().playing) controller.publish();
       return () => void openMenus.delete(close);
     },
@@ -167,7 +168,9 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       play();
     },
 
-    /** Shows the current moment as it looks while the run plays. A clip's frames are drawn this way. */
+    /**
+     * Shows the current moment as it would look during playback. This is used to render the frames of an exported clip.
+     */
     showAsPlaying(position: Omit<Playhead, 'moment'>): void {
       controller.playhead = { moment: controller.playhead.moment, ...position };
       set({ playing: true });

@@ -26,7 +26,10 @@ interface Stretch {
   /** The simulated time at which the stretch starts, in ms. */
   readonly from: number;
   readonly stop: StoryStop;
-  /** The real ms until the stretch's first highlight animation, or else its end, at the default speed. */
+  /**
+   * The real ms from the stretch's start to its first highlight animation, at the default speed. Without an animation,
+   * it is the duration of the whole stretch.
+   */
   readonly untilFirstBeatMs: number;
   readonly fastForward: FastForward | null;
 }
@@ -65,7 +68,8 @@ export class PlaybackPacer {
       const fast = speed * fastForward.factor;
       return { speed: fast, quietSpeed: fast, beatMs };
     }
-    // Do not skip a quiet period during a highlight, which would disappear before it has been read.
+    // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
+    // highlight would disappear before it has been read.
     const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(state));
     return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, beatMs };
   }
@@ -159,7 +163,10 @@ export class PlaybackPacer {
   }
 }
 
-/** Estimates the real ms between two times without events, at the default speed. All times are in ms. */
+/**
+ * Estimates how many real ms playback takes from `from` to `to` at the default speed, if no event lies in between. The
+ * arguments are simulated times in ms.
+ */
 function playingTimeMs({ world }: Moment, from: number, to: number, lastBeatAt: number): number {
   const quietFrom = isQuietPeriod(world) ? Math.max(from, lastBeatAt + STAYS_MS.mark) : to;
   const quiet = Math.max(0, to - quietFrom);

@@ -193,7 +193,7 @@ export class PlayheadController {
     this.publish();
   }
 
-  /** Shows another run. The fields of a run that `state` leaves out start afresh. */
+  /** Shows another run. Any `RunState` fields that `state` omits are reset to their defaults. */
   open(
     source: RunSource,
     branchId: number,

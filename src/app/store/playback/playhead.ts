@@ -46,7 +46,9 @@ export interface PlaybackSpeeds {
   readonly beatMs: (moment: Moment) => number;
 }
 
-/** A skipped quiet period ends this long before the next event. */
+/**
+ * Playback speeds up while no message is in flight. Normal speed resumes this many simulated ms before the next event.
+ */
 const SLOWDOWN_BEFORE_EVENT_MS = 3;
 
 /**
@@ -60,7 +62,10 @@ type InterruptionReason =
   | 'violation'
   | 'time-slice';
 
-/** The moment after an event, or still the one before it if playing was interrupted there. */
+/**
+ * The result of playing one event. `moment` is the state after the event, or the unchanged state if playback was
+ * interrupted before the event.
+ */
 export interface PlayedEvent {
   readonly moment: Moment;
   readonly interruptedBy?: InterruptionReason;

@@ -11,7 +11,7 @@ const MAX_BURST = 8;
 export interface RedrawThrottle {
   /** Returns true and counts a redraw if the rate limit allows one. */
   readonly tryRedraw: (now: number) => boolean;
-  /** True if it is time to redraw panels that look the same, except for what depends on the time. */
+  /** Returns true once per interval. It paces the redraws in which only time-dependent details of the panels change. */
   readonly isDue: (now: number) => boolean;
 }
 

@@ -63,6 +63,9 @@ export function nextStop(state: AppState): StoryStop | null {
   return activeStops(state).find(({ at }) => at > (state.lastStop?.at ?? -1)) ?? null;
 }
 
-/** The time in ms up to which the Story counts as reached. A stop can lie between two events. */
+/**
+ * Returns the time in ms up to which the Story tab's rows count as reached. It can be later than the last event,
+ * because a scenario stop can lie between two events.
+ */
 export const storyTime = ({ moment, lastStop }: AppState): number =>
   Math.max(moment.world.time, lastStop?.at ?? 0);

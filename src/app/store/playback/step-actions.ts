@@ -20,14 +20,17 @@ export function createStepActions(
   branchActions: BranchActions,
 ) {
   const { getState: get, setState: set } = controller.store;
-  /** Where each step began. That can be any time at which the user paused, and a step back returns there. */
+  /**
+   * Maps the playhead after each step to the playhead before it. A step back can then return to exactly where the user
+   * had paused.
+   */
   const stepOrigins = new WeakMap<Playhead, Playhead>();
   let canAnimate: (() => boolean) | undefined;
   let animatedMs = 0;
 
   const steppedBranch = (): SteppedBranch => ({
     ...controller.past,
-    // A tool, such as Predict, hides the stops' headlines.
+    // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
     stopTimes: get().tool === null ? activeStops(get()).map(({ at }) => at) : [],
     stopsAtEveryEvent: get().preferences.everyEvent,
   });
@@ -38,7 +41,8 @@ export function createStepActions(
     const origin = controller.playhead;
     const target = findNextStep(origin, steppedBranch());
     if (!isEarlier(origin, target)) return;
-    // Deselect a finished exchange, or Inspect would show it above changes that it did not cause.
+    // Deselect a message whose exchange has ended. Otherwise, Inspect would show that message above the changes made by
+    // an unrelated event.
     const { selection, tab } = get();
     if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
       set({ selection: null, baseTab: tab });
@@ -66,12 +70,12 @@ export function createStepActions(
   }
 
   /**
-   * Advances to the next event, or only to its time if there is a question about it. Returns false if the run should
-   * stop there.
+   * Plays the next event. If a tool such as Predict asks about that event, the playhead stops just before it instead.
+   * Returns false if the run should not advance further.
    */
   function advanceOneEvent(): boolean {
     const { moment: before, time } = controller.playhead;
-    // A step can pass hundreds of events, and every `set` runs all selectors.
+    // Call `set` only if the value changes. A step can pass hundreds of events, and every `set` runs all selectors.
     if (get().showsGreeting) set({ showsGreeting: false });
     const stop = get().tool?.stopAt?.(before) ?? null;
     if (stop === 'before') {
@@ -125,7 +129,10 @@ export function createStepActions(
       else controller.holdPlayhead(animatedPlayhead(stepAnimation, animatedMs));
     },
 
-    /** Advances to the next event, or only to its time if there is a question about it. */
+    /**
+     * Plays the next event and pauses. If a tool such as Predict asks about that event, the playhead stops just before
+     * it instead.
+     */
     stepEvent(): void {
       advanceOneEvent();
       controller.pause();
@@ -145,7 +152,8 @@ export function createStepActions(
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
       const { tool, presenting, lecture } = get();
-      // A lesson opens the lecture's next item itself, after its last step.
+      // Do not advance the lecture from here during a lesson, because the lesson opens the next item itself after its
+      // last step.
       const isInLessonOrDetour =
         lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
       if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;

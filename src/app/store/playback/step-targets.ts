@@ -67,7 +67,10 @@ const sentExchangeIds = (before: World, after: World): readonly number[] =>
     .filter(({ reply }) => reply?.failure == null)
     .map(({ id }) => id);
 
-/** True for every event that is a step, or would be one if the run continued differently. This needs no lookahead. */
+/**
+ * Returns whether stepping could stop at this event, judging by the event alone. Whether it really stops there can
+ * depend on later events.
+ */
 export const canBeStep = (before: World, moment: Moment): boolean =>
   isHeartbeatRound(moment.world) ||
   sentExchangeIds(before, moment.world).length > 0 ||

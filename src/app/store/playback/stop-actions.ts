@@ -26,7 +26,7 @@ export function createStopActions(controller: PlayheadController, actions: Actio
     controller.moveTo(advancePlayheadTo(from, at, controller.moments, isTooFar));
   }
 
-  /** Plays to the next stop. If the run is on its way there already, this skips the rest of the way. */
+  /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
   function advanceToNextStop(): void {
     const stop = nextStop(get());
     if (stop === null) return;
@@ -40,7 +40,10 @@ export function createStopActions(controller: PlayheadController, actions: Actio
     goToStop,
     advanceToNextStop,
 
-    /** A clicker's step: to the next or previous stop. Where there is none, it is an ordinary step. */
+    /**
+     * Handles a presentation clicker by moving to the next or previous scenario stop. If there is no such stop, it
+     * takes an ordinary step.
+     */
     stepByStop(direction: 1 | -1): void {
       const state = get();
       const { time } = controller.playhead;

@@ -6,8 +6,9 @@ import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { beatScaleAt } from './playback-speeds.js';
 
 /**
- * Returns whether verdicts are hidden because they could reveal an answer, even in presenter mode, or use words that a
- * lesson has not introduced.
+ * Returns whether to hide the servers' verdicts beside the logs. They are hidden while they could reveal a question's
+ * answer, which for lessons includes presenter mode. They are also hidden until a lesson has introduced the words that
+ * they use.
  */
 const hidesVerdicts = (state: AppState): boolean =>
   isAwaitingQuizAnswer(state) ||

@@ -6,7 +6,10 @@ import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../app-state.js';
 import { nextStop } from './scenario-stops.js';
 
-/** What to watch before a stop: its author's line, or else its name. */
+/**
+ * Returns the headline shown while playback approaches a scenario stop. This is the author's `watch` text, or else a
+ * line with the stop's name.
+ */
 export function watchLineBefore({ watch, name }: StoryStop, language: Language): string {
   if (watch !== undefined) return localizeText(watch, language);
   const words = betweenStopsWords[language];

@@ -7,8 +7,9 @@ const request = (at: number, command: string): TimedCommand => ({
 });
 
 /**
- * The run with which the page opens: an early election, two requests, then heartbeats. With most seeds, a crash of the
- * leader soon leads to a split vote. This one keeps the followers' timers apart for the first 4,400 ms, over a minute of playing.
+ * The run with which the page opens: an early election, two requests, then heartbeats. With most seeds, crashing the
+ * leader soon leads to a split vote. This seed avoids that by keeping the followers' timers apart for the first 4,400
+ * ms, which is over a minute of playback.
  */
 export const DEFAULT_RUN_ORIGIN: Origin = {
   seed: 138_035,
@@ -16,11 +17,17 @@ export const DEFAULT_RUN_ORIGIN: Origin = {
   agenda: [request(420, 'SET x = 1'), request(860, 'SET y = 2')],
 };
 
-/** The run for newcomers, whose one write follows the election at once. Embeds and scripts rely on the times above. */
+/**
+ * The run for a first visit, in which a single write directly follows the election. It is separate from
+ * `DEFAULT_RUN_ORIGIN`, because embeds and scripts rely on that run's timing.
+ */
 export const GREETING_RUN_ORIGIN: Origin = {
   ...DEFAULT_RUN_ORIGIN,
   agenda: [request(214, 'SET x = 1')],
 };
 
-/** Newcomers join their run at this time. With the quiet period skipped, the first timeout is about a second away. */
+/**
+ * The simulated time at which playback starts on a first visit. The first election timeout then follows after about one
+ * real second.
+ */
 export const GREETING_TIME_MS = 70;

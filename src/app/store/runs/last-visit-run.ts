@@ -1,6 +1,6 @@
 /*
- * Keeps the user's run for their next visit. All tabs write to one key of `localStorage`. Before a tab first does so, it
- * copies the old value to its `sessionStorage`, so that the run of the last visit stays available in this tab.
+ * Keeps the user's run for their next visit. All tabs write to one key of `localStorage`. Before its first write, a tab
+ * copies the old value to `sessionStorage`, so that the previous visit's run stays available in that tab.
  */
 import { parseRunFile } from '../../../formats/run-file.js';
 import { readStored, writeStored } from '../browser-storage.js';

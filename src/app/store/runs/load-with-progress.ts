@@ -3,8 +3,8 @@ import type { LoadProgress } from '../app-state.js';
 import type { Raftarium } from '../store.js';
 
 /**
- * Opens something that can take a while. The page stays responsive and shows the progress, and the user can cancel.
- * Returns null if that happens, or if another run is opened in the meantime.
+ * Runs slow loading work in time slices, and shows its progress. Returns null if the user cancels, or if another run is
+ * opened in the meantime.
  */
 export async function loadWithProgress<Result>(
   raftarium: Raftarium,
@@ -14,7 +14,7 @@ export async function loadWithProgress<Result>(
   raftarium.setLoadProgress(shownProgress);
   const result = await runInTimeSlices(work, (fraction) => {
     if (raftarium.store.getState().loadProgress !== shownProgress) return false;
-    // The page shows whole percentages.
+    // Update the store only after a gain of 1 %, because the page shows whole percentages.
     if (shownProgress === null || fraction >= shownProgress.fraction + 0.01) {
       shownProgress = { fraction };
       raftarium.setLoadProgress(shownProgress);

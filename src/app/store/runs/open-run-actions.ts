@@ -77,8 +77,8 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
   ];
 
   /**
-   * Replaces the open run, as one undoable action. By default, the new run is the user's own only if the replaced run
-   * was.
+   * Replaces the open run, as one undoable action. `isOwn` says whether the new run becomes the user's free-play run.
+   * By default, it does if the replaced run was the free-play run.
    */
   function replaceRun(place: RunPlace, isOwn = runBelow(get()) === null): void {
     const { tool } = get();
@@ -137,7 +137,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       else show(place, { ...PREPARED_VIEW, subject, modeStack });
     },
 
-    /** Starts an empty cluster with the same setup, seed and speed. It plays only if this one does. */
+    /** Starts an empty cluster with the same setup, seed and speed. Playback stays running or paused, as it was. */
     startOver(): void {
       if (refuseIfLive()) return;
       const { playhead, run } = controller;
@@ -164,7 +164,10 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       uncover({ ...previousRun, state });
     },
 
-    /** Leaves a scenario, lesson or recording for the user's own run. It plays on if it was playing. */
+    /**
+     * Leaves a scenario, lesson or recording, and returns to the user's own run. Playback resumes if the user's run was
+     * playing when it was suspended.
+     */
     returnToFreePlay(): void {
       set({ lecture: null, beforePresenting: null });
       uncover(ownRunOf(runToCover(controller)));

@@ -26,7 +26,7 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const says = visibleSenderNote(state);
   const position = raftarium.simulatedPosition();
   const { branch: branchId, subject } = position;
-  // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
+  // Omit the lesson if the learner has left its branch, so that the learner's experiment is saved as a plain run.
   const progress = lessonProgressOf(tool);
   const isOffLessonPath = progress !== undefined && progress.path !== branchId;
   return {
@@ -88,8 +88,8 @@ export function openRunDocument(
 }
 
 /**
- * Opens a run that can be long. The page stays responsive and shows the progress, and the user can cancel. Returns
- * null if that happens, or if another run is opened in the meantime.
+ * Opens a possibly long run in time slices, and shows the progress. Returns null if the user cancels, or if another run
+ * is opened in the meantime.
  */
 export async function openRunDocumentWithProgress(
   raftarium: Raftarium,
@@ -149,10 +149,10 @@ function* replayDocument(
   }
   const branch = run.branches[view.branch]?.id ?? 0;
   let { playedEvents } = replay;
-  // A run that opens at its very beginning includes the first commands of its script.
+  // Play up to the time `from`. If the run opens at event 0, this also plays the script's commands at 0 ms.
   const until = from > 0 || view.events === 0 ? from : -1;
   while (run.nextAt(branch, moment) <= until) {
-    // Events before `from` are not part of the document, but count as if they were.
+    // Count the events simulated to reach `from` towards `maxEvents`, even though the document does not list them.
     const isNew = moment.world.events === run.branch(branch).tip.world.events;
     if (isNew) playedEvents++;
     if (isNew && playedEvents > maxEvents) return { kind: 'too-far', most: maxEvents };

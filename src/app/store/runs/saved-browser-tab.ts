@@ -34,7 +34,7 @@ export interface SavedBrowserTab {
   readonly run: string | StoredTraceFiles;
   /** The page's address at that time; empty if another tab handed the run over. */
   readonly url: string;
-  /** The file of the run to which the user could return. */
+  /** The file of `AppState.previousRun`, such as a changed scenario that the user has left. */
   readonly previousRun: string | null;
   readonly detour: StoredDetour | null;
   /** The user's own runs. Earlier releases lack this field, and store the user's own run as `previousRun`. */

@@ -14,8 +14,8 @@ export function setupOf(world: World): Omit<Origin, 'seed'> {
 }
 
 /**
- * Returns `start` with the settings of `setup`, keeping its initial logs. Returns null if it has no logs, or if they do
- * not fit that setup.
+ * Combines the initial logs of `start` with the settings of `setup`. Returns null if `start` has no initial logs, or if
+ * those logs do not fit the cluster in `setup`.
  */
 export function withInitialLogs(setup: Origin, start: Origin): Origin | null {
   const { nodes = 3, preset, members, settings = {}, capabilities = [], seed } = setup;

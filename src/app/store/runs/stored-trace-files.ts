@@ -34,7 +34,8 @@ export async function precompressTraceFiles(
   files: readonly TraceInputFile[],
 ): Promise<void> {
   const run = raftarium.run();
-  // The run is still visible while an earlier one is being opened.
+  // Skip a run that is not a recording, or whose files were already handled. The previous run can still be open at this
+  // point.
   if (!isRecordedRun(run) || packedByTrace.has(run.report.trace)) return;
   packedByTrace.set(run.report.trace, null);
   // Let the page render before compressing.

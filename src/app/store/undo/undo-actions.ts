@@ -12,7 +12,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
     const { position, state, branches } = point;
     const changes = { undoHistory, playing: false, selection: null, causalChain: null };
     if (position.run !== controller.run) {
-      // Undo leaves the view alone, unless it leads into a scenario or out of one.
+      // Keep the current view and tab. Restore the saved ones only if Undo or Redo enters or leaves a scenario.
       const { view, logView, baseTab } = runBelow(state) === runBelow(get()) ? get() : state;
       uncoverRun(controller, {
         ...point,
@@ -36,7 +36,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       set({ undoHistory: EMPTY_UNDO_HISTORY });
     },
 
-    /** Takes back the last action with all that followed it, and pauses just before it. */
+    /** Undoes the last action and all events after it. Playback pauses at the moment just before the action. */
     undo(): void {
       const { liveSource, undoHistory } = get();
       liveSource?.showUnsupportedNotice('no-undo');

@@ -12,8 +12,8 @@ export const toUndoPoint = (covered: CoveredRun): CoveredRun => ({
 });
 
 /**
- * Adds an action to the history, and clears Redo. A full history drops its oldest action, or the second oldest if the
- * oldest is the last way back to a replaced run.
+ * Adds an action to the history, and clears Redo. A full history drops its oldest action. If only that action leads
+ * back to a replaced run, it is kept, and the second oldest is dropped instead.
  */
 export function withNewAction({ done }: UndoHistory, action: UndoableAction): UndoHistory {
   if (done.length < MAX_UNDOABLE_ACTIONS) return { done: [...done, action], undone: [] };

@@ -25,8 +25,8 @@ export class UndoRecorder {
   }
 
   /**
-   * Subscribes to a run's edits, unless another recorder already has. The page that renders an exported picture only
-   * borrows the run, and must not take over.
+   * Subscribes to a run's edits, unless another recorder already has. Exporting a picture creates a second store for
+   * the same run, and that store must not replace the subscription.
    */
   watch(run: Run): void {
     run.onBeforeEdit ??= () => {

@@ -6,6 +6,7 @@ export { Fragment } from 'react/jsx-dev-runtime';
 
 export const jsxDEV: typeof react.jsxDEV = (type, props, key, isStatic, ...rest) => {
   const changed = translatableProps(type, props as ElementProps);
-  // React expects static children in an array, but texts may have been joined.
+  // Mark the children as static only if they are still an array, as React requires. `translatableProps` may have joined
+  // them into one string.
   return react.jsxDEV(type, changed, key, isStatic && Array.isArray(changed.children), ...rest);
 };

@@ -1,7 +1,7 @@
 /**
- * The props that are rewritten to keep the page working under a browser's translator, which replaces text nodes with
- * its own elements. React would keep updating the detached nodes, and throw when it removes one. React keeps no
- * reference to a text that is an element's only child, so every text is made an only child.
+ * The props that are rewritten so that the page survives a browser's translation feature. A translator replaces text
+ * nodes with its own elements. React would keep updating the detached nodes, and throw when removing them. React keeps
+ * no reference to a text node that is an element's only child, so every text is made an only child.
  */
 import { createContext, createElement, use, type ReactElement, type ReactNode } from 'react';
 
@@ -48,8 +48,8 @@ function childrenOfTag(tag: string, children: ReactNode): ReactNode {
 }
 
 /**
- * Wraps neighbouring texts together, because they are one item of a flex box or grid. Elements keep their indexes, and
- * so their state and focus.
+ * Wraps each sequence of adjacent texts in one element, so that the sequence remains one item of a flex box or grid.
+ * Other children keep their indexes, so React preserves their state and focus.
  */
 function wrapTexts(children: ReactNode): ReactNode {
   if (!isList(children)) return isText(children) ? textRun(textOf(children), 0) : children;
