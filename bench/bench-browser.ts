@@ -45,3 +45,23 @@ export async function withBenchBrowser(
 export async function waitForConsole(page: Pick<Page, 'waitForFunction'>): Promise<void> {
   await page.waitForFunction(() => 'raftarium' in window, null, { polling: 20 });
 }
+
+/**
+ * Measures steps with reduced motion, so that the first frame after a press draws the step's result. An animated step
+ * draws its result half a second later, and its first frame would hide that cost.
+ */
+export async function withImmediateSteps<T>(page: Page, measure: () => Promise<T>): Promise<T> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.evaluate(waitForPaint);
+  const result = await measure();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.evaluate(waitForPaint);
+  return result;
+}
+
+/** Waits until the next frame is painted. Runs in the page. */
+export function waitForPaint(): Promise<void> {
+  return new Promise((resolve) => {
+    requestAnimationFrame(() => setTimeout(resolve));
+  });
+}

@@ -1,6 +1,11 @@
 import type { CDPSession, JSHandle, Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
-import { waitForConsole, type BenchBrowser } from './bench-browser.js';
+import {
+  waitForConsole,
+  waitForPaint,
+  withImmediateSteps,
+  type BenchBrowser,
+} from './bench-browser.js';
 import { median, reportProgress, type Measurement } from './measurements.js';
 
 /** `ms` is the length of the short runs. The long ones have 1,000 s of random faults, or 3,000 actions. */
@@ -81,8 +86,10 @@ async function timeRound(tab: Tab, frames: number): Promise<Costs> {
   return {
     action: await timeUntilPainted(() => raftarium.evaluate(sendRequest)),
     undo: await timeUntilPainted(() => page.keyboard.press('ControlOrMeta+z')),
-    step_back: await timeUntilPainted(() => page.keyboard.press('ArrowLeft')),
-    step: await timeUntilPainted(() => page.keyboard.press('ArrowRight')),
+    ...(await withImmediateSteps(page, async () => ({
+      step_back: await timeUntilPainted(() => page.keyboard.press('ArrowLeft')),
+      step: await timeUntilPainted(() => page.keyboard.press('ArrowRight')),
+    }))),
     frame: (await timeUntilPainted(() => raftarium.evaluate(playFrames, frames))) / frames,
   };
 }
@@ -138,11 +145,4 @@ async function playFrames(raftarium: ConsoleApi, frames: number): Promise<void> 
   raftarium.play();
   for (let i = 0; i < frames; i++) await new Promise(requestAnimationFrame);
   raftarium.pause();
-}
-
-/** Runs in the page. */
-function waitForPaint(): Promise<void> {
-  return new Promise((resolve) => {
-    requestAnimationFrame(() => setTimeout(resolve));
-  });
 }

@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
-import { waitForConsole, type BenchBrowser } from './bench-browser.js';
+import { waitForConsole, withImmediateSteps, type BenchBrowser } from './bench-browser.js';
 import { CPU_SLOWDOWN, measureInTurn } from './comparison.js';
 import { median, type Measurement } from './measurements.js';
 
@@ -10,6 +10,7 @@ const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch:
 const LONG_FRAME_MS = 100;
 /** Real time until a page has fetched and drawn what it needs. */
 const SETTLE_MS = 1000;
+const TAP_TIMEOUT_MS = 30_000;
 const POLLING = { polling: 250, timeout: 120_000 };
 
 /** The times from a tap to the next paint, in ms. */
@@ -74,7 +75,9 @@ async function timeTaps(page: Page): Promise<TapTimes> {
   await slowDown(page);
   const send = [await tapSend()];
   const step: number[] = [];
-  while (step.length < STEPS) step.push(await tapStep());
+  await withImmediateSteps(page, async () => {
+    while (step.length < STEPS) step.push(await tapStep());
+  });
   return { send, step };
 }
 
@@ -99,18 +102,21 @@ async function prepareTap(page: Page, name: string): Promise<() => Promise<numbe
   return async () => {
     const box = await button?.boundingBox();
     if (!box) throw new Error(`the button "${name}" is not visible`);
-    const timing = await page.evaluateHandle(timeNextClick);
+    const timing = await page.evaluateHandle(timeNextClick, TAP_TIMEOUT_MS);
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
-    return timing.evaluate(({ ms }) => ms);
+    const duration = await timing.evaluate(({ ms }) => ms);
+    if (duration === null) throw new Error(`the button "${name}" did not respond to a tap`);
+    return duration;
   };
 }
 
 /**
- * Runs in the page: measures the time from the next click to its paint. The promise is wrapped in an object, so that
- * Playwright does not await it.
+ * Times the next click, and gives null if none is painted in time. Runs in the page. The promise is in an object, so
+ * that Playwright does not wait for it.
  */
-function timeNextClick(): { readonly ms: Promise<number> } {
-  const ms = new Promise<number>((resolve) => {
+function timeNextClick(timeoutMs: number): { readonly ms: Promise<number | null> } {
+  const ms = new Promise<number | null>((resolve) => {
+    setTimeout(() => resolve(null), timeoutMs);
     const onClick = ({ timeStamp }: Event) =>
       // The frame has been painted by the time the next task runs.
       requestAnimationFrame(() => {

@@ -17,7 +17,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '35ea6ee1' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: 'ae2764de' } },
   allowPositionals: true,
 });
 
