@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { formatFailedUnitTests, formatTotals } from './total.mjs';
 
-const SCRIPTS = ['test', 'typecheck', 'lint', 'test:slow', 'test:browser'];
+const SCRIPTS = ['test', 'typecheck', 'lint', 'test:unit', 'test:browser'];
 
 rmSync('test-results', { recursive: true, force: true });
 

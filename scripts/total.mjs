@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 
 const MAX_MESSAGE_LINES = 6;
-const VITEST_REPORTS = ['test-results/unit.json', 'test-results/slow.json'];
+const VITEST_REPORTS = ['test-results/sample.json', 'test-results/unit.json'];
 
 /** @typedef {{ fullName: string, status: string, failureMessages: string[] }} UnitTest */
 
@@ -29,20 +29,21 @@ export function formatFailedUnitTests() {
 /**
  * Returns a line such as `12 passed, 0 failed, 3 skipped`. A script such as the linter can fail without a failing test.
  * That counts as one failure, so that a failed run never ends with `0 failed`.
+ * `test:unit` repeats the tests of `npm test` at full size, so the latter counts only if it alone has failing tests.
  */
 export function formatTotals(/** @type {readonly string[]} */ failedScripts) {
-  const [unit, slow] = VITEST_REPORTS.map(readReport);
+  const [sample, unit] = VITEST_REPORTS.map(readReport);
   const browser = readReport('test-results/browser.json').stats ?? {};
   /** @type {Record<string, number | undefined>} */
   const failedTests = {
-    test: unit.numFailedTests,
-    'test:slow': slow.numFailedTests,
+    test: sample.numFailedTests,
+    'test:unit': unit.numFailedTests,
     'test:browser': browser.unexpected,
   };
 
-  const passed = (unit.numPassedTests ?? 0) + (slow.numPassedTests ?? 0) + (browser.expected ?? 0);
-  const failed = failedScripts.reduce((sum, script) => sum + (failedTests[script] || 1), 0);
-  const skipped =
-    (unit.numPendingTests ?? 0) + (slow.numPendingTests ?? 0) + (browser.skipped ?? 0);
+  const passed = (unit.numPassedTests ?? 0) + (browser.expected ?? 0);
+  const counted = failedScripts.filter((script) => script !== 'test' || !unit.numFailedTests);
+  const failed = counted.reduce((sum, script) => sum + (failedTests[script] || 1), 0);
+  const skipped = (unit.numPendingTests ?? 0) + (browser.skipped ?? 0);
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }

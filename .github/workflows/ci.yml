@@ -48,3 +48,5 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # The same files, with all random runs and sweeps at full size.
+      - run: npx vitest run --project quick

@@ -22,6 +22,7 @@ import {
   sampleDocuments,
   arbitrarySampleDocument,
 } from '../support/random-documents.js';
+import { sampleSize } from '../support/sample.js';
 
 /** The link to a run; throws if the run is too long. */
 async function linkTo(document: RunWithSavedView): Promise<string> {
@@ -107,7 +108,7 @@ describe('A link', () => {
       fc.asyncProperty(arbitraryDocument, async (document) => {
         expect(await linkTo(document)).toMatch(/^[\w-]+$/);
       }),
-      { numRuns: 20 },
+      { numRuns: sampleSize(20) },
     );
   });
 
@@ -297,7 +298,7 @@ describe('A damaged link', () => {
           );
         },
       ),
-      { numRuns: 100 },
+      { numRuns: sampleSize(100) },
     );
   });
 
@@ -317,7 +318,7 @@ describe('A damaged link', () => {
           ),
         );
       }),
-      { numRuns: 100 },
+      { numRuns: sampleSize(100) },
     );
   });
 
@@ -339,7 +340,7 @@ describe('A damaged link', () => {
           expect(ALLOWED_RESULTS).toContain(readOutcome(await decodeRunLink(text)));
         },
       ),
-      { numRuns: 100 },
+      { numRuns: sampleSize(100) },
     );
   });
 });
@@ -427,7 +428,7 @@ describe('A file', () => {
           expect(ALLOWED_RESULTS).toContain(readOutcome(parseRunFile(other, other.length)));
         },
       ),
-      { numRuns: 100 },
+      { numRuns: sampleSize(100) },
     );
   });
 });

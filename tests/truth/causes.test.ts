@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import {
   buildEventCausalChain,
   type CausalLink,
@@ -6,6 +6,7 @@ import {
 import type { World } from '../../src/core/simulation/world.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { CachedRun } from '../support/cached-run.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { causeClaims } from './causes.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -13,7 +14,7 @@ import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 2);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(2));
 
 /** The panel's sentence this many ms after the cause. */
 function causePhrase({ way, after }: CausalLink, passed: number, effect?: World): Phrase {
@@ -26,37 +27,39 @@ function causePhrase({ way, after }: CausalLink, passed: number, effect?: World)
 
 const checker = new ClaimChecker(causeClaims);
 
-for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
-  const cached = new CachedRun(run);
-  const worlds = cached.moments.map(({ world }) => world);
-  /** The text about each event, by its number. */
-  const phrasesByEvent = new Map<number, Phrase[]>();
-  const last = new Map(
-    worlds.flatMap(({ event, events }) => event.facts.map(({ kind }) => [kind, events] as const)),
-  );
-  for (const [kind, effect] of last) {
-    for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ??
-      []) {
-      const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
-      const texts = leads.map((lead) => causePhrase(lead, passed(lead.to), worlds[lead.to]));
-      if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));
-      phrasesByEvent.set(event, [...(phrasesByEvent.get(event) ?? []), ...texts]);
+// The duration depends on `RUNS`, so there is no time limit.
+beforeAll(() => {
+  for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
+    const cached = new CachedRun(run);
+    const worlds = cached.moments.map(({ world }) => world);
+    /** The text about each event, by its number. */
+    const phrasesByEvent = new Map<number, Phrase[]>();
+    const last = new Map(
+      worlds.flatMap(({ event, events }) => event.facts.map(({ kind }) => [kind, events] as const)),
+    );
+    for (const [kind, effect] of last) {
+      for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ??
+        []) {
+        const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
+        const texts = leads.map((lead) => causePhrase(lead, passed(lead.to), worlds[lead.to]));
+        if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));
+        phrasesByEvent.set(event, [...(phrasesByEvent.get(event) ?? []), ...texts]);
+      }
+    }
+    for (const scene of scenesOf(worlds)) {
+      for (const text of phrasesByEvent.get(scene.after.events) ?? [])
+        checker.check([text], scene, name);
     }
   }
-  for (const scene of scenesOf(worlds)) {
-    for (const text of phrasesByEvent.get(scene.after.events) ?? [])
-      checker.check([text], scene, name);
-  }
-}
+  if (process.env['RUNS'] !== undefined) console.log(formatReport(checker));
+}, 0);
 
 describe('The text about the causes of an event', () => {
-  if (process.env['RUNS'] !== undefined) console.log(formatReport(checker));
-
   it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it('uses each sentence in at least one run', () => {
+  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
     expect(
       checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
     ).toEqual([]);

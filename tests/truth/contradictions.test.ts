@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import type { World } from '../../src/core/simulation/world.js';
@@ -95,31 +95,36 @@ function* runs(): ReturnType<typeof knownRuns> {
 
 const drawn: { name: string; property: string; rows: readonly NodeId[] }[] = [];
 const wronglyStruck: string[] = [];
-for (const { name, worlds } of runs()) {
-  for (const scene of scenesOf(worlds)) {
-    const { before, after, moment } = scene;
-    const violation = moment?.safety.violations.findLast(({ event }) => event === after.events);
-    const property = PAPER_SAFETY_PROPERTIES.find((one) => one === violation?.property);
-    if (moment === null || property === undefined) continue;
-    const event = markEvent(before, moment);
-    for (const { node, index, following } of event?.marks.filter(
-      (mark) => mark.kind === 'strike',
-    ) ?? []) {
-      if (
-        following.some((entry, i) => isSameEntry(entry, entryIn(scene.is(node).log, index + 1 + i)))
-      )
-        wronglyStruck.push(name);
+
+beforeAll(() => {
+  for (const { name, worlds } of runs()) {
+    for (const scene of scenesOf(worlds)) {
+      const { before, after, moment } = scene;
+      const violation = moment?.safety.violations.findLast(({ event }) => event === after.events);
+      const property = PAPER_SAFETY_PROPERTIES.find((one) => one === violation?.property);
+      if (moment === null || property === undefined) continue;
+      const event = markEvent(before, moment);
+      for (const { node, index, following } of event?.marks.filter(
+        (mark) => mark.kind === 'strike',
+      ) ?? []) {
+        if (
+          following.some((entry, i) =>
+            isSameEntry(entry, entryIn(scene.is(node).log, index + 1 + i)),
+          )
+        )
+          wronglyStruck.push(name);
+      }
+      const halves = (event ? verdictsOf(beatOf(event, [], after)) : []).flatMap(
+        ({ node, phrase, compared }) =>
+          [phrase, compared ?? []]
+            .flat()
+            .map(({ text, values }) => ({ text, values: { ...(values as object), node } })),
+      );
+      for (const half of halves) checker.check([half], scene, name);
+      drawn.push({ name, property, rows: halves.map(({ values }) => values.node) });
     }
-    const halves = (event ? verdictsOf(beatOf(event, [], after)) : []).flatMap(
-      ({ node, phrase, compared }) =>
-        [phrase, compared ?? []]
-          .flat()
-          .map(({ text, values }) => ({ text, values: { ...(values as object), node } })),
-    );
-    for (const half of halves) checker.check([half], scene, name);
-    drawn.push({ name, property, rows: halves.map(({ values }) => values.node) });
   }
-}
+});
 
 it('Every violation of the five properties shows two conflicting actions', () => {
   expect(new Set(drawn.map(({ property }) => property))).toEqual(new Set(PAPER_SAFETY_PROPERTIES));

@@ -14,6 +14,7 @@ import {
   type CrashTrial,
   type Trial,
 } from '../../src/teaching/timeouts/crash-trials.js';
+import { sampleOf } from '../support/sample.js';
 
 const words = enClusterSetup.newLeader;
 const COUNT = 20;
@@ -84,7 +85,7 @@ function replay(trial: CrashTrial) {
   };
 }
 
-describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => {
+describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cluster) => {
   let trials: readonly Trial[] = [];
   beforeAll(() => {
     trials = trialsOf(cluster);

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import type { World } from '../../src/core/simulation/world.js';
 import { crashedSendersOfEntries } from '../../src/teaching/explain/crashed-sender.js';
+import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { knownRuns, randomRuns } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 10);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
 
 /** The claim of `headline.stillInFlight`. */
 function isOutlivedByEntries({ servers, exchanges }: World, sender: string): boolean {

@@ -12,12 +12,13 @@ import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { showsConduct } from './conduct.js';
 import { knownRuns, randomRuns } from './runs.js';
 import { Scene, scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
 const FRAME_MS = 200;
 const MS_PER_WORD = 250;
 
@@ -43,7 +44,7 @@ function play(page: Raftarium, look: () => void): void {
   }
 }
 
-describe.each(Object.keys(BUG_EDITS) as BugName[])('The demonstration of %s', (bug) => {
+describe.each(sampleOf(Object.keys(BUG_EDITS) as BugName[]))('The demonstration of %s', (bug) => {
   const origin = runSetupOfRepro(bug, BUG_REPROS[bug]);
 
   it('has a step that names the bug, and a line in the Story', () => {
@@ -126,7 +127,7 @@ describe('A deviation', () => {
   // Its length depends on `RUNS`, so it has no time limit.
   it('correctly describes the event both with and without the edit', () => {
     const untrue = new Map<string, string>();
-    for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+    for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
       for (const scene of scenesOf(worlds)) {
         const { before, after, history, moment } = scene;
         if (!moment?.deviations.current) continue;

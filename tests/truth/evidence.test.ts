@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
 import { findProofGap } from '../../src/teaching/explain/violations/proof-gap.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
@@ -9,6 +9,7 @@ import {
 } from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
 import { CachedRun } from '../support/cached-run.js';
+import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { leadershipClaims } from './events/leadership.js';
 import { membershipClaims } from './events/members.js';
@@ -19,7 +20,7 @@ import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 20);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(20));
 
 const stepChecker = new ClaimChecker([
   ...proofStepClaims,
@@ -29,35 +30,40 @@ const stepChecker = new ClaimChecker([
 ]);
 const argumentChecker = new ClaimChecker(violationClaims);
 
-for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
-  const { tip: moment } = run.branch(0);
-  const [violation] = moment.safety.violations;
-  if (violation === undefined) continue;
-  const cached = new CachedRun(run);
-  const found = collectViolationEvidence(run, 0, violation);
-  const gap = findProofGap(violation, buildViolationProof(moment, violation), found);
-  const { servers } = moment.world;
-  const why = safetyArgumentPhrases(
-    violation.property,
-    gap,
-    servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
-  );
-  const verdict = [...violationHeadlinePhrases(violation), ...why];
-  const worlds = cached.moments.map(({ world }) => world);
-  for (const scene of scenesOf(worlds)) {
-    const { events } = scene.after;
-    for (const { event, step } of found) {
-      if (event === events) stepChecker.check(proofStepPhrases(step), scene, name);
+// The duration depends on `RUNS`, so there is no time limit.
+beforeAll(() => {
+  for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
+    const { tip: moment } = run.branch(0);
+    const [violation] = moment.safety.violations;
+    if (violation === undefined) continue;
+    const cached = new CachedRun(run);
+    const found = collectViolationEvidence(run, 0, violation);
+    const gap = findProofGap(violation, buildViolationProof(moment, violation), found);
+    const { servers } = moment.world;
+    const why = safetyArgumentPhrases(
+      violation.property,
+      gap,
+      servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
+    );
+    const verdict = [...violationHeadlinePhrases(violation), ...why];
+    const worlds = cached.moments.map(({ world }) => world);
+    for (const scene of scenesOf(worlds)) {
+      const { events } = scene.after;
+      for (const { event, step } of found) {
+        if (event === events) stepChecker.check(proofStepPhrases(step), scene, name);
+      }
+      if (events === violation.event) argumentChecker.check(verdict, scene, name);
     }
-    if (events === violation.event) argumentChecker.check(verdict, scene, name);
   }
-}
+}, 0);
 
 describe.each([
   { name: 'the steps that led to a violation', judge: stepChecker },
   { name: 'a violation and the gap in Raft’s argument', judge: argumentChecker },
 ])('The text about $name', ({ name, judge: checker }) => {
-  if (process.env['RUNS'] !== undefined) console.log(`${name}: ${formatReport(checker)}`);
+  beforeAll(() => {
+    if (process.env['RUNS'] !== undefined) console.log(`${name}: ${formatReport(checker)}`);
+  });
 
   it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { GREETING_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
@@ -7,6 +7,7 @@ import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
 import { enGreeting } from '../../src/i18n/en/greeting.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { greetingStepOf } from '../../src/teaching/episodes/greeting-step.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { greetingClaims } from './greeting.js';
 import { scenesOf, type Scene } from './scene.js';
@@ -22,29 +23,34 @@ function playFor(first: World, ms: number): readonly World[] {
   return worlds;
 }
 
-const undisturbed = playFor(createWorld(GREETING_RUN_ORIGIN), LAST_CRASH_MS);
-const leader = findLeader(undisturbed.at(-1)!)!.id;
-const crashes = undisturbed
-  .filter((world) => findLeader(world) !== null)
-  .map((world) => {
+const stepIn = ({ moment, after }: Scene) => greetingStepOf(reportEpisode(moment!).episode, after);
+
+let crashes: readonly (readonly World[])[];
+let checker: ClaimChecker;
+
+beforeAll(() => {
+  const undisturbed = playFor(createWorld(GREETING_RUN_ORIGIN), LAST_CRASH_MS);
+  const leader = findLeader(undisturbed.at(-1)!)!.id;
+  crashes = sampleOf(undisturbed.filter((world) => findLeader(world) !== null)).map((world) => {
     const command = { do: 'kill', node: leader } as const;
     return [
       world,
       ...playFor(applyUserCommand(world, { at: world.time, command }), AFTER_CRASH_MS),
     ];
   });
-
-const stepIn = ({ moment, after }: Scene) => greetingStepOf(reportEpisode(moment!).episode, after);
-
-const checker = new ClaimChecker(greetingClaims(leader), enGreeting);
-for (const worlds of [undisturbed, ...crashes]) {
-  for (const scene of scenesOf(worlds))
-    checker.check(greetingPhrases(stepIn(scene)), scene, `${worlds[0]?.time} ms`);
-}
+  checker = new ClaimChecker(greetingClaims(leader), enGreeting);
+  for (const worlds of [undisturbed, ...crashes]) {
+    for (const scene of scenesOf(worlds))
+      checker.check(greetingPhrases(stepIn(scene)), scene, `${worlds[0]?.time} ms`);
+  }
+});
 
 describe('The greeting, with a crash of the leader after any event,', () => {
-  it('uses exactly the sentences that have a truth check', () => {
+  it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
+  });
+
+  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
 

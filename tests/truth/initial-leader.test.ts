@@ -22,6 +22,7 @@ import { parseLogs } from '../../src/teaching/log-questions/reader/parse-logs.js
 import { scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { sampleSize } from '../support/sample.js';
 import { RARE_RUNS } from './rare-runs.js';
 
 const FIGURE_7 = EXAMPLE_LOGS['figure-7'];
@@ -98,7 +99,7 @@ describe('A run that starts with a leader', () => {
         const read = await decodeRunLink((await encodeRunLink(document))!);
         expect(read.ok && createWorld(read.value.run.origin)).toEqual(page.run().at(0, 0).world);
       }),
-      { numRuns: 50 },
+      { numRuns: sampleSize(50) },
     );
   });
 

@@ -12,6 +12,7 @@ import type { AppState } from '../../src/app/store/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';
+import { sampleOf } from '../support/sample.js';
 
 /** The page's state before and after each step plays. */
 async function playSteps(name: LessonName) {
@@ -34,7 +35,7 @@ async function playSteps(name: LessonName) {
 const marksOf = ({ beat }: AppState) => beat?.events.flatMap(({ marks }) => marks) ?? [];
 const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number }) => number);
 
-describe.each(LESSON_NAMES)('In the lesson "%s"', (name) => {
+describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
   it('each step has a highlight target, and a result if it plays', async () => {
     const steps = await playSteps(name);
     const withPicture = steps.filter(({ step }) => !step.points && !step.figure);

@@ -8,6 +8,7 @@ import { en } from '../../src/i18n/en/words.js';
 import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { outcomePattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -150,7 +151,7 @@ describe('The headline after the user has made a server time out', () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
     const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
-    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 20)]) {
+    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, sampleSize(20))]) {
       for (const scene of scenesOf(worlds)) {
         if (scene.after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
           since.length = 0;

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
@@ -7,11 +7,12 @@ import {
 } from '../../src/i18n/describe/message-labels.js';
 import { enMessageLabels } from '../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { knownRuns, randomRuns } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 10);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
 
 type Key = MessageLabelPhrase['text'];
 type Holds<K extends Key> = (
@@ -124,25 +125,29 @@ function sentIn({ before, after }: Scene): readonly Exchange[] {
 const used = new Set<string>();
 /** The first false case of each label. */
 const failures = new Map<Key, string>();
-for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
-  for (const scene of scenesOf(worlds)) {
-    for (const exchange of sentIn(scene)) {
-      const label = messageLabelPhrase(exchange, scene.after);
-      used.add(label.text);
-      const holds = CLAIMS[label.text] as Holds<Key>;
-      if (holds(exchange, scene, label.values) || failures.has(label.text)) continue;
-      const text = formatPhrase(enMessageLabels, label);
-      failures.set(label.text, `“${text}” in ${name}, event ${scene.after.events}`);
+
+// The duration depends on `RUNS`, so there is no time limit.
+beforeAll(() => {
+  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+    for (const scene of scenesOf(worlds)) {
+      for (const exchange of sentIn(scene)) {
+        const label = messageLabelPhrase(exchange, scene.after);
+        used.add(label.text);
+        const holds = CLAIMS[label.text] as Holds<Key>;
+        if (holds(exchange, scene, label.values) || failures.has(label.text)) continue;
+        const text = formatPhrase(enMessageLabels, label);
+        failures.set(label.text, `“${text}” in ${name}, event ${scene.after.events}`);
+      }
     }
   }
-}
+}, 0);
 
 describe('The label of a message', () => {
   it('is true when the message is sent, also with bugs', () => {
     expect([...failures.values()]).toEqual([]);
   });
 
-  it('appears in at least one run, unless it requires a real server', () => {
+  it.runIf(IS_FULL_SIZE)('appears in at least one run, unless it requires a real server', () => {
     expect(Object.keys(CLAIMS).filter((key) => !used.has(key))).toEqual(['unreadable']);
   });
 });

@@ -7,6 +7,7 @@ import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { situationPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -14,7 +15,7 @@ import { briefClaims } from './events/brief-headlines.js';
 import { knownRuns, randomRuns } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
 
 const FIELD_OR_STATUS = /\b[a-z]\w*(?:Index|Term|Commit|For|Applied)\b|[:：] ?(?:200|503)[,，]/;
 
@@ -24,7 +25,7 @@ const titlesWhenStoring = new Set<string>();
 
 // Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
     for (const scene of scenesOf(worlds)) {
       const { facts } = scene.after.event;
       const phrases = [
@@ -73,8 +74,11 @@ describe('The paused headline', () => {
     expect([...titlesWhenStoring].filter((title) => pattern.test(title))).toEqual([]);
   });
 
-  it('has a truth check for each brief sentence, and uses each sentence', () => {
+  it('has a truth check for each brief sentence', () => {
     expect(checker.unmatched).toEqual([]);
+  });
+
+  it.runIf(IS_FULL_SIZE)('uses each brief sentence in at least one run', () => {
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
 

@@ -8,6 +8,7 @@ import { findAllLeaders, findServer, type World } from '../../src/core/simulatio
 import { en } from '../../src/i18n/en/words.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { sampleOf } from '../support/sample.js';
 import {
   actionPattern,
   sideEffectPattern,
@@ -79,7 +80,7 @@ const isolateLeader = { do: 'partition', groups: [['S3'], ['S1', 'S2']] } as con
 const kept = outcomePattern('committed-kept');
 
 describe('The headline of a playing run', () => {
-  it.each(['with-snapshots', 'leader-crash', 'partition'] as const)(
+  it.each(sampleOf(['with-snapshots', 'leader-crash', 'partition'] as const))(
     'matches the diagrams in every frame of the scenario %s',
     (name) => {
       const raftarium = createRaftarium(loadScenario(name).run.origin, returningVisitorPreferences);
@@ -87,7 +88,7 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it.each([920, 1000, 1500, 2400])(
+  it.each(sampleOf([920, 1000, 1500, 2400]))(
     'says that no committed entry was lost after a crash at %i ms',
     (time) => {
       expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(kept);

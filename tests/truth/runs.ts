@@ -15,6 +15,7 @@ import {
   type Origin,
   type World,
 } from '../../src/core/simulation/world.js';
+import { sampleOf } from '../support/sample.js';
 import { configurationIn } from './paper-rules.js';
 import { RARE_RUNS } from './rare-runs.js';
 
@@ -305,16 +306,16 @@ export function* runsToViolation(
   seed: number,
   count: number,
 ): Generator<{ readonly name: string; readonly run: Run }> {
-  for (const name of BUG_NAMES) {
+  for (const name of sampleOf(BUG_NAMES)) {
     yield {
       name: `lab ${name}`,
       run: playToViolation(new Run(runSetupOfRepro(name, repros[name])), 300),
     };
   }
-  for (const [name, origin] of Object.entries(RARE_RUNS)) {
+  for (const [name, origin] of sampleOf(Object.entries(RARE_RUNS))) {
     yield { name, run: playToViolation(new Run(origin), 300) };
   }
-  for (const name of SCENARIO_NAMES) {
+  for (const name of sampleOf(SCENARIO_NAMES)) {
     const run = new Run(loadScenario(name).run.origin);
     yield { name: `scenario ${name}`, run: playToViolation(run, 300) };
   }

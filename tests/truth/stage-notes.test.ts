@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
 import { tallyInWords } from '../../src/app/diagrams/stage/labels/tally-forms.js';
 import { BUG_EDITS } from '../../src/core/edits/bugs.js';
@@ -18,11 +18,12 @@ import {
   visibleTallies,
   type ServerEventName,
 } from '../../src/teaching/marks/server-marks.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { configurationIn, countPerVoterSet, isQuorum } from './paper-rules.js';
 import { knownRuns, randomRuns } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 60);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(60));
 const { side: sideWords, tally: tallyWords } = en.stage;
 
 /** A text on the stage. `kind` tells apart the cases that the runs must reach. */
@@ -163,27 +164,30 @@ function checkEventWords({ servers }: World, beat: Beat | null): readonly Checke
 const createFindings = () => ({ kinds: new Set<string>(), untrue: new Map<string, string>() });
 const findings = { sides: createFindings(), tallies: createFindings(), events: createFindings() };
 
-for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
-  let moment: Moment | undefined;
-  let recent: RecentEvents = [];
-  for (const world of worlds) {
-    const before = moment?.world;
-    // The world stays the same if nothing will ever happen.
-    if (world === before) continue;
-    moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
-    if (before) recent = withMarkedEvent(recent, before, moment);
-    const beat = beatAt(recent, world, world.time);
-    const record = ({ kinds, untrue }: typeof findings.sides, texts: readonly CheckedText[]) => {
-      for (const { kind, text, isTrue } of texts) {
-        kinds.add(kind);
-        if (!isTrue && !untrue.has(name)) untrue.set(name, `event ${world.events}: ${text}`);
-      }
-    };
-    record(findings.sides, checkSides(world));
-    record(findings.tallies, checkTallies(world, beat));
-    record(findings.events, checkEventWords(world, beat));
+// The duration depends on `RUNS`, so there is no time limit.
+beforeAll(() => {
+  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+    let moment: Moment | undefined;
+    let recent: RecentEvents = [];
+    for (const world of worlds) {
+      const before = moment?.world;
+      // The world stays the same if nothing will ever happen.
+      if (world === before) continue;
+      moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
+      if (before) recent = withMarkedEvent(recent, before, moment);
+      const beat = beatAt(recent, world, world.time);
+      const record = ({ kinds, untrue }: typeof findings.sides, texts: readonly CheckedText[]) => {
+        for (const { kind, text, isTrue } of texts) {
+          kinds.add(kind);
+          if (!isTrue && !untrue.has(name)) untrue.set(name, `event ${world.events}: ${text}`);
+        }
+      };
+      record(findings.sides, checkSides(world));
+      record(findings.tallies, checkTallies(world, beat));
+      record(findings.events, checkEventWords(world, beat));
+    }
   }
-}
+}, 0);
 
 describe.each([
   {
@@ -206,7 +210,7 @@ describe.each([
     expect(Object.fromEntries(found.untrue)).toEqual({});
   });
 
-  it('is checked in each of its cases', () => {
+  it.runIf(IS_FULL_SIZE)('is checked in each of its cases', () => {
     expect([...found.kinds]).toEqual(expect.arrayContaining(kinds));
   });
 });

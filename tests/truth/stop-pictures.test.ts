@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
 import { visibleBeat } from '../../src/app/store/playback/beats.js';
@@ -21,25 +21,28 @@ interface StopPicture {
 }
 
 const pictures: StopPicture[] = [];
-for (const name of SCENARIO_NAMES) {
-  const { stops = [], end } = loadScenario(name).subject ?? {};
-  if (end === undefined) continue;
-  const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
-  openScenario(page, name);
-  for (const { at, title, why = '' } of [...stops, end]) {
-    await createConsoleApi(page).seek(at);
-    const state = page.store.getState();
-    const beat = visibleBeat(state);
-    pictures.push({
-      place: `${name} at ${at} ms`,
-      text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
-      beat,
-      messages: withLostMessages(state.moment.world.exchanges, beat?.messages ?? []).filter(
-        isInFlight,
-      ),
-    });
+
+beforeAll(async () => {
+  for (const name of SCENARIO_NAMES) {
+    const { stops = [], end } = loadScenario(name).subject ?? {};
+    if (end === undefined) continue;
+    const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+    openScenario(page, name);
+    for (const { at, title, why = '' } of [...stops, end]) {
+      await createConsoleApi(page).seek(at);
+      const state = page.store.getState();
+      const beat = visibleBeat(state);
+      pictures.push({
+        place: `${name} at ${at} ms`,
+        text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
+        beat,
+        messages: withLostMessages(state.moment.world.exchanges, beat?.messages ?? []).filter(
+          isInFlight,
+        ),
+      });
+    }
   }
-}
+});
 
 const hasMark = ({ beat }: StopPicture, kind: string): boolean =>
   beat?.events.some(({ marks }) => marks.some((mark) => mark.kind === kind)) ?? false;

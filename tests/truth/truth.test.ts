@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
@@ -12,7 +13,7 @@ import { TEXT_SOURCES } from './text-sources.js';
 /**
  * `RUNS=5000 npx vitest run tests/truth` plays this number of random runs, and prints the results for every sentence.
  */
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
 
 const isThorough = process.env['RUNS'] !== undefined;
 
@@ -29,7 +30,7 @@ const sources = TEXT_SOURCES.map((source) => ({
 
 // All sources share one pass, because playing the runs takes long. Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
     for (const scene of scenesOf(worlds)) {
       const isSampled = isThorough || scene.after.events % 7 === 0;
       if (!isSampled && scene.after.event.facts.every(isIdle)) continue;
@@ -47,7 +48,7 @@ describe.each(sources)('The text about $name', ({ checker }) => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it('uses each sentence in at least one run', () => {
+  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
     expect(
       checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
     ).toEqual([]);

@@ -4,12 +4,13 @@ import { fieldChecksOf } from '../../src/teaching/explain/field-checks.js';
 import { findReceivedExchange } from '../../src/teaching/explain/find-exchange-of-event.js';
 import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { applyUserCommand, firstLeaderMoment } from '../support/moments.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage, type ReceivedMessage } from './received-message.js';
 import { randomRuns } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 30);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(30));
 
 function* randomEvents(runs: number): Generator<{ before: World; after: World; place: string }> {
   for (const { name, worlds } of randomRuns(SEED * 10_000, runs)) {
@@ -143,6 +144,7 @@ it('Each tick and cross agrees with the paper’s comparison of that field', () 
     }
   }
   expect(wrong).toEqual([]);
+  if (!IS_FULL_SIZE) return;
   expect(seen).toContain('request.term false');
   for (const field of [
     'term',

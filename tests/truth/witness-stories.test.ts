@@ -43,6 +43,7 @@ import {
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
 import { grantsVote, toText } from '../teaching/log-questions/solver/brute-force.js';
+import { sampleSize } from '../support/sample.js';
 
 /** The logs must last this long after the last command, in ms. */
 const HOLD = 200;
@@ -254,7 +255,7 @@ describe('the scenario that shows how given logs can occur', () => {
       fc.property(randomHistory, ({ logs, rounds }) => {
         expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
       }),
-      { numRuns: 15 },
+      { numRuns: sampleSize(15) },
     );
   });
 

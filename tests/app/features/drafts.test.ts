@@ -23,6 +23,7 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import type { RunSubject } from '../../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleSize } from '../../support/sample.js';
 
 const stored = new Map<string, string>();
 
@@ -174,6 +175,6 @@ it('The editor reopens with the last edit after any sequence of actions', async 
         expect(written()).toEqual(before);
       }
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(40) },
   );
 });

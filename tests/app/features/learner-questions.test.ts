@@ -14,6 +14,7 @@ import {
   QUESTION_NAMES,
 } from '../../../src/teaching/scenarios/learner-questions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
@@ -40,7 +41,7 @@ it('Each question opens the stop that shows its answer', () => {
   expect(lines).toMatchSnapshot();
 });
 
-it.each(SHOWN_QUESTIONS)(
+it.each(sampleOf(SHOWN_QUESTIONS))(
   'The question "%s" stays visible during its demonstration, and Exit returns to it',
   (name) => {
     const raftarium = newPage();

@@ -26,6 +26,7 @@ import { editorSteps, showStepStart } from '../../../src/app/features/lesson/les
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { cachedStepRanges } from '../../../src/app/features/lesson/step-lookup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleSize } from '../../support/sample.js';
 
 /** The lesson as its recipient gets it. */
 function sharedSubject(raftarium: Raftarium): RunSubject {
@@ -115,7 +116,7 @@ it('A step carries out the action on its button and no other, in any run and aft
       }
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 100 });
+  fc.assert(property, { seed: 1, numRuns: sampleSize(100) });
 });
 
 it('Removing a lesson step keeps the commands of the other buttons, in file version 4', () => {
@@ -219,7 +220,7 @@ it('asks every question at the moment at which it was written, after any sequenc
       expect(pictureOf(author)).toEqual(pictures.get(ask));
     }
   });
-  fc.assert(property, { numRuns: 60 });
+  fc.assert(property, { numRuns: sampleSize(60) });
 });
 
 it('restores a removed step on Undo, and keeps the run and any text typed since', () => {

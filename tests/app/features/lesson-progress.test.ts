@@ -17,6 +17,7 @@ import {
   type LessonResult,
 } from '../../../src/formats/lesson-result.js';
 import { findResultLines } from '../../../src/formats/find-result-lines.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
 const saved = JSON.parse(
@@ -71,7 +72,7 @@ async function loadPageWith(storage: string) {
 beforeEach(() => void vi.unstubAllGlobals());
 
 describe('A built-in lesson or test', () => {
-  it.each([...LESSONS, ...TESTS])(
+  it.each(sampleOf([...LESSONS, ...TESTS]))(
     'has a stable name, and explicit unique ids for its questions and answers: %s',
     (name, path) => {
       const file = readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8');

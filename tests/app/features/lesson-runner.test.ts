@@ -48,6 +48,7 @@ import {
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 function readLesson(name: string): RunSubject {
   const read = parseScenario(
@@ -78,7 +79,7 @@ const activeStep = (raftarium: Raftarium) => activeLessonStep(raftarium.store.ge
 const worldOf = (raftarium: Raftarium) => raftarium.store.getState().moment.world;
 
 describe('A lesson', () => {
-  it.each(LESSON_NAMES)(
+  it.each(sampleOf(LESSON_NAMES))(
     'can be completed with only answers and actions, and never plays for 15 seconds without stopping: %s',
     (name) => {
       const { raftarium, subject } = startLesson(name);
@@ -208,7 +209,7 @@ function reopen(subject: RunSubject): Raftarium {
   return raftarium;
 }
 
-it.each([...LESSON_NAMES, '../tests/test-a'])(
+it.each(sampleOf([...LESSON_NAMES, '../tests/test-a']))(
   'A reopened lesson asks only unanswered questions, and shows its result once it is finished: %s',
   (name) => {
     const subject = readLesson(name);

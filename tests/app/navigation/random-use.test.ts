@@ -16,10 +16,11 @@ import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.j
 import { en } from '../../../src/i18n/en/words.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
+import { sampleSize } from '../../support/sample.js';
 import { EDITS, MOVES, NEW_RUNS, OPENINGS, type PageAction } from './page-actions.js';
 import { DRAFTS, PROGRESS, type InputAction, type SavedInput } from './saved-inputs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 25);
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(25));
 
 /** In simulated ms. Long enough to pass several checkpoints. */
 const LONG_SEEK = 20_000;

@@ -13,6 +13,7 @@ import {
 } from '../../../src/core/raft/capabilities.js';
 import { CURRENT_LEADER_ALIAS, type TimedCommand } from '../../../src/core/simulation/command.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 
 /** Every line of Figure 2, interpreted instead of built in. */
 const ALL_LINES_INTERPRETED = Object.fromEntries(
@@ -49,11 +50,11 @@ it('gives the same run with interpreted lines as with built-in rules, for any ca
         expect(edited === plain).toBe(true);
       },
     ),
-    { numRuns: 12 },
+    { numRuns: sampleSize(12) },
   );
 });
 
-it.each(Object.entries(BUG_REPROS))(
+it.each(sampleOf(Object.entries(BUG_REPROS)))(
   'gives the same run with interpreted lines in the repro of %s',
   (_, run) => {
     const origin = runSetupOfRepro(null, run);

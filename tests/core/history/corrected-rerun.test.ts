@@ -21,6 +21,7 @@ import type { SimulationCommand } from '../../../src/core/simulation/command.js'
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { playBugRepro } from '../../support/bug-repros.js';
+import { sampleOf } from '../../support/sample.js';
 
 const allBugs = Object.keys(BUG_REPROS) as BugName[];
 
@@ -52,7 +53,7 @@ function dropAndRerun(mistake: BugName, isTarget: (exchange: Exchange) => boolea
 }
 
 describe('a rerun with correct Raft', () => {
-  it.each(allBugs)(
+  it.each(sampleOf(allBugs))(
     'has no violation and leaves the original branch alone, for the bug %s',
     (name) => {
       const { run, moment } = playBugRepro(name);
@@ -95,7 +96,7 @@ describe('a rerun with correct Raft', () => {
     expect(run.branches).toHaveLength(1);
   });
 
-  it.each(allBugs)('repeats all commands at the same times, for the bug %s', (name) => {
+  it.each(sampleOf(allBugs))('repeats all commands at the same times, for the bug %s', (name) => {
     const { run, moment } = playBugRepro(name);
     const corrected = rerunToEnd(run, 0, moment)!;
     expect(commandsOf(run, corrected)).toEqual(commandsOf(run, run.branch(0)));

@@ -31,6 +31,7 @@ import {
   problemInAllLanguages,
   arbitrarySampleDocument,
 } from '../../support/random-documents.js';
+import { sampleSize } from '../../support/sample.js';
 import { words } from '../../support/words.js';
 
 const DEFAULT_VIEW: SavedPlaybackPosition = RUN_FILE_DEFAULTS.view;
@@ -75,7 +76,7 @@ describe('A run file', () => {
           SavedRunReplayer.of(run).run.branches.map(({ tip }) => tip.world),
         );
       }),
-      { numRuns: 20 },
+      { numRuns: sampleSize(20) },
     );
   });
 
@@ -653,7 +654,7 @@ describe('Reading a run file', () => {
         const other = replaceAt(value, paths[where % paths.length]!, by);
         expect(OUTCOMES).toContain(outcomeOf(other));
       }),
-      { numRuns: 200 },
+      { numRuns: sampleSize(200) },
     );
   });
 

@@ -13,6 +13,7 @@ import {
 } from '../../../src/core/simulation/command.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** A user's action. Nodes, messages and places are numbers, modulo the number available. */
@@ -337,7 +338,7 @@ function forAll(
       };
       check(playerOf(script), random);
     }),
-    { numRuns },
+    { numRuns: sampleSize(numRuns) },
   );
 }
 
@@ -369,6 +370,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
       }
       expect(mismatches).toEqual([]);
     });
+    if (!IS_FULL_SIZE) return;
     // Ensures that the test is meaningful.
     expect(coverage.branches).toBeGreaterThan(40);
     expect(coverage.events).toBeGreaterThan(512);

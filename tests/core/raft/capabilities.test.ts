@@ -28,6 +28,7 @@ import {
   stepNode,
 } from '../../support/nodes.js';
 import { checkProgress } from '../../support/progress.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 describe('capabilities', () => {
@@ -75,26 +76,29 @@ function playSafely(one: CapabilityFaultScript): TestRun {
 }
 
 describe('random faults', () => {
-  it('cause no violation or panic with any capability or pair of capabilities', () => {
-    const factKinds = new Set<string>();
-    const pairs = CAPABILITY_NAMES.flatMap((one, i) =>
-      CAPABILITY_NAMES.slice(i).map((other) => [one, other]),
-    ).filter(areCapabilitiesCompatible);
-    const scripts = fc.sample(fc.noBias(arbitraryScriptWith(fc.constant([]))), pairs.length);
-    scripts.forEach((one, i) => {
-      const { facts } = playSafely({ ...one, capabilities: withRequiredCapabilities(pairs[i]!) });
-      for (const { kind } of facts) factKinds.add(kind);
-    });
-    const used =
-      'pre-vote-refused stepped-down timeout-now-sent read-confirmed read-by-lease snapshot-installed duplicate-skipped configured';
-    expect([...factKinds]).toEqual(expect.arrayContaining(used.split(' ')));
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'cause no violation or panic with any capability or pair of capabilities',
+    () => {
+      const factKinds = new Set<string>();
+      const pairs = CAPABILITY_NAMES.flatMap((one, i) =>
+        CAPABILITY_NAMES.slice(i).map((other) => [one, other]),
+      ).filter(areCapabilitiesCompatible);
+      const scripts = fc.sample(fc.noBias(arbitraryScriptWith(fc.constant([]))), pairs.length);
+      scripts.forEach((one, i) => {
+        const { facts } = playSafely({ ...one, capabilities: withRequiredCapabilities(pairs[i]!) });
+        for (const { kind } of facts) factKinds.add(kind);
+      });
+      const used =
+        'pre-vote-refused stepped-down timeout-now-sent read-confirmed read-by-lease snapshot-installed duplicate-skipped configured';
+      expect([...factKinds]).toEqual(expect.arrayContaining(used.split(' ')));
+    },
+  );
 
   it('leave a cluster with any capabilities able to make progress', () => {
     const recovers = fc.property(arbitraryScriptWith(arbitraryCapabilities), (one) => {
       expect(() => checkProgress(playSafely(one), one.seed)).not.toThrow();
     });
-    fc.assert(recovers, { numRuns: 30 });
+    fc.assert(recovers, { numRuns: sampleSize(30) });
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
@@ -24,7 +25,7 @@ describe('the first leader (§5.2, §9.3)', () => {
   });
 
   it('prevents further elections for ten seconds without faults', () => {
-    for (const seed of seeds.slice(0, 20)) {
+    for (const seed of seeds.slice(0, sampleSize(20))) {
       const run = new TestRun({ seed, nodes: 3 + 2 * (seed % 2) }).untilLeader().pass(200);
       const before = run.factsOfKind('election-started').length;
       run.pass(10_000);
@@ -35,19 +36,22 @@ describe('the first leader (§5.2, §9.3)', () => {
 });
 
 describe('a healthy leader with 1 % of the messages lost', () => {
-  it('is deposed about 0.7 times in 10 s, as one lost heartbeat can be enough', () => {
-    // In 10 s, 200 heartbeats are sent, and 2 get lost. A third of the timeouts from 150–300 ms then expire before the
-    // next one arrives, after 200 ms.
-    const settings = { latency: [5, 20], loss: 0.01 } as const;
-    const elections = seeds.slice(0, 100).map((seed) => {
-      const run = new TestRun({ seed, settings }).untilLeader().pass(100);
-      const before = run.factsOfKind('election-started').length;
-      return run.pass(10_000).factsOfKind('election-started').length - before;
-    });
-    const mean = elections.reduce((sum, count) => sum + count) / elections.length;
-    expect(mean).toBeGreaterThan(0.4);
-    expect(mean).toBeLessThan(1.1);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'is deposed about 0.7 times in 10 s, as one lost heartbeat can be enough',
+    () => {
+      // In 10 s, 200 heartbeats are sent, and 2 get lost. A third of the timeouts from 150–300 ms then expire before the
+      // next one arrives, after 200 ms.
+      const settings = { latency: [5, 20], loss: 0.01 } as const;
+      const elections = seeds.slice(0, 100).map((seed) => {
+        const run = new TestRun({ seed, settings }).untilLeader().pass(100);
+        const before = run.factsOfKind('election-started').length;
+        return run.pass(10_000).factsOfKind('election-started').length - before;
+      });
+      const mean = elections.reduce((sum, count) => sum + count) / elections.length;
+      expect(mean).toBeGreaterThan(0.4);
+      expect(mean).toBeLessThan(1.1);
+    },
+  );
 });
 
 describe('an election', () => {

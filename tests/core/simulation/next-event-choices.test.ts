@@ -5,6 +5,7 @@ import {
   type NextEventChoices,
 } from '../../../src/core/simulation/next-event-choices.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { sampleSize } from '../../support/sample.js';
 import { formatMessageEnds, TestRun } from '../../support/test-run.js';
 
 const choices = (run: TestRun) => listNextEventChoices(run.world);
@@ -118,7 +119,7 @@ describe('a run in which the user picks each event', { timeout: 600_000 }, () =>
         expect(run.world.time).toBe(0);
         expect(run.safety.violations).toEqual([]);
       }),
-      { numRuns: 30, seed: 1 },
+      { numRuns: sampleSize(30), seed: 1 },
     );
   });
 });

@@ -6,6 +6,7 @@ import {
   type FaultScript,
 } from '../../support/fault-scripts.js';
 import { checkProgress } from '../../support/progress.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
@@ -13,7 +14,7 @@ function assertForAll(numRuns: number, check: (script: FaultScript) => void): vo
   const { failed, counterexample, errorInstance } = fc.check(
     fc.property(arbitraryFaultScript, check),
     {
-      numRuns,
+      numRuns: sampleSize(numRuns),
     },
   );
   if (!failed) return;
@@ -34,6 +35,7 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
         if ('reason' in fact) occurred.add(fact.reason);
       }
     });
+    if (!IS_FULL_SIZE) return;
     // Ensures that the test is meaningful.
     const decisions = 'committed entries-deleted next-index-lowered votes-requested-again';
     const refusals = 'stale-term already-voted log-behind no-entry other-term';

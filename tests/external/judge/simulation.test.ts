@@ -8,6 +8,7 @@ import {
   playFaultScript,
   arbitraryFaultScript,
 } from '../../support/fault-scripts.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 import {
   firstWorldWithFinding,
   firstDivergentWorld,
@@ -27,7 +28,7 @@ describe('a simulated run that is written as a trace and parsed again', () => {
         playFaultScript(one, run);
         expect(summarizeFindings(judgeTexts(formatOwnTrace(run.worlds)))).toEqual([]);
       }),
-      { numRuns: 12 },
+      { numRuns: sampleSize(12) },
     );
   });
 
@@ -59,7 +60,7 @@ const FOUND_AT_OTHER_EVENT: Partial<Record<BugName, string>> = {
   'commits-blindly': 'nothing',
 };
 
-describe.each(FIGURE_2_BUG_NAMES)('a run with the bug %s', (bug) => {
+describe.each(sampleOf(FIGURE_2_BUG_NAMES))('a run with the bug %s', (bug) => {
   const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
 
   it('has its first finding at the event that the engine marks as wrong', () => {

@@ -4,6 +4,7 @@ import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { sampleSize } from '../../support/sample.js';
 import { SimulatedProcesses, type EventArrival } from '../../support/simulated-processes.js';
 import { arrivalsWhenAttachedLate, type Absence } from '../../support/late-attach.js';
 import { playLiveRun } from '../../support/live-runs.js';
@@ -53,7 +54,7 @@ describe('A live run of a correct cluster', () => {
         const run = playLiveRun(arrivalsWhenAttachedLate(simulate(seed, actions), since, outages));
         expect(run.tip.safety.violations).toEqual([]);
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

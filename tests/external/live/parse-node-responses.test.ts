@@ -12,6 +12,7 @@ import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js'
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { displayedTimerOf } from '../../../src/app/diagrams/stage/timer-display.js';
 import { languages } from '../../support/languages.js';
+import { sampleSize } from '../../support/sample.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 import { liveMoments, playLiveRun } from '../../support/live-runs.js';
 
@@ -135,7 +136,7 @@ describe('A reported step', () => {
         });
         expect(playLiveRun(heard).tip.world.servers).toHaveLength(3);
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

@@ -19,6 +19,7 @@ import {
   playFaultScript,
   arbitraryFaultScript,
 } from '../../support/fault-scripts.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
 /** All moments of a recording. */
@@ -86,14 +87,14 @@ describe('a simulated run that is replayed from its trace', () => {
         });
         expect(same.map(statesIn).join('\n')).toBe(worlds.map(statesIn).join('\n'));
       }),
-      { numRuns: 6 },
+      { numRuns: sampleSize(6) },
     );
   });
 
   // No recording shows how often one voter was counted.
   const shown = FIGURE_2_BUG_NAMES.filter((name) => name !== 'votes-counted-twice');
 
-  it.each(shown as BugName[])(
+  it.each(sampleOf(shown as BugName[]))(
     'has the same facts, including the flags on wrong steps, with the bug %s',
     (bug) => {
       const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
@@ -151,7 +152,7 @@ describe('a trace with impossible values', () => {
           expect(moment.world.time).toBeGreaterThanOrEqual(from.world.time);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 });

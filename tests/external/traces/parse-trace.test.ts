@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
 import { parseTrace } from '../../../src/external/traces/parse-trace.js';
 import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from '../../../src/external/traces/trace.js';
+import { sampleSize } from '../../support/sample.js';
 import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /** Lines in our own format. */
@@ -241,7 +242,7 @@ describe('a damaged file', () => {
         const findings = reading.ok ? judgeTrace(reading.trace).findings : [];
         expect(findings).toBeInstanceOf(Array);
       }),
-      { numRuns: 200 },
+      { numRuns: sampleSize(200) },
     );
   });
 });

@@ -14,6 +14,7 @@ import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/e
 import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** Time in ms for every run to show its bug. */
 const DURATION_MS = 1500;
@@ -63,15 +64,15 @@ describe('Every bug', () => {
     expect(BUG_GROUPS.first).toEqual(BEGINNER_BUG_NAMES);
   });
 
-  it.each(allRepros)('%s: its repro shows the declared symptom', (bug, run) => {
+  it.each(sampleOf(allRepros))('%s: its repro shows the declared symptom', (bug, run) => {
     expect(firstSymptomOf(bug, run)).toBe(run.breaks);
   });
 
-  it.each(allRepros)('%s: its repro breaks nothing in correct Raft', (_, run) => {
+  it.each(sampleOf(allRepros))('%s: its repro breaks nothing in correct Raft', (_, run) => {
     expect(violationsIn(null, run)).toEqual([]);
   });
 
-  it.each(allRepros)('%s: no command of its repro is rejected', (bug, run) => {
+  it.each(sampleOf(allRepros))('%s: no command of its repro is rejected', (bug, run) => {
     let moment = createFirstMoment(runSetupOfRepro(bug, run));
     const last = run.agenda?.at(-1)?.at ?? 0;
     while (nextEventAt(moment.world) <= last) {
@@ -80,7 +81,7 @@ describe('Every bug', () => {
     }
   });
 
-  it.each(allRepros)('%s: its repro can be saved and read back', (bug, run) => {
+  it.each(sampleOf(allRepros))('%s: its repro can be saved and read back', (bug, run) => {
     const origin = runSetupOfRepro(bug, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };

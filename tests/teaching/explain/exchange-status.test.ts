@@ -10,6 +10,7 @@ import { arrivalTimeOf, isInFlight, type Exchange } from '../../../src/core/simu
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 /** A run with this number of events, including losses, a request and a crash. */
 function runWithFaults(seed: number, events: number, loss = 0.1): Run {
@@ -53,7 +54,7 @@ describe('The status of an exchange', () => {
           expect([arrival?.at, arrival?.facts]).toEqual([moment.world.time, facts]);
         }
       }),
-      { numRuns: 6 },
+      { numRuns: sampleSize(6) },
     );
   });
 
@@ -120,7 +121,7 @@ describe('The status of an exchange', () => {
     expect(replayExchangeStatus(run, 0, request, run.branch(0).tip).received?.at).toBe(thawedAt);
   });
 
-  it('is the same from the cache as when it is computed afresh', () => {
+  it.runIf(IS_FULL_SIZE)('is the same from the cache as when it is computed afresh', () => {
     const run = runWithFaults(3, 200);
     const cached = createExchangeStatusCache();
     for (const { exchange } of endedMessagesIn(run).filter((_, i) => i % 9 === 0)) {

@@ -6,6 +6,7 @@ import {
 } from '../../../src/teaching/scenarios/scenario-names.js';
 import { beatOfEventAt } from '../../../src/teaching/marks/beat.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
+import { sampleOf } from '../../support/sample.js';
 
 const beatAt = (name: ScenarioName, time: number) => scenarioAt(name, time).store.getState().beat;
 const marksAt = (name: ScenarioName, time: number) =>
@@ -125,7 +126,7 @@ describe('A highlight', () => {
   });
 });
 
-it.each(Object.values(SCENARIOS_BY_TOPIC).flat())(
+it.each(sampleOf(Object.values(SCENARIOS_BY_TOPIC).flat()))(
   'Every stop of %s highlights its target',
   (name) => {
     const raftarium = scenarioAt(name);

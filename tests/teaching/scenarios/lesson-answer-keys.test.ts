@@ -17,6 +17,7 @@ import {
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { sampleOf } from '../../support/sample.js';
 
 /* A lesson shows one run, but its answer keys must not depend on that run's luck. */
 
@@ -126,7 +127,7 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
 ];
 
 describe('With other seeds', () => {
-  it.each(KEYS)(
+  it.each(sampleOf(KEYS))(
     '%s still has the correct answer “%s”',
     (place, key, from, time, observe, values) => {
       const runs = from(stepWithKey(place, key)).map((run) => playOn(run, reaches(time)));
@@ -140,7 +141,7 @@ describe('With other seeds', () => {
     return step.answers !== undefined && endsWithClaim && !isListed ? [{ ...step, until }] : [];
   });
 
-  it.each(others)('the question in $place is followed by the same outcome', (step) => {
+  it.each(sampleOf(others))('the question in $place is followed by the same outcome', (step) => {
     const hasEnded = holds(step.until);
     const isOver = (played: Played) => hasEnded(played) || reaches(5000)(played);
     const runs = fromQuestion(step).map((run) => playOn(run, isOver));
@@ -150,7 +151,7 @@ describe('With other seeds', () => {
 
 function hasWonWithSlowMessages(electionTimeout: readonly [number, number]): Set<boolean> {
   const settings = { latency: [200, 200], electionTimeout } as const;
-  const runs = SEEDS.map((seed) => [createFirstMoment({ seed, nodes: 5, settings })]);
+  const runs = sampleOf(SEEDS).map((seed) => [createFirstMoment({ seed, nodes: 5, settings })]);
   return new Set(runs.map((run) => hasWon(playOn(run, reaches(10_000)))));
 }
 

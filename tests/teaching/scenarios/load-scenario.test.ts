@@ -17,6 +17,7 @@ import {
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
+import { sampleOf } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 /** The scenarios that tell a story, whether or not the gallery lists them. */
@@ -79,7 +80,7 @@ describe('The scenario library', () => {
   });
 });
 
-describe.each(names)('The scenario %s', (name) => {
+describe.each(sampleOf(names))('The scenario %s', (name) => {
   const { moments, standings, last } = playNamed(name);
   const expectations = expected(name);
 

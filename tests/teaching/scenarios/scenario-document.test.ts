@@ -15,6 +15,7 @@ import {
   problemInAllLanguages,
   arbitrarySampleDocument,
 } from '../../support/random-documents.js';
+import { sampleSize } from '../../support/sample.js';
 
 const run = { raftarium: 1, seed: 1 };
 
@@ -109,7 +110,7 @@ describe('A scenario as a file', () => {
           );
         },
       ),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 

@@ -11,6 +11,7 @@ import { mainEventsOf, NO_MAIN_EVENTS } from '../../../src/teaching/story/main-e
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
 import { stopsFromMarks } from '../../../src/teaching/story/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
+import { sampleSize } from '../../support/sample.js';
 
 const elected = firstLeaderMoment();
 const leader = findLeader(elected.world)?.id ?? '';
@@ -154,7 +155,7 @@ describe('The main events', () => {
             known = mainEventsOf(feed, known);
             expect(known.items).toEqual(mainEventsOf(feed).items);
           }),
-          { numRuns: 40 },
+          { numRuns: sampleSize(40) },
         );
       },
     );

@@ -8,6 +8,7 @@ import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.j
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { Run } from '../../../../src/core/history/run.js';
 import { createRunState, pickRunState } from '../../../../src/app/store/run-state.js';
+import { sampleSize } from '../../../support/sample.js';
 
 const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -129,7 +130,7 @@ describe('Entering and leaving a mode', () => {
         expect(page.run()).toBe(run);
         expect(stateOf(page, mode)).toEqual(before);
       }),
-      { seed: 1, numRuns: 40 },
+      { seed: 1, numRuns: sampleSize(40) },
     );
   });
 

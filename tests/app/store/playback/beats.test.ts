@@ -6,6 +6,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.j
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
+import { sampleOf } from '../../../support/sample.js';
 
 const FRAME_MS = 20;
 /** The time of the frames in ms, which must never go back. */
@@ -166,7 +167,7 @@ describe('A running highlight animation', () => {
   });
 });
 
-it.each(['figure-8', 'figure-7', 'storm'] as const)(
+it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
   'The annotations of %s are the same after playing as after seeking',
   (name) => {
     const [played, sought] = [scenarioAt(name), scenarioAt(name)];

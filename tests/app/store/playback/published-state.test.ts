@@ -4,6 +4,7 @@ import { differOnlyInAnimatedParts } from '../../../../src/app/store/playback/re
 import { toRunDocument, openRunDocument } from '../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { sampleSize } from '../../../support/sample.js';
 
 /** User actions that change what is shown. Numbers are ms or places, modulo the number available. */
 const actions: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
@@ -47,7 +48,7 @@ it('The store’s moment is the playhead’s after any actions that leave the ru
         }
       },
     ),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 

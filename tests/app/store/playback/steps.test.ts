@@ -11,6 +11,7 @@ import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../../support/random-runs.js';
+import { sampleSize } from '../../../support/sample.js';
 import { factPattern } from '../../../support/words.js';
 
 const STEPS = 12;
@@ -54,7 +55,7 @@ describe('A step back', () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: 40 });
+    fc.assert(property, { numRuns: sampleSize(40) });
   });
 
   it('stops where steps forward do, also after a jump', () => {
@@ -67,7 +68,7 @@ describe('A step back', () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: sampleSize(60) });
   });
 });
 
@@ -109,7 +110,7 @@ it('Stepping never skips a change to a variable', () => {
       from = event;
     }
   });
-  fc.assert(property, { numRuns: 40 });
+  fc.assert(property, { numRuns: sampleSize(40) });
 });
 
 it('In an idle cluster, each step goes to the next round of heartbeats', () => {
@@ -201,6 +202,6 @@ describe('An animated step', () => {
       });
       expect(animated).toEqual(immediate);
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: sampleSize(60) });
   });
 });

@@ -15,6 +15,7 @@ import type { SimulationCommand } from '../../../../src/core/simulation/command.
 import { announcementWords } from '../../../../src/i18n/catalogs/screen-reader-announcements.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { ExpectationTracker } from '../../../../src/teaching/scenarios/expectation-tracker.js';
+import { sampleSize } from '../../../support/sample.js';
 
 const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -69,7 +70,7 @@ describe('Undo', () => {
           expect(stateOf(page)).toEqual(state);
         }
       }),
-      { seed: 1, numRuns: 40 },
+      { seed: 1, numRuns: sampleSize(40) },
     );
   });
 
@@ -208,5 +209,5 @@ it('Tracked expectations match a fresh computation at any playhead, whenever tra
       statusesOf(new ExpectationTracker(page.run(), expectations)),
     );
   });
-  fc.assert(property, { numRuns: 20 });
+  fc.assert(property, { numRuns: sampleSize(20) });
 });

@@ -19,6 +19,7 @@ import { findLeader, type Origin } from '../../../../src/core/simulation/world.j
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
 import { CachedRun } from '../../../support/cached-run.js';
+import { sampleSize } from '../../../support/sample.js';
 
 type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 type TimedFactOf<K extends Fact['kind']> = TimedFact & { readonly fact: Of<K> };
@@ -370,7 +371,7 @@ describe('A causal chain', () => {
         });
         expect(wrong).toEqual([]);
       }),
-      { numRuns: 8 },
+      { numRuns: sampleSize(8) },
     );
   });
 

@@ -36,6 +36,7 @@ import {
 import type { Fact } from '../../../../src/core/simulation/facts.js';
 import { createWorld, findServer, type World } from '../../../../src/core/simulation/world.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
+import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 type Answer = readonly [DecisionKind, DecisionOutcome];
 
@@ -238,8 +239,9 @@ describe('The prediction question for an event', () => {
             ...(String(answer) === String(right) ? [] : [{ after, answer, right }]),
           ];
         }),
-        { numRuns: 60 },
+        { numRuns: sampleSize(60) },
       );
+      if (!IS_FULL_SIZE) return;
       expect(seen.size).toBeGreaterThan(10);
     },
   );
@@ -256,8 +258,9 @@ describe('The prediction question for an event', () => {
           return !isSound(before, question, predicted, refutation);
         });
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
+    if (!IS_FULL_SIZE) return;
     expect(seen.size).toBeGreaterThan(8);
   });
 
@@ -284,7 +287,7 @@ describe('The prediction question for an event', () => {
     expect(decisionOnHigherTerm('candidate')).toEqual(['election', 'steps-down']);
   });
 
-  it('reaches every offered outcome in some scenario or random run', () => {
+  it.runIf(IS_FULL_SIZE)('reaches every offered outcome in some scenario or random run', () => {
     const seen = new Set<string>();
     for (const name of SCENARIO_NAMES) {
       let before: World | null = null;

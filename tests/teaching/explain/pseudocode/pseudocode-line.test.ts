@@ -23,6 +23,7 @@ import {
   requestVote,
   stepNode,
 } from '../../../support/nodes.js';
+import { sampleSize } from '../../../support/sample.js';
 
 const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ lines }) => lines);
 
@@ -63,7 +64,7 @@ describe('the pseudocode', () => {
           }
         }
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 
@@ -80,7 +81,7 @@ describe('the pseudocode', () => {
           expect(disagreements(world)).toEqual([]);
         }
       }),
-      { numRuns: 20 },
+      { numRuns: sampleSize(20) },
     );
   });
 

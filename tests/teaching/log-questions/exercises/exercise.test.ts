@@ -15,6 +15,7 @@ import {
   taskOptions,
   type ExerciseTask,
 } from '../../../../src/teaching/log-questions/exercises/exercise-task.js';
+import { sampleOf } from '../../../support/sample.js';
 
 const ASSIGNMENT: Assignment = {
   kinds: TASK_KINDS,
@@ -31,7 +32,7 @@ function holdersOf({ logs }: ExerciseTask, option: string) {
   return logs.filter((log) => log[index - 1] === term);
 }
 
-describe.each(SERVER_COUNTS)('exercises for %i servers', (servers) => {
+describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => {
   const exercises = Array.from({ length: 12 }, (_, i) =>
     generateExercise({ ...ASSIGNMENT, servers }, `Student ${i}`),
   );

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TermLog } from '../../../../src/teaching/log-questions/log-question.js';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
+import { sampleSize } from '../../../support/sample.js';
 
 /* Writes logs in the styles of docs/log-questions.md, and reads them back. */
 
@@ -96,7 +97,7 @@ function meaningOf({ logs, leader, nameOf, firstIndex }: Paste) {
   return { question: { logs, leader, ...(names[0] !== 'S1' && { names }) }, notes };
 }
 
-const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
+const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: sampleSize(1000) };
 
 it('parses logs correctly in every style', () => {
   fc.assert(

@@ -1,5 +1,5 @@
 import { cross, max, pairs, range } from 'd3';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { labelCandidates } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
 import {
   chooseLabel,
@@ -22,8 +22,12 @@ import { enMessageLabels } from '../../../../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../../../../src/i18n/phrases.js';
 import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../../../../src/teaching/scenarios/play-scenario.js';
-import { SCENARIO_NAMES } from '../../../../../src/teaching/scenarios/scenario-names.js';
+import {
+  SCENARIO_NAMES,
+  type ScenarioName,
+} from '../../../../../src/teaching/scenarios/scenario-names.js';
 import { placedLabelsOf } from '../../../../support/placed-labels.js';
+import { IS_FULL_SIZE, sampleOf } from '../../../../support/sample.js';
 
 const STAGES = [
   { name: 'a laptop', width: 700, height: 345, em: 14 },
@@ -35,13 +39,24 @@ const MAX_MESSAGES_APART = 8;
 
 type Stage = (typeof STAGES)[number];
 
-const scenarios = SCENARIO_NAMES.flatMap((name) => {
+interface Still {
+  readonly name: string;
+  readonly world: World;
+  readonly obstacles: ReturnType<typeof obstaclesOf>;
+  readonly placed: ReturnType<typeof pictureAt>;
+}
+
+function playToLastStop(name: ScenarioName) {
   const document = loadScenario(name);
   const stops = document.subject?.stops?.map(({ at }) => at) ?? [];
-  if (stops.length === 0) return [];
   const worlds: World[] = [];
-  playScenario(document, [], ({ world }) => worlds.push(world), stops.at(-1));
-  return [{ name, stops, worlds }];
+  playScenario(document, [], ({ world }) => worlds.push(world), stops.at(-1) ?? 0);
+  return { name, stops, worlds };
+}
+
+let scenarios: readonly ReturnType<typeof playToLastStop>[];
+beforeAll(() => {
+  scenarios = sampleOf(SCENARIO_NAMES).map(playToLastStop);
 });
 
 function obstaclesOf(world: World, stage: Stage) {
@@ -56,19 +71,22 @@ function pictureAt(world: World, time: number, obstacles: ReturnType<typeof obst
 }
 
 describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
-  const stills = scenarios.flatMap(({ name, stops, worlds }) =>
-    stops.map((at) => {
-      const world = worlds.findLast(({ time }) => time <= at)!;
-      const obstacles = obstaclesOf(world, stage);
-      return {
-        name: `${name} at ${at} ms`,
-        world,
-        obstacles,
-        placed: pictureAt(world, at, obstacles),
-      };
-    }),
-  );
-  const namesWhere = (isFaulty: (still: (typeof stills)[number]) => boolean) =>
+  let stills: readonly Still[];
+  beforeAll(() => {
+    stills = scenarios.flatMap(({ name, stops, worlds }) =>
+      stops.map((at) => {
+        const world = worlds.findLast(({ time }) => time <= at)!;
+        const obstacles = obstaclesOf(world, stage);
+        return {
+          name: `${name} at ${at} ms`,
+          world,
+          obstacles,
+          placed: pictureAt(world, at, obstacles),
+        };
+      }),
+    );
+  });
+  const namesWhere = (isFaulty: (still: Still) => boolean) =>
     stills.filter(isFaulty).map(({ name }) => name);
 
   it('every message that is not a heartbeat or its acceptance has its sign', () => {
@@ -102,7 +120,7 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
     expect(faulty).toEqual([]);
   });
 
-  it('most frames with messages have room for one message label', () => {
+  it.runIf(IS_FULL_SIZE)('most frames with messages have room for one message label', () => {
     const withMessages = namesWhere(({ placed }) => placed.length > 0);
     const labelled = namesWhere(({ world, placed, obstacles }) => {
       const messages = placed.map(({ message }) => message);
@@ -120,29 +138,35 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
 /** In ms: a frame at the default speed. */
 const FRAME_MS = 1 / 3;
 
-describe.each(['split-vote', 'replication', 'figure-7'])('While %s plays', (name) => {
-  const [laptop] = STAGES as [Stage];
-  const { worlds } = scenarios.find((scenario) => scenario.name === name)!;
-  const obstacles = obstaclesOf(worlds[0]!, laptop);
-  const frames = range(0, worlds.at(-1)!.time, FRAME_MS).map((at) =>
-    pictureAt(
-      worlds.findLast(({ time }) => time <= at)!,
-      at,
-      obstacles,
-    ),
-  );
+describe.each(sampleOf(['split-vote', 'replication', 'figure-7'] as const))(
+  'While %s plays',
+  (name) => {
+    const [laptop] = STAGES as [Stage];
+    let frames: readonly ReturnType<typeof pictureAt>[];
+    beforeAll(() => {
+      const { worlds } = playToLastStop(name);
+      const obstacles = obstaclesOf(worlds[0]!, laptop);
+      frames = range(0, worlds.at(-1)!.time, FRAME_MS).map((at) =>
+        pictureAt(
+          worlds.findLast(({ time }) => time <= at)!,
+          at,
+          obstacles,
+        ),
+      );
+    });
 
-  it('messages move sideways to avoid collisions', () => {
-    const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
-    expect(max(shifts)).toBeGreaterThan(laptop.em);
-  });
+    it('messages move sideways to avoid collisions', () => {
+      const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
+      expect(max(shifts)).toBeGreaterThan(laptop.em);
+    });
 
-  it('no message jumps aside, even when another appears, passes or arrives', () => {
-    const steps = pairs(frames).flatMap(([before, after]) =>
-      cross(before, after)
-        .filter(([a, b]) => a.message.key === b.message.key)
-        .map(([{ shift: a }, { shift: b }]) => Math.hypot(a.x - b.x, a.y - b.y)),
-    );
-    expect(max(steps)).toBeLessThan(laptop.em);
-  });
-});
+    it('no message jumps aside, even when another appears, passes or arrives', () => {
+      const steps = pairs(frames).flatMap(([before, after]) =>
+        cross(before, after)
+          .filter(([a, b]) => a.message.key === b.message.key)
+          .map(([{ shift: a }, { shift: b }]) => Math.hypot(a.x - b.x, a.y - b.y)),
+      );
+      expect(max(steps)).toBeLessThan(laptop.em);
+    });
+  },
+);
