@@ -173,12 +173,12 @@ export async function replayChallengeSolution({
 }: Pick<LessonResult, 'about' | 'run'>): Promise<ReplayedChallengeSolution | null> {
   const parsed = run === null ? null : await decodeRunLink(run);
   if (parsed === null || !parsed.ok) return null;
-  const { subject, run: data, view } = parsed.value;
-  const { name = null, title = null, challenge } = subject ?? {};
+  const { runDescription, run: data, view } = parsed.value;
+  const { name = null, title = null, challenge } = runDescription ?? {};
   const builtIn = isBuiltInChallenge(name) ? loadScenario(name) : null;
   if (builtIn === null && challenge === undefined) return null;
   if (about !== (builtIn === null ? textInFirstLanguage(title ?? '') : name)) return null;
-  const goals = (builtIn === null ? subject : builtIn.subject)?.expect ?? [];
+  const goals = (builtIn === null ? runDescription : builtIn.runDescription)?.expect ?? [];
   const originJson = JSON.stringify(data.origin);
   if (builtIn !== null && JSON.stringify(builtIn.run.origin) !== originJson) return null;
   const task = builtIn === null ? resultChecksum(`${originJson} ${JSON.stringify(goals)}`) : null;

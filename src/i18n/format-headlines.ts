@@ -38,9 +38,9 @@ import {
 } from './phrases.js';
 
 /** For each kind, a function that chooses a title and then its reasons. A missing kind fails the type check. */
-type PhrasesByKind<Subject extends { readonly kind: string }> = {
-  readonly [Kind in Subject['kind']]: (
-    subject: Extract<Subject, { kind: Kind }>,
+type PhrasesByKind<Described extends { readonly kind: string }> = {
+  readonly [Kind in Described['kind']]: (
+    described: Extract<Described, { kind: Kind }>,
   ) => readonly Phrase[];
 };
 

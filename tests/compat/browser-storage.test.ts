@@ -15,7 +15,10 @@ import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage
 import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
-import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/scenario-document.js';
+import {
+  parseScenario,
+  type RunDescription,
+} from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
@@ -63,7 +66,7 @@ afterEach(() => {
 });
 
 /** A lesson with one question. Progress is also cached in memory, so each test uses its own name. */
-function lessonNamed(name: string): RunSubject {
+function lessonNamed(name: string): RunDescription {
   const answers = [
     { say: 'Yes', right: true, reply: 'Yes.' },
     { say: 'No', reply: 'No.' },
@@ -71,7 +74,7 @@ function lessonNamed(name: string): RunSubject {
   const steps = [{ ask: 'Is it?', answers, until: { at: 400 } }, { say: 'The end.' }];
   const read = parseScenario({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.value.subject!;
+  return read.value.runDescription!;
 }
 
 function openPage(): Raftarium {
@@ -113,12 +116,12 @@ describe('localStorage', () => {
 
   it('holds the progress in a lesson with the released fields', () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    const subject = lessonNamed('stored-progress');
-    saveFreeTextAnswer(subject, 0, 'First try.');
-    resetLessonProgress(subject);
-    openLessonStep(raftarium, subject, 0);
+    const runDescription = lessonNamed('stored-progress');
+    saveFreeTextAnswer(runDescription, 0, 'First try.');
+    resetLessonProgress(runDescription);
+    openLessonStep(raftarium, runDescription, 0);
     answerLessonQuestion(raftarium, 1);
-    saveFreeTextAnswer(subject, 1, 'Because.');
+    saveFreeTextAnswer(runDescription, 1, 'Because.');
     const stored = local.parse('raftarium.lessons') as Record<string, unknown>;
     expect(String(new FieldNames().add('progress', stored['stored-progress']))).toBe(
       'progress.answers: 0\nprogress.wrote: 1\nprogress: answers began done reached restarts step wrote\n',

@@ -35,10 +35,10 @@ async function submitChallenge({
   seed = null as number | null,
 }): Promise<LessonResult> {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  const { subject: _, ...task } = loadScenario(NAME);
+  const { runDescription: _, ...task } = loadScenario(NAME);
   const origin = { ...task.run.origin, ...(seed !== null && { seed }) };
-  const subject = { name: NAME, title: null, watch: null, expect: [] } as const;
-  openRunDocument(raftarium, { ...task, run: { ...task.run, origin }, subject });
+  const runDescription = { name: NAME, title: null, watch: null, expect: [] } as const;
+  openRunDocument(raftarium, { ...task, run: { ...task.run, origin }, runDescription });
   const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
   for (const [at, command] of isDone ? steps : steps.slice(0, -1)) {
     raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
@@ -142,8 +142,8 @@ describe('A result', () => {
 
   it('of a challenge counts neither abandoned steps nor those after the goal', async () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    const subject = { name: NAME, title: null, watch: null, expect: [] } as const;
-    openRunDocument(raftarium, { ...loadScenario(NAME), subject });
+    const runDescription = { name: NAME, title: null, watch: null, expect: [] } as const;
+    openRunDocument(raftarium, { ...loadScenario(NAME), runDescription });
     const seekTo = (time: number) => raftarium.seekBy(time - raftarium.playhead().time);
     const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
     seekTo(by);
@@ -165,7 +165,7 @@ describe('A result', () => {
     const read = parseScenario({
       ...(scenarioToJson({
         ...task,
-        subject: { ...task.subject!, name: null, title: 'Two at once' },
+        runDescription: { ...task.runDescription!, name: null, title: 'Two at once' },
       }) as object),
       raftarium: 2,
       challenge: { goal: 'Get two leaders at the same time.' },

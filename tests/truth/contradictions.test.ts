@@ -16,39 +16,41 @@ import { scenesOf, type Scene } from './scene.js';
 const claim = createPhraseClaimer<VerdictPhrase>();
 
 /** The server's log as the leader of a term. */
-function logAsLeader({ history, is, subject }: Scene, term: number) {
-  const { leadership, currentTerm, log } = is(subject);
-  return leadership !== null && currentTerm === term ? log : history.logOf(subject, term);
+function logAsLeader({ history, is, titleNode }: Scene, term: number) {
+  const { leadership, currentTerm, log } = is(titleNode);
+  return leadership !== null && currentTerm === term ? log : history.logOf(titleNode, term);
 }
 
-const logsWith = ({ history, is, subject }: Scene, { index, entry }: IndexedEntry) =>
-  [...history.logsOf(subject), is(subject).log].filter((log) =>
+const logsWith = ({ history, is, titleNode }: Scene, { index, entry }: IndexedEntry) =>
+  [...history.logsOf(titleNode), is(titleNode).log].filter((log) =>
     isSameEntry(entryIn(log, index), entry),
   );
 
 /** A server applies an entry in the event in which it marks it as committed. */
-const hasMarked = ({ history, is, subject }: Scene, { index, entry }: IndexedEntry) =>
+const hasMarked = ({ history, is, titleNode }: Scene, { index, entry }: IndexedEntry) =>
   history
-    .committedBy(subject)
+    .committedBy(titleNode)
     .some((one) => one.index === index && isSameEntry(one.entry, entry)) ||
-  (index <= is(subject).commitIndex && isSameEntry(entryIn(is(subject).log, index), entry));
+  (index <= is(titleNode).commitIndex && isSameEntry(entryIn(is(titleNode).log, index), entry));
 
 const hasComputed = (
-  { history, processIs, subject }: Scene,
+  { history, processIs, titleNode }: Scene,
   { key, value }: { key: string; value: string | null },
-) => history.hasHad(subject, key, value) || (processIs(subject).machine.get(key) ?? null) === value;
+) =>
+  history.hasHad(titleNode, key, value) ||
+  (processIs(titleNode).machine.get(key) ?? null) === value;
 
 const checker = new ClaimChecker(
   [
     claim('won-term', (scene, { term }) => logAsLeader(scene, term) !== undefined),
     claim(
       'deleted-entry',
-      ({ was, is, subject }, { index, entry }) =>
-        isSameEntry(entryIn(was(subject).log, index), entry) &&
-        !isSameEntry(entryIn(is(subject).log, index), entry),
+      ({ was, is, titleNode }, { index, entry }) =>
+        isSameEntry(entryIn(was(titleNode).log, index), entry) &&
+        !isSameEntry(entryIn(is(titleNode).log, index), entry),
     ),
-    claim('still-leads', ({ was, is, subject }, { term }) =>
-      [was(subject), is(subject)].every(
+    claim('still-leads', ({ was, is, titleNode }, { term }) =>
+      [was(titleNode), is(titleNode)].every(
         (node) => node.leadership !== null && node.currentTerm === term,
       ),
     ),
@@ -64,8 +66,8 @@ const checker = new ClaimChecker(
     claim('applied-entry', hasMarked),
     claim(
       'applied-other',
-      ({ was, is, subject }, { index }) =>
-        was(subject).lastApplied < index && index <= is(subject).lastApplied,
+      ({ was, is, titleNode }, { index }) =>
+        was(titleNode).lastApplied < index && index <= is(titleNode).lastApplied,
     ),
     claim('computed', hasComputed),
     claim('computed-nothing', hasComputed),

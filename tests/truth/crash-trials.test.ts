@@ -43,8 +43,8 @@ const trialsOf = (cluster: Omit<Origin, 'seed'>) =>
 
 /** Plays the scenario behind a dot, and reads the outcome from the servers' states alone. */
 function replay(trial: CrashTrial) {
-  const { run, subject, from = 0 } = scenarioOfTrial(trial);
-  const endAt = subject?.end?.at ?? 0;
+  const { run, runDescription, from = 0 } = scenarioOfTrial(trial);
+  const endAt = runDescription?.end?.at ?? 0;
   const votesByTerm = new Map<number, Map<string, string>>();
   let crash = { crashed: '', crashAt: NaN, term: Infinity };
   let won: { successor: string; at: number; term: number } | undefined;

@@ -73,7 +73,7 @@ export const proofStepClaims: readonly Claim[] = [
     ),
   ),
   claim('crashes', ({ processIs }, { node }) => processIs(node).status === 'down'),
-  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.subject, loses)),
+  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.titleNode, loses)),
   claim(
     'restarts',
     ({ is }, { node, term, votedFor, entries }) =>

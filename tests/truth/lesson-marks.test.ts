@@ -19,17 +19,26 @@ async function playSteps(name: LessonName) {
   const raftarium = scenarioAt('replication');
   const { getState } = raftarium.store;
   await openLessonByName(raftarium, name);
-  return Array.from({ length: countLessonSteps(getState().subject!.lesson!) }, (_, index) => {
-    openLessonStep(raftarium, getState().subject!, index);
-    const before = getState();
-    const { step, range } = activeLessonStep(before)!;
-    answerLessonQuestion(raftarium, 0);
-    while (activeLessonStep(getState())!.phase !== 'complete') {
-      if (!getState().playing) raftarium.play();
-      else getState().tool!.onAdvance!('step');
-    }
-    return { number: index + 1, step, plays: range.ends > range.begins, before, after: getState() };
-  });
+  return Array.from(
+    { length: countLessonSteps(getState().runDescription!.lesson!) },
+    (_, index) => {
+      openLessonStep(raftarium, getState().runDescription!, index);
+      const before = getState();
+      const { step, range } = activeLessonStep(before)!;
+      answerLessonQuestion(raftarium, 0);
+      while (activeLessonStep(getState())!.phase !== 'complete') {
+        if (!getState().playing) raftarium.play();
+        else getState().tool!.onAdvance!('step');
+      }
+      return {
+        number: index + 1,
+        step,
+        plays: range.ends > range.begins,
+        before,
+        after: getState(),
+      };
+    },
+  );
 }
 
 const marksOf = ({ beat }: AppState) => beat?.events.flatMap(({ marks }) => marks) ?? [];
@@ -54,7 +63,7 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
         ([about, state]) =>
           about &&
           !('servers' in about) &&
-          marksOf(state).length + state.beat!.subjects.length === 0,
+          marksOf(state).length + state.beat!.highlightedServers.length === 0,
       ),
     );
     expect(numbersOf(missing)).toEqual([]);

@@ -19,7 +19,7 @@ const textIn = (text: LocalizedText | undefined, language: string): string =>
 
 const scenarios = SCENARIO_NAMES.flatMap((name) => {
   const document = loadScenario(name);
-  const { stops = [], end } = document.subject ?? {};
+  const { stops = [], end } = document.runDescription ?? {};
   const all = [...stops, ...(end ? [end] : [])];
   return all.length > 0 ? [{ name, document, all }] : [];
 });
@@ -76,8 +76,8 @@ it('Every listed scenario has three to seven stops after its start, and an end',
   const incomplete = Object.values(SCENARIOS_BY_TOPIC)
     .flat()
     .filter((name) => {
-      const { subject, from = 0 } = loadScenario(name);
-      const { stops = [], end } = subject ?? {};
+      const { runDescription, from = 0 } = loadScenario(name);
+      const { stops = [], end } = runDescription ?? {};
       return stops.length < 3 || stops.length > 7 || stops[0]?.at === from || end === undefined;
     });
   expect(incomplete).toEqual([]);
@@ -146,7 +146,7 @@ it.each(Object.entries(CAPABILITY_WORDS))(
 
 describe.each(scenarios)('The stops of $name', ({ document, all }) => {
   it('make claims that hold in the run', () => {
-    const expectations = expectationsOfStops(document.subject ?? {});
+    const expectations = expectationsOfStops(document.runDescription ?? {});
     const { statuses } = playScenario(document, expectations);
     expect(expectations.filter((_, i) => statuses[i]?.is !== 'met')).toEqual([]);
     expect(all.filter((stop) => (stop.expect ?? []).length === 0)).toEqual([]);

@@ -45,7 +45,7 @@ export class Scene {
   }
 
   /** The node in the title. */
-  get subject(): NodeId {
+  get titleNode(): NodeId {
     const [values] = this.titleValues;
     if (typeof values !== 'object' || values === null) return values as NodeId;
     const { node, leader, to } = values as Readonly<Record<'node' | 'leader' | 'to', NodeId>>;

@@ -157,7 +157,7 @@ export const situationClaims: readonly Claim[] = [
       (id) => configurationIn(is(id)).voters.flat().includes(id) && is(id).electionTimer !== null,
     ),
   ),
-  claim('heartbeats', (scene) => scene.is(scene.subject).leadership !== null),
+  claim('heartbeats', (scene) => scene.is(scene.titleNode).leadership !== null),
   claim(
     'withheld',
     (scene, { leader, index, command }) =>
@@ -187,12 +187,12 @@ export const situationClaims: readonly Claim[] = [
         reachableServers(scene, node).map(({ id }) => id),
       ),
   ),
-  claim('leader-frozen', ({ subject, processIs }) => !isUp(processIs(subject))),
+  claim('leader-frozen', ({ titleNode, processIs }) => !isUp(processIs(titleNode))),
   claim(
     'reached',
     (scene, { nodes: size, reached }) =>
       size === scene.after.servers.length &&
-      reachableServers(scene, scene.subject).length === reached,
+      reachableServers(scene, scene.titleNode).length === reached,
   ),
   claim(
     'no-majority',

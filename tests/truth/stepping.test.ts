@@ -90,7 +90,7 @@ function shownStep(page: Raftarium) {
     text: `${title} ${why}`,
     describedEvent: headlineEventOf(state)?.events,
     highlightedEvents: beat?.events.map(({ after }) => after.events),
-    highlightedServers: beat?.subjects,
+    highlightedServers: beat?.highlightedServers,
     drawnCauses: drawnCauses(page),
   };
 }

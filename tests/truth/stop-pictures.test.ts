@@ -24,7 +24,7 @@ const pictures: StopPicture[] = [];
 
 beforeAll(async () => {
   for (const name of SCENARIO_NAMES) {
-    const { stops = [], end } = loadScenario(name).subject ?? {};
+    const { stops = [], end } = loadScenario(name).runDescription ?? {};
     if (end === undefined) continue;
     const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
     openScenario(page, name);

@@ -345,7 +345,7 @@ const logClaims = [
   ),
   claim('has-them-already', (scene) => {
     const { prevLogIndex = 0, entries = [] } = appendRequest(scene) ?? {};
-    const { log } = scene.is(scene.subject);
+    const { log } = scene.is(scene.titleNode);
     const has = (index: number, term: number) => index <= log.start || termIn(log, index) === term;
     return entries.length > 0 && entries.every(({ term }, i) => has(prevLogIndex + 1 + i, term));
   }),
@@ -413,7 +413,7 @@ const logClaims = [
     );
   }),
   claim('needs-copies', (scene, { needed }) => {
-    const configuration = configurationIn(scene.is(scene.subject));
+    const configuration = configurationIn(scene.is(scene.titleNode));
     return (
       !isNamedCommitted(scene) && needed === majorityOf(configuration.voters.at(-1)?.length ?? 0)
     );

@@ -56,7 +56,7 @@ function replay(story: ScenarioDocument) {
   const parsed = parseScenario(JSON.parse(JSON.stringify(scenarioToJson(story))));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const moments: Moment[] = [];
-  const until = (story.subject?.end?.at ?? 0) + HOLD;
+  const until = (story.runDescription?.end?.at ?? 0) + HOLD;
   const { last } = playScenario(parsed.value, [], (moment) => moments.push(moment), until);
   const facts = moments.flatMap(({ world }) => world.event.facts);
   expect(last.safety.violations).toEqual([]);
@@ -68,7 +68,7 @@ function replay(story: ScenarioDocument) {
 
 type Replay = ReturnType<typeof replay>;
 
-type Stop = NonNullable<NonNullable<ScenarioDocument['subject']>['stops']>[number];
+type Stop = NonNullable<NonNullable<ScenarioDocument['runDescription']>['stops']>[number];
 
 /** Reads a round from the engine: from the logs at `since`, and the state at `at`. */
 function roundIn({ worldAt, facts }: Replay, since: number, at: number) {
@@ -106,8 +106,8 @@ function withCutIn(world: World, language: 'en' | 'zh', text = ''): string {
 }
 
 /** Compares the sentences of each stop with those of the round that the engine played. */
-function expectTrueStops({ subject }: ScenarioDocument, played: Replay) {
-  const stops = subject?.stops ?? [];
+function expectTrueStops({ runDescription }: ScenarioDocument, played: Replay) {
+  const stops = runDescription?.stops ?? [];
   for (const [i, stop] of stops.entries()) {
     const { id, term, en, zh } = roundIn(played, stops[i - 1]?.at ?? 0, stop.at);
     expect(stop).toMatchObject({
@@ -176,7 +176,7 @@ function expectedFutureStops(
 const english = (text: Stop['why']) => (typeof text === 'object' ? text['en'] : text);
 
 function expectTrueFutureStops(story: ScenarioDocument, played: Replay, lost?: EntryId) {
-  const stops = story.subject?.stops ?? [];
+  const stops = story.runDescription?.stops ?? [];
   const termAt = ({ at }: Stop) => findLeader(played.worldAt(at))?.node.currentTerm;
   const later = stops.slice(1);
   const ends = later
@@ -198,8 +198,8 @@ function expectStoryOf(question: LogQuestion, rounds: readonly Round[]): Replay 
   const story = scenarioFromRounds(witnessWords, question, rounds);
   const played = replay(story);
   expect(story.run.origin.disks).toBeUndefined();
-  expect(logsIn(played.worldAt(story.subject?.end?.at ?? 0))).toEqual(question.logs);
-  expect(story.subject?.stops).toHaveLength(rounds.length);
+  expect(logsIn(played.worldAt(story.runDescription?.end?.at ?? 0))).toEqual(question.logs);
+  expect(story.runDescription?.stops).toHaveLength(rounds.length);
   expectTrueStops(story, played);
   return played;
 }
@@ -297,7 +297,7 @@ describe('the scenario that shows how given logs can occur', () => {
     });
     const story = scenarioFromRounds(witnessWords, { logs }, rounds);
     const opened = await decodeRunLink((await encodeRunLink(story)) ?? '');
-    expect(opened).toMatchObject({ ok: true, value: { subject: story.subject } });
+    expect(opened).toMatchObject({ ok: true, value: { runDescription: story.runDescription } });
   });
 });
 
@@ -320,10 +320,10 @@ describe.each<[string, LogQuestion]>([
     const played = replay(story);
     expect(logsIn(played.worldAt(story.from ?? 0))).toEqual(question.logs);
     expectTrueFutureStops(story, played, goal.kind === 'lose' ? goal.entry : undefined);
-    expect(story.subject?.stops?.[0]?.why).toMatchObject({
+    expect(story.runDescription?.stops?.[0]?.why).toMatchObject({
       en: expect.stringContaining('set to a minute'),
     });
-    return played.worldAt(story.subject?.end?.at ?? 0);
+    return played.worldAt(story.runDescription?.end?.at ?? 0);
   }
 
   it('ends with the server elected', () => {

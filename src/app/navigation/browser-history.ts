@@ -63,7 +63,8 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     const leftMenuEntry = before > lastModeEntry;
     lastModeEntry = at > before ? at : Math.min(lastModeEntry, at);
     if (at > before) {
-      if (scenarioNameInUrl() !== store.getState().subject?.name) void openRunFromUrl(raftarium);
+      if (scenarioNameInUrl() !== store.getState().runDescription?.name)
+        void openRunFromUrl(raftarium);
     } else if (menu !== undefined) {
       menu.hidePopover();
       updateAddress();

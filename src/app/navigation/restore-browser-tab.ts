@@ -32,7 +32,7 @@ async function reopen(
 function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocument | null {
   if (ownRuns?.covered != null || detour?.lesson != null) return null;
   const document = parseStoredFile(run);
-  return document?.subject === undefined ? document : null;
+  return document?.runDescription === undefined ? document : null;
 }
 
 /**
@@ -42,7 +42,7 @@ function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocume
 export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
   const { ownRuns } = tab;
   const previous = parseStoredFile(tab.previousRun);
-  const isPreviousOwn = ownRuns == null && previous?.subject === undefined;
+  const isPreviousOwn = ownRuns == null && previous?.runDescription === undefined;
   if (!isPreviousOwn && (await reopen(raftarium, previous, false))) raftarium.returnToFreePlay();
   const replaced = isPreviousOwn ? previous : parseStoredFile(ownRuns?.replaced);
   let hasOwnRun = false;
@@ -70,10 +70,10 @@ export async function restoreSavedBrowserTab(
   const isOpen =
     openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
   if (!isOpen) return false;
-  const { subject } = raftarium.store.getState();
+  const { runDescription } = raftarium.store.getState();
   const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN) === true;
-  if (subject?.lesson !== undefined && !wasEditing)
-    (await loadLesson()).resumeLesson(raftarium, subject);
+  if (runDescription?.lesson !== undefined && !wasEditing)
+    (await loadLesson()).resumeLesson(raftarium, runDescription);
   else {
     if (detour !== null) await restoreStoredDetour(raftarium, detour);
     if (leaderAttempt) raftarium.restoreLeaderAttempt(leaderAttempt);

@@ -24,7 +24,7 @@ import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js'
 export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   listenForDropAndPaste(raftarium);
   const updateAddress = () => {
-    const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
+    const isLesson = raftarium.store.getState().runDescription?.lesson !== undefined;
     if (!isLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
   };
   if (!isEmbedded()) syncWithBrowserHistory(raftarium, updateAddress);
@@ -48,12 +48,12 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   if (isEmbedded()) return;
   if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
   raftarium.store.subscribe((state, before) => {
-    const { subject, liveSource } = state;
-    const subjectChanged = (['name', 'title'] as const).some(
-      (field) => subject?.[field] !== before.subject?.[field],
+    const { runDescription, liveSource } = state;
+    const descriptionChanged = (['name', 'title'] as const).some(
+      (field) => runDescription?.[field] !== before.runDescription?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
-    if (subjectChanged || hasDetached || hashOf(state) !== hashOf(before))
+    if (descriptionChanged || hasDetached || hashOf(state) !== hashOf(before))
       showScenarioInUrl(raftarium);
   });
   window.addEventListener('pagehide', () => saveBrowserTab(raftarium));
@@ -97,10 +97,10 @@ function hashOf(state: AppState): string | null {
 /** Sets the URL to the open sheet or comparison, or else to the run's scenario, or else to the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const { subject, liveSource, lecture } = state;
+  const { runDescription, liveSource, lecture } = state;
   if (liveSource !== null || lecture !== null) return;
   const hash = hashOf(state);
-  const name = hash === null ? (subject?.name ?? subject?.recording ?? null) : null;
+  const name = hash === null ? (runDescription?.name ?? runDescription?.recording ?? null) : null;
   const url = new URL(name === null ? `${pageBaseUrl()}${hash ?? ''}` : scenarioUrl(name));
   url.search = window.location.search;
   if (name !== null && url.searchParams.has(LESSON_URL_PARAM))

@@ -20,7 +20,7 @@ export const panelTabFromStored = (name: string): PanelTab =>
 
 export function detourToStore(raftarium: Raftarium): StoredDetour | null {
   const state = raftarium.store.getState();
-  const { subject, tool } = state;
+  const { runDescription, tool } = state;
   const detourStart = detourStartOf(state);
   const progress = lessonProgressOf(tool);
   if (detourStart === null || !isOnDetour(state)) return null;
@@ -30,9 +30,9 @@ export function detourToStore(raftarium: Raftarium): StoredDetour | null {
     time: detourStart.playhead.time,
     tab: detourStart.tab,
     lesson:
-      subject === null || progress === undefined
+      runDescription === null || progress === undefined
         ? null
-        : [formatRunFile({ ...toRunDocument(raftarium), subject }), progress],
+        : [formatRunFile({ ...toRunDocument(raftarium), runDescription }), progress],
   };
 }
 
@@ -56,7 +56,7 @@ async function resumeStoredLesson(
   path: number,
 ): Promise<void> {
   const parsed = parseRunFile(file, file.length);
-  if (!parsed.ok || parsed.value.subject === undefined) return;
+  if (!parsed.ok || parsed.value.runDescription === undefined) return;
   const { resumeLessonOnDetour } = await loadLesson();
-  resumeLessonOnDetour(raftarium, parsed.value.subject, { ...progress, path });
+  resumeLessonOnDetour(raftarium, parsed.value.runDescription, { ...progress, path });
 }

@@ -1,12 +1,12 @@
 import { loadNavigation } from '../navigation/lazy.js';
 import type { AppState } from '../store/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
-import { isSameSubject } from '../store/modes/same-subject.js';
+import { describesSameContent } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
 /** In these modes, nothing is open over the run. */
-const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'subject', 'presenting']);
+const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'content', 'presenting']);
 
 /**
  * Returns whether the page offers Exit. In an iframe, the user cannot exit the embedded content or presenter mode,
@@ -22,10 +22,13 @@ export function canExitPageMode(state: AppState): boolean {
 
 /** Returns whether another run has taken the place of a frame's content, as after "Next lesson". */
 function hasLeftEmbeddedContent(state: AppState): boolean {
-  const { embeddedContent: content, subject, lecture } = state;
+  const { embeddedContent: content, runDescription, lecture } = state;
   if (content === null || lecture !== null || !OUTER_MODES.has(currentPageMode(state)))
     return false;
-  return (content.sheet ?? content.comparison) !== null || !isSameSubject(subject, content.subject);
+  return (
+    (content.sheet ?? content.comparison) !== null ||
+    !describesSameContent(runDescription, content.runDescription)
+  );
 }
 
 /** Leaves the innermost mode. In a frame, the last Exit leads to the embedded content instead of free play. */

@@ -5,7 +5,9 @@ import { useApp, useWords, useAppState } from '../ui/app-context.js';
 export function FaultBadge() {
   const { top } = useWords();
   const { raftarium } = useApp();
-  const isFreePlay = useAppState(({ subject, liveSource }) => (subject ?? liveSource) === null);
+  const isFreePlay = useAppState(
+    ({ runDescription, liveSource }) => (runDescription ?? liveSource) === null,
+  );
   const loss = useAppState(({ moment }) => moment.world.settings.loss);
   const hasRandomFaults = useAppState(({ moment }) => moment.world.weather !== null);
   const text = [

@@ -41,9 +41,16 @@ export async function finishSetupWhenIdle(
 }
 
 function watchChallenges(raftarium: Raftarium): void {
-  const onChange = ({ subject }: AppState, before?: AppState) => {
-    if (subject === null || subject === before?.subject || !hasChallengeGoal(subject)) return;
-    void loadScenarios().then((module) => module.showChallengeCardWhenSolved(raftarium, subject));
+  const onChange = ({ runDescription }: AppState, before?: AppState) => {
+    if (
+      runDescription === null ||
+      runDescription === before?.runDescription ||
+      !hasChallengeGoal(runDescription)
+    )
+      return;
+    void loadScenarios().then((module) =>
+      module.showChallengeCardWhenSolved(raftarium, runDescription),
+    );
   };
   onChange(raftarium.store.getState());
   raftarium.store.subscribe(onChange);

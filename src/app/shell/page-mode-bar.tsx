@@ -49,13 +49,13 @@ export function PageModeBar() {
   );
 }
 
-const MODES_WITH_TITLE: ReadonlySet<PageMode> = new Set(['subject', 'demonstration', 'presenting']);
+const MODES_WITH_TITLE: ReadonlySet<PageMode> = new Set(['content', 'demonstration', 'presenting']);
 
 function ModeName() {
   const words = useWords();
   const mode = useAppState(currentPageMode);
   const name = useAppState((state) => pageModeLabel(state, words));
-  const hasSubject = useAppState(({ subject }) => subject !== null);
+  const hasRunDescription = useAppState(({ runDescription }) => runDescription !== null);
   const branchName = useAppState(({ branch }) => branchDisplayName(branch, words));
   const isRecorded = useIsRecorded();
   const isSimulated = useSimulatedSince() !== null;
@@ -71,17 +71,17 @@ function ModeName() {
     );
   }
   // Show the title on a recording's branches too, because it tells the user that the branch is simulated.
-  const isRecordingOrBranch = isRecorded && (mode === 'subject' || mode === 'detour');
+  const isRecordingOrBranch = isRecorded && (mode === 'content' || mode === 'detour');
   const recordingKind = isSimulated ? branchName : words.modes.recording;
   const kind = isRecordingOrBranch ? recordingKind : name;
-  const showsTitle = hasSubject && (MODES_WITH_TITLE.has(mode) || isRecordingOrBranch);
+  const showsTitle = hasRunDescription && (MODES_WITH_TITLE.has(mode) || isRecordingOrBranch);
   return (
     <p className="mode-name truncated" id="mode-name">
       {showsTitle || mode === 'detour' ? <span>{kind} </span> : <b>{name}</b>}
       {mode === 'detour' && !showsTitle && <b>{branchName}</b>}
       {/* The title stays mounted in other modes, because it also names the browser's tab. */}
       <b hidden={!showsTitle}>
-        <Suspense>{hasSubject && <RunTitle />}</Suspense>
+        <Suspense>{hasRunDescription && <RunTitle />}</Suspense>
       </b>
     </p>
   );

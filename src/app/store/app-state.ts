@@ -11,10 +11,10 @@ import type { NodePerspectiveGetter } from '../../teaching/explain/knowledge/nod
 import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../teaching/scenarios/scenario-document.js';
 import type { QuestionName } from '../../teaching/scenarios/learner-questions.js';
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
-import type { MarkSubject } from '../../teaching/scenarios/mark-subject.js';
+import type { HighlightTarget } from '../../teaching/scenarios/highlight-target.js';
 import type { Beat, StrikeMark } from '../../teaching/marks/mark-types.js';
 import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
@@ -74,7 +74,7 @@ interface ToolHandlers {
    */
   readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
   /** Returns what to highlight at a moment, instead of that moment's event. */
-  readonly subjectAt?: (moment: Moment) => MarkSubject | undefined;
+  readonly highlightTargetAt?: (moment: Moment) => HighlightTarget | undefined;
   /** The action of a number key; null for the default action. */
   readonly actionForDigit?: (digit: number) => (() => void) | null;
   /** Handles a command from the user. False if the command should be carried out as usual. */
@@ -197,7 +197,7 @@ export interface RunPosition {
   readonly branch: number;
   readonly playhead: Playhead;
   readonly speed: number;
-  readonly subject: RunSubject | null;
+  readonly runDescription: RunDescription | null;
 }
 
 /**
@@ -217,7 +217,7 @@ export type StackedMode =
    * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
    * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
    */
-  | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
+  | { readonly mode: 'content'; readonly returnTo: CoveredRun | null }
   /** The run shows the effect of changed rules. */
   | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun }
   /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
@@ -270,7 +270,7 @@ export interface LoadProgress {
  */
 export interface RunState {
   /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
-  readonly subject: RunSubject | null;
+  readonly runDescription: RunDescription | null;
   /**
    * The active modes, each with the state to which Exit returns. It is empty in free play. A suspended run keeps its
    * own stack.
@@ -363,10 +363,10 @@ export interface AppState extends RunState {
    */
   readonly embedding: 'none' | 'frame' | 'parts';
   /** The content that an iframe's URL opened. It is null outside an iframe, or if the URL names no content. */
-  readonly embeddedContent: Pick<AppState, 'subject' | 'sheet' | 'comparison'> | null;
+  readonly embeddedContent: Pick<AppState, 'runDescription' | 'sheet' | 'comparison'> | null;
   readonly presenting: boolean;
   /** What was open when presenter mode began; null if that was the user's own run. */
-  readonly beforePresenting: Pick<AppState, 'subject' | 'liveSource'> | null;
+  readonly beforePresenting: Pick<AppState, 'runDescription' | 'liveSource'> | null;
   /** The lecturer's second window, with controls and notes. */
   readonly presenterWindow: WindowProxy | null;
   readonly lecture: Lecture | null;

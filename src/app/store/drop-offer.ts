@@ -18,10 +18,10 @@ export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId 
     moment: { world },
     playing,
     liveSource,
-    subject,
+    runDescription,
     tool,
   } = state;
-  const isScripted = subject?.lesson !== undefined || followsStops(state);
+  const isScripted = runDescription?.lesson !== undefined || followsStops(state);
   if (isRecorded || liveSource !== null || isScripted || tool?.name === 'by-hand') return null;
   if (playing) return hasBeats(state) && isByUser(world.event) ? justCrashedSender(world) : null;
   return justCrashedSender(world) ?? crashedSendersOfEntries(world)[0] ?? null;

@@ -3,7 +3,7 @@ import { EMPTY_UNDO_HISTORY } from './undo/undo-history.js';
 
 export function createRunState(): RunState {
   return {
-    subject: null,
+    runDescription: null,
     modeStack: [],
     describedMoment: null,
     earlierScenarios: [],

@@ -1,6 +1,6 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
-import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../teaching/scenarios/scenario-document.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
@@ -38,10 +38,15 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ timeWindow });
     },
 
-    setSubject(subject: RunSubject): void {
+    setRunDescription(runDescription: RunDescription): void {
       const { modeStack } = get();
-      const entry = findMode(modeStack, 'subject') ?? { mode: 'subject', returnTo: null };
-      set({ subject, modeStack: withMode(modeStack, entry), lastStop: null, isAtStop: false });
+      const entry = findMode(modeStack, 'content') ?? { mode: 'content', returnTo: null };
+      set({
+        runDescription,
+        modeStack: withMode(modeStack, entry),
+        lastStop: null,
+        isAtStop: false,
+      });
     },
 
     /** Makes the scenario's description the headline of the visible moment. */
@@ -109,13 +114,14 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
      * on the second click. In presenter mode, it only selects, because the details would take space from the cluster.
      */
     inspect(selection: DiagramSelection): void {
-      const { tab, subject, presenting, selection: before } = get();
+      const { tab, runDescription, presenting, selection: before } = get();
       this.select(selection);
       set({ causalChain: null });
       if (presenting) return;
       const idBefore = before?.kind === 'node' ? before.id : null;
       const isFirstPress = selection.kind === 'node' && selection.id !== idBefore;
-      const showsChallenge = tab === 'story' && subject !== null && hasChallengeGoal(subject);
+      const showsChallenge =
+        tab === 'story' && runDescription !== null && hasChallengeGoal(runDescription);
       if (!isFirstPress || !showsChallenge) this.openTemporaryTab('inspect');
     },
 
@@ -167,8 +173,8 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Records what is open now as the content that the author of a frame chose. */
     markEmbeddedContent(): void {
-      const { subject, sheet, comparison } = get();
-      set({ embeddedContent: { subject, sheet, comparison } });
+      const { runDescription, sheet, comparison } = get();
+      set({ embeddedContent: { runDescription, sheet, comparison } });
     },
 
     setPanelExpanded(isPanelExpanded: boolean): void {
@@ -179,8 +185,9 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     setPresenting(presenting: boolean): void {
       // Close any sheet except "Ask about any logs", which is the only sheet meant for a class to see.
       const sheet = get().sheet === 'logs' ? 'logs' : null;
-      const { subject, liveSource } = get();
-      const beforePresenting = presenting && !isFreePlay(get()) ? { subject, liveSource } : null;
+      const { runDescription, liveSource } = get();
+      const beforePresenting =
+        presenting && !isFreePlay(get()) ? { runDescription, liveSource } : null;
       set({ presenting, sheet, ...(presenting !== get().presenting && { beforePresenting }) });
       if (!presenting) {
         get().presenterWindow?.close();

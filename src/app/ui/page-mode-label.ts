@@ -6,7 +6,7 @@ import { currentPageMode } from '../store/modes/page-modes.js';
 
 /** The name of the innermost mode; null in free play. For a run with a title, this is its kind, such as "Lesson". */
 export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): string | null {
-  const { sheet, tool, viewpoint, subject } = state;
+  const { sheet, tool, viewpoint, runDescription } = state;
   const mode = currentPageMode(state);
   switch (mode) {
     case 'sheet':
@@ -20,12 +20,12 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
     case 'presenting':
       return top.present;
     case 'demonstration':
-      return subject?.lesson === undefined ? modes.demonstration : modes.lesson;
-    case 'subject':
-      if (subject === null) return modes.detour;
-      if (subject.lesson !== undefined) return lessonKind(subject.lesson.name, modes);
-      if (hasChallengeGoal(subject)) return modes.challenge;
-      return subject.recording === undefined ? modes.scenario : modes.recording;
+      return runDescription?.lesson === undefined ? modes.demonstration : modes.lesson;
+    case 'content':
+      if (runDescription === null) return modes.detour;
+      if (runDescription.lesson !== undefined) return lessonKind(runDescription.lesson.name, modes);
+      if (hasChallengeGoal(runDescription)) return modes.challenge;
+      return runDescription.recording === undefined ? modes.scenario : modes.recording;
     default:
       return mode && modes[mode];
   }

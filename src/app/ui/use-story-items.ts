@@ -11,8 +11,8 @@ import { activeStops, storyTime } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';
 
 /** Returns whether items after the playhead are hidden, because Predict and lessons must not reveal what comes next. */
-export const hidesFutureStoryItems = ({ tool, subject }: AppState): boolean =>
-  tool?.name === 'predict' || subject?.lesson !== undefined;
+export const hidesFutureStoryItems = ({ tool, runDescription }: AppState): boolean =>
+  tool?.name === 'predict' || runDescription?.lesson !== undefined;
 
 /** A cache for all panels of a page, so that opening one does not read the whole run again. */
 const lastMainEvents = new WeakMap<Raftarium, MainEvents>();
@@ -42,10 +42,12 @@ export function useScenarioStops(): readonly StoryStop[] {
 }
 
 function visibleStops(state: AppState): readonly StoryStop[] {
-  const { subject, liveSource } = state;
-  if (subject === null || liveSource !== null) return [];
+  const { runDescription, liveSource } = state;
+  if (runDescription === null || liveSource !== null) return [];
   const stops =
-    subject.outline === undefined ? stopsFromMarks(subject.marks ?? {}) : activeStops(state);
+    runDescription.outline === undefined
+      ? stopsFromMarks(runDescription.marks ?? {})
+      : activeStops(state);
   return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
 }
 

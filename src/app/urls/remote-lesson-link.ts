@@ -11,8 +11,8 @@ export function rememberRemoteLessonUrl({ parts }: Lesson, url: string): void {
 }
 
 /** A link that fetches this lesson from its server; null for any other run. */
-export function remoteLessonLink({ subject }: ScenarioDocument): string | null {
-  const url = subject?.lesson && urlByLesson.get(subject.lesson.parts);
+export function remoteLessonLink({ runDescription }: ScenarioDocument): string | null {
+  const url = runDescription?.lesson && urlByLesson.get(runDescription.lesson.parts);
   if (url === undefined) return null;
   return `${pageBaseUrl()}?${LESSON_URL_PARAM}=${encodeURIComponent(url).replaceAll(/%3A|%2F/g, decodeURIComponent)}`;
 }

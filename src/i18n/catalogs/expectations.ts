@@ -29,12 +29,12 @@ export function formatExpectation(
 function formatClaim(claim: RunClaim, words: ExpectationWords, properties: Properties): string {
   if ('leader' in claim) {
     if (claim.leader === null) return words.nobody;
-    const subject = claim.leader === 'any' ? words.somebody : words.leads(claim.leader);
-    return `${subject}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
+    const clause = claim.leader === 'any' ? words.somebody : words.leads(claim.leader);
+    return `${clause}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
   }
   if ('role' in claim) {
-    const subject = words.role(claim.on ?? 1, words.roles[claim.role]);
-    return `${subject}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
+    const clause = words.role(claim.on ?? 1, words.roles[claim.role]);
+    return `${clause}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
   }
   if ('log' in claim) {
     const entries = claim.log.map((item) =>

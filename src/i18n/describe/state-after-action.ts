@@ -8,8 +8,8 @@ import { phrase } from '../phrases.js';
  */
 export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) {
   const { fact, repeats } = action;
-  const subject = episode.phase === 'decided' ? episode.outcome : episode.situation;
-  switch (subject.kind) {
+  const conclusion = episode.phase === 'decided' ? episode.outcome : episode.situation;
+  switch (conclusion.kind) {
     case 'no-majority':
       return [phrase('too-few-run')];
     case 'still-leads':
@@ -17,12 +17,12 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
       // Omit "still leads" after a client request or a forced timeout, because its explanations assume a fault.
       return fact.kind === 'client-asked' || fact.kind === 'timed-out-by-hand'
         ? []
-        : [phrase('still-leads', subject)];
+        : [phrase('still-leads', conclusion)];
     case 'blocked':
-      return [phrase('is-stuck', { ...subject, count: repeats.length })];
+      return [phrase('is-stuck', { ...conclusion, count: repeats.length })];
     case 'lost-election':
-      return subject.reason === 'no-majority' && fact.kind === 'timed-out-by-hand'
-        ? [phrase('cannot-win-now', subject)]
+      return conclusion.reason === 'no-majority' && fact.kind === 'timed-out-by-hand'
+        ? [phrase('cannot-win-now', conclusion)]
         : [];
     case 'disconnected':
     case 'campaign':

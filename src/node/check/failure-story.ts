@@ -39,7 +39,7 @@ export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDo
     view: RUN_FILE_DEFAULTS.view,
     // Start at 1 ms, to skip the commands at 0 ms that only set up the clocks.
     from: 1,
-    subject: {
+    runDescription: {
       name: null,
       title: `${failure.title} (${failure.rule})`,
       watch:

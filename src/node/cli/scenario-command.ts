@@ -100,13 +100,14 @@ async function playOne(
   const { document, ignored = [], garbled = null } = found;
   const disks = findDiskProblems(document.run.origin);
   printNotes(name, { ignored, difference: null, garbled, disks }, err);
-  const { subject } = document;
-  if (subject?.lesson === undefined) {
-    const expectations = subject === undefined ? [] : expectationsFromMetadata(subject);
+  const { runDescription } = document;
+  if (runDescription?.lesson === undefined) {
+    const expectations =
+      runDescription === undefined ? [] : expectationsFromMetadata(runDescription);
     const code = playRun(name, document, expectations, until, asTrace, { out, err });
     return code === EXIT_UNUSABLE ? code : Math.max(code, checkStops(name, document, err));
   }
-  const { lesson } = subject;
+  const { lesson } = runDescription;
   const codes = lesson.parts.map((part, i) => {
     const runName = lesson.parts.length === 1 ? name : `${name}, run ${i + 1}`;
     const code = playRun(runName, part, part.expect, until, asTrace, { out, err });
@@ -124,7 +125,7 @@ async function playOne(
 
 /** Checks the expectations of the scenario's stops in a separate run, so that they do not change the printed events. */
 function checkStops(name: string, document: ScenarioDocument, err: CliOutput['err']): number {
-  const expectations = expectationsOfStops(document.subject ?? {});
+  const expectations = expectationsOfStops(document.runDescription ?? {});
   if (expectations.length === 0) return EXIT_MET;
   const firstBranch = { ...document, view: RUN_FILE_DEFAULTS.view };
   let statuses: readonly ExpectationStatus[];

@@ -146,8 +146,8 @@ export class PeerClient {
     }
   }
 
-  warnOnce(subject: string, message: string): void {
-    if (!this.#warned.has(subject)) this.#warn(message);
-    this.#warned.add(subject);
+  warnOnce(topic: string, message: string): void {
+    if (!this.#warned.has(topic)) this.#warn(message);
+    this.#warned.add(topic);
   }
 }

@@ -138,19 +138,20 @@ function findUnstatedEffects(
 
 function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
   if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
-  const subject = subjectOf(episode);
-  if (subject.kind === 'still-leads')
+  const conclusion = conclusionOf(episode);
+  if (conclusion.kind === 'still-leads')
     return kind === 'caught-up'
-      ? subject.caughtUp.includes(node)
-      : subject.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
-  if (subject.kind === 'lost-election' && kind === 'stepped-down') return subject.leader !== null;
+      ? conclusion.caughtUp.includes(node)
+      : conclusion.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
+  if (conclusion.kind === 'lost-election' && kind === 'stepped-down')
+    return conclusion.leader !== null;
   // Without a majority, the title names no leader.
   if (episode.phase === 'waiting' && !episode.canAnyLead) return false;
-  if (kind === 'won') return 'leader' in subject && subject.leader === node;
-  return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(subject.kind);
+  if (kind === 'won') return 'leader' in conclusion && conclusion.leader === node;
+  return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(conclusion.kind);
 }
 
-export const subjectOf = (
+export const conclusionOf = (
   episode: ClosedEpisode,
 ): Outcome | RequestOutcome | LostElection | ClusterSituation =>
   episode.phase === 'decided' ? episode.outcome : episode.situation;

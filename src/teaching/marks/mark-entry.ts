@@ -34,7 +34,7 @@ export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEv
     before: world,
     after: world,
     exchange: null,
-    subjects: [],
+    highlightedServers: [],
     marks: [{ kind: 'count', node, column: index, counted, isEnough: isCommitted === true }],
     isBug: false,
     durationMs: 0,

@@ -4,20 +4,20 @@ import type { Beat, MarkedEvent } from './mark-types.js';
 
 /** Builds a highlight that only puts yellow spots on some servers or, given an index, on that slot in their logs. */
 export function beatOfServers(world: World, servers: readonly NodeId[], index?: number): Beat {
-  const subjects = index === undefined ? servers : [];
+  const highlightedServers = index === undefined ? servers : [];
   const latest: MarkedEvent = {
     fact: { kind: 'servers-named' },
     before: world,
     after: world,
     exchange: null,
-    subjects,
+    highlightedServers,
     marks:
       index === undefined ? [] : servers.map((node) => ({ kind: 'spot', node, column: index })),
     isBug: false,
     durationMs: 0,
   };
   const isBetweenThem = ({ from, to }: Record<'from' | 'to', NodeId>): boolean =>
-    subjects.includes(from) && subjects.includes(to);
+    highlightedServers.includes(from) && highlightedServers.includes(to);
   const inFlight = world.exchanges.flatMap(({ id, from, to, phase }) => {
     const isInFlight = phase === 'request' || phase === 'reply';
     return isBetweenThem({ from, to }) && isInFlight ? { exchange: id, leg: phase } : [];
@@ -27,5 +27,11 @@ export function beatOfServers(world: World, servers: readonly NodeId[], index?: 
       ? { exchange: fact.exchange, leg: fact.leg }
       : [],
   );
-  return { latest, events: [latest], subjects, messages: [...justLost, ...inFlight], strikes: [] };
+  return {
+    latest,
+    events: [latest],
+    highlightedServers,
+    messages: [...justLost, ...inFlight],
+    strikes: [],
+  };
 }

@@ -166,17 +166,17 @@ export interface NamedEntry {
 }
 
 /** A highlight target chosen by an author, used in place of a fact. */
-type NamedSubject = NamedEntry | { readonly kind: 'servers-named' };
+type NamedTarget = NamedEntry | { readonly kind: 'servers-named' };
 
-export const isNamedSubject = (fact: Fact | NamedSubject): fact is NamedSubject =>
+export const isNamedTarget = (fact: Fact | NamedTarget): fact is NamedTarget =>
   fact.kind === 'entry-named' || fact.kind === 'servers-named';
 
 /** An event with its annotations. */
 export interface MarkedEvent extends WorldChange {
   /** The fact that the annotations and the verdict describe. */
-  readonly fact: Fact | NamedSubject;
+  readonly fact: Fact | NamedTarget;
   /** The servers that get a yellow spot. */
-  readonly subjects: readonly NodeId[];
+  readonly highlightedServers: readonly NodeId[];
   readonly marks: readonly Mark[];
   /** True if correct Raft would have decided otherwise. */
   readonly isBug: boolean;
@@ -203,7 +203,7 @@ export interface Beat {
   /** All events of the highlight, from the oldest to `latest`. */
   readonly events: readonly MarkedEvent[];
   /** The servers that get a yellow spot; none if there would be more than three. */
-  readonly subjects: readonly NodeId[];
+  readonly highlightedServers: readonly NodeId[];
   /** The messages that these events sent or that a command changed, the newest first. Some may have arrived. */
   readonly messages: readonly MessageId[];
   /** The visible struck-out entries, including those from earlier highlights. */

@@ -2,7 +2,7 @@ import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fac
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-marks.js';
-import { isNamedSubject, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
+import { isNamedTarget, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
 
 /** The events that are shown as a short label beside a server. */
 export type ServerEventName =
@@ -17,7 +17,7 @@ export interface ServerEvent {
 }
 
 const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
-  !isNamedSubject(fact) && (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
+  !isNamedTarget(fact) && (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
     ? fact.kind
     : undefined;
 
@@ -27,7 +27,8 @@ export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | nu
     const marked = (['crown', 'ring'] as const).find((name) =>
       event.marks.some((mark) => mark.kind === name && mark.node === id),
     );
-    const name = (event.subjects.includes(id) ? eventNameOf(event.fact) : undefined) ?? marked;
+    const name =
+      (event.highlightedServers.includes(id) ? eventNameOf(event.fact) : undefined) ?? marked;
     if (name !== undefined) return { name, event };
   }
   return null;

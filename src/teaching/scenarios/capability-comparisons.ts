@@ -15,7 +15,9 @@ export interface CapabilityComparisonRuns {
 export function comparisonForCapability(capability: CapabilityName): CapabilityComparisonRuns {
   const withoutIt = loadScenario(`without-${capability}`);
   const withIt = loadScenario(`with-${capability}`);
-  const expected = [withoutIt, withIt].flatMap(({ subject }) => subject?.expect ?? []);
+  const expected = [withoutIt, withIt].flatMap(
+    ({ runDescription }) => runDescription?.expect ?? [],
+  );
   return {
     without: withoutIt.run.origin,
     with: withIt.run.origin,

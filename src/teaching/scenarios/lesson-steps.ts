@@ -24,7 +24,7 @@ import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
 import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
-import { markSubjectValidator, type MarkSubject } from './mark-subject.js';
+import { highlightTargetValidator, type HighlightTarget } from './highlight-target.js';
 
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -62,7 +62,7 @@ export interface LessonStep {
   readonly shows?: PagePart;
   readonly say?: LocalizedText;
   /** What is highlighted until the step plays. Default: the last event. */
-  readonly about?: MarkSubject;
+  readonly about?: HighlightTarget;
   /** Logs shown instead of the run's. */
   readonly figure?: readonly LogFigureRow[];
   /**
@@ -83,7 +83,7 @@ export interface LessonStep {
   /** The result, which is the headline at the end of the step. */
   readonly seen?: LocalizedText;
   /** What is highlighted at the end of the step. Default: the last event. */
-  readonly seenAbout?: MarkSubject;
+  readonly seenAbout?: HighlightTarget;
 }
 
 /** Limits for a lesson: steps in a run, answers or points of a question, rows of a figure. */
@@ -137,7 +137,7 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
     id,
     shows: enumValidator(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
     say: longText,
-    about: markSubjectValidator(nodes),
+    about: highlightTargetValidator(nodes),
     figure: listValidator(LESSON_LIMITS.rows, figureRow),
     bet: booleanValidator,
     ask: longText,
@@ -147,7 +147,7 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
     command: integerRangeValidator(1, RUN_FILE_LIMITS.events),
     until,
     seen: longText,
-    seenAbout: markSubjectValidator(nodes),
+    seenAbout: highlightTargetValidator(nodes),
   }) as Validator<LessonStep>;
   return listValidator(LESSON_LIMITS.steps, step);
 }

@@ -1,5 +1,5 @@
 import type { ScenarioName } from './scenario-names.js';
-import { parseScenario, type ScenarioDocument, type RunSubject } from './scenario-document.js';
+import { parseScenario, type ScenarioDocument, type RunDescription } from './scenario-document.js';
 import type { Expectation } from './expectation.js';
 import { CAPABILITY_SCENARIO_FILES } from './capability-scenario-files.js';
 import changeTheMembers from './challenges/change-the-members.json';
@@ -117,7 +117,7 @@ export function loadScenario(name: ScenarioName): ScenarioDocument {
 }
 
 /** The run's own expectations, or those of its scenario in the library. */
-export function expectationsFromMetadata({ name, expect }: RunSubject): readonly Expectation[] {
+export function expectationsFromMetadata({ name, expect }: RunDescription): readonly Expectation[] {
   if (expect !== null) return expect;
-  return name === null ? [] : (loadScenario(name).subject?.expect ?? []);
+  return name === null ? [] : (loadScenario(name).runDescription?.expect ?? []);
 }

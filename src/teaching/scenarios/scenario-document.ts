@@ -45,7 +45,7 @@ import {
 import type { ScenarioOutline } from '../story/story-items.js';
 
 /** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
-export interface RunSubject extends WrittenStops {
+export interface RunDescription extends WrittenStops {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
   readonly recording?: BuiltInTraceName;
@@ -99,7 +99,7 @@ export interface LessonPart extends RunWithSavedView {
 
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
-  readonly subject?: RunSubject;
+  readonly runDescription?: RunDescription;
   /** A note from the person who shared the run, about the moment at which it opens. */
   readonly says?: string;
   /** Earliest opening time in ms. Everything before is played first. */
@@ -127,7 +127,8 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       return documentForLesson(about, { name: lesson, parts: all, part, test });
     }
     checkStopTimes(fields, from);
-    const hasSubject = (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
+    const hasRunDescription =
+      (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
     if (challenge !== null) {
       if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
@@ -140,22 +141,27 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       ...(challenge && { challenge }),
       ...versionField,
     };
-    const subject = { name, title, watch, expect, ...optionalFields };
+    const runDescription = { name, title, watch, expect, ...optionalFields };
     return {
       run,
       view,
       ...(from > 0 && { from }),
       ...(says !== null && { says }),
-      ...(hasSubject && { subject }),
+      ...(hasRunDescription && { runDescription }),
     };
   });
 }
 
 /** A lesson, opened at its current run. */
-export function documentForLesson(description: RunSubject, lesson: Lesson): ScenarioDocument {
-  const { marks: _, ...subject } = description;
+export function documentForLesson(description: RunDescription, lesson: Lesson): ScenarioDocument {
+  const { marks: _, ...runDescription } = description;
   const { run, view, from, marks } = lesson.parts[lesson.part] as LessonPart;
-  return { run, view, from, subject: { ...subject, ...(marks && { marks }), lesson } };
+  return {
+    run,
+    view,
+    from,
+    runDescription: { ...runDescription, ...(marks && { marks }), lesson },
+  };
 }
 
 export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
@@ -223,20 +229,29 @@ const descriptionValidator = (fileVersion: number) =>
   });
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
-export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): unknown {
-  const { name: scenario = null, lesson, marks, challenge, outline, ...rest } = subject ?? {};
+export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocument): unknown {
+  const {
+    name: scenario = null,
+    lesson,
+    marks,
+    challenge,
+    outline,
+    ...rest
+  } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
-  const subjectVersion = Math.max(
+  const descriptionVersion = Math.max(
     fileVersionOfScenarioName(scenario),
-    subject !== undefined && subjectNeedsVersion2(subject) ? 2 : 1,
+    runDescription !== undefined && descriptionNeedsVersion2(runDescription) ? 2 : 1,
     lesson?.parts.some(({ steps }) => steps.some(lessonStepNeedsFileVersion4)) ? 4 : 1,
-    [...(subject?.stops ?? []), subject?.end].some((stop) => stop?.about && 'servers' in stop.about)
+    [...(runDescription?.stops ?? []), runDescription?.end].some(
+      (stop) => stop?.about && 'servers' in stop.about,
+    )
       ? 4
       : 1,
   );
   const versionOf = (one: RunData) => ({
-    raftarium: Math.max(subjectVersion, fileVersionOfRun(one)),
+    raftarium: Math.max(descriptionVersion, fileVersionOfRun(one)),
   });
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
@@ -269,7 +284,7 @@ const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
 });
 
 /** True if a run description uses anything that file version 1 lacks. */
-function subjectNeedsVersion2({ expect, lesson, challenge, version }: RunSubject): boolean {
+function descriptionNeedsVersion2({ expect, lesson, challenge, version }: RunDescription): boolean {
   if (challenge !== undefined || version !== undefined) return true;
   if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
   return (expect ?? []).some(claimNeedsFileVersion2);

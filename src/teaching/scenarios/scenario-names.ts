@@ -113,9 +113,9 @@ export function isBuiltInChallenge(name: ScenarioName | null): name is Challenge
 }
 
 /** True for a built-in challenge, and for one from a file. */
-export function hasChallengeGoal(subject: {
+export function hasChallengeGoal(runDescription: {
   readonly name: ScenarioName | null;
   readonly challenge?: object;
 }): boolean {
-  return subject.challenge !== undefined || isBuiltInChallenge(subject.name);
+  return runDescription.challenge !== undefined || isBuiltInChallenge(runDescription.name);
 }

@@ -2,7 +2,7 @@ import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
 import { loadScenario } from '../scenarios/load-scenario.js';
-import type { RunSubject, ScenarioDocument } from '../scenarios/scenario-document.js';
+import type { RunDescription, ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
 import { mainEventsOf } from './main-events.js';
 import {
@@ -32,18 +32,20 @@ const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
 ];
 
 /** Returns a document's run description, adding an outline unless it is a lesson, challenge or recording. */
-export function subjectWithOutline(saved: ScenarioDocument, run: Run): RunSubject | null {
-  const { subject } = saved;
-  if (subject === undefined) return null;
-  if (subject.lesson !== undefined || hasChallengeGoal(subject) || run.isRecorded) return subject;
+export function descriptionWithOutline(saved: ScenarioDocument, run: Run): RunDescription | null {
+  const { runDescription } = saved;
+  if (runDescription === undefined) return null;
+  if (runDescription.lesson !== undefined || hasChallengeGoal(runDescription) || run.isRecorded)
+    return runDescription;
   const outline = outlineOf(libraryScenarioOf(saved) ?? saved, saved, run);
-  return outline === null ? subject : { ...subject, outline };
+  return outline === null ? runDescription : { ...runDescription, outline };
 }
 
 /** The library's scenario, if the document names it, has the same starting point, and has no stops of its own. */
-function libraryScenarioOf({ subject, run }: ScenarioDocument): ScenarioDocument | null {
-  if (subject?.name == null || (subject.stops ?? subject.end) !== undefined) return null;
-  const scenario = loadScenario(subject.name);
+function libraryScenarioOf({ runDescription, run }: ScenarioDocument): ScenarioDocument | null {
+  if (runDescription?.name == null || (runDescription.stops ?? runDescription.end) !== undefined)
+    return null;
+  const scenario = loadScenario(runDescription.name);
   return JSON.stringify(scenario.run.origin) === JSON.stringify(run.origin) ? scenario : null;
 }
 
@@ -52,8 +54,8 @@ function outlineOf(
   saved: ScenarioDocument,
   run: Run,
 ): ScenarioOutline | null {
-  const { from = 0, subject } = scenario;
-  const { stops: written, end, marks } = subject ?? {};
+  const { from = 0, runDescription } = scenario;
+  const { stops: written, end, marks } = runDescription ?? {};
   const isFromLibrary = scenario !== saved;
   // Use branch 0 if the author wrote the stops, because their text describes that branch. A visitor's action always
   // starts a new branch.
@@ -88,8 +90,8 @@ export function numberStops(
 }
 
 /** Returns the end time of a scenario that specifies none. `lastAt` is the time of its last command or stop, in ms. */
-function defaultEndTime({ subject }: ScenarioDocument, run: Run, lastAt: number): number {
-  const deadlines = (subject?.expect ?? [])
+function defaultEndTime({ runDescription }: ScenarioDocument, run: Run, lastAt: number): number {
+  const deadlines = (runDescription?.expect ?? [])
     .filter((expectation) => !('never' in expectation))
     .map(expectationDeadline);
   const lastDeadline = Math.max(0, ...deadlines);

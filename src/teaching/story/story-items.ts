@@ -4,7 +4,7 @@ import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import type { LocalizedText } from '../scenarios/lesson-steps.js';
-import type { MarkSubject } from '../scenarios/mark-subject.js';
+import type { HighlightTarget } from '../scenarios/highlight-target.js';
 
 /** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
@@ -50,7 +50,7 @@ export interface StoryStop {
   readonly watch?: LocalizedText;
   readonly title?: LocalizedText;
   readonly why?: LocalizedText;
-  readonly about?: MarkSubject;
+  readonly about?: HighlightTarget;
   /** The event that was chosen as this stop. It is set only if the scenario's author wrote no stops. */
   readonly event?: StoryEvent;
 }

@@ -20,7 +20,7 @@ import { LOGS_DRAFT } from '../../../src/app/features/log-questions/open-log-she
 import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
 import { textDraftKey, type DraftKey } from '../../../src/app/store/drafts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import type { RunSubject } from '../../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleSize } from '../../support/sample.js';
@@ -37,7 +37,7 @@ beforeEach(() => {
 });
 
 const loadPage = (): Raftarium => createRaftarium({ seed: 1 }, returningVisitorPreferences);
-const subjectOf = (page: Raftarium): RunSubject => page.store.getState().subject!;
+const descriptionOf = (page: Raftarium): RunDescription => page.store.getState().runDescription!;
 const NOTE = textDraftKey('note');
 
 it('An embed neither reads nor changes the drafts of its tab', () => {
@@ -129,11 +129,11 @@ it('An edited lesson of the course stays open, and Try it returns from its last 
   );
   updateStep(page, 0, { ask: 'Mine' });
   expect(findClosedLessonDraft(page)).toBeUndefined();
-  const subject = subjectOf(page);
-  tryLesson(page, subject);
-  openLessonStep(page, subject, countLessonSteps(subject.lesson!) - 1);
+  const runDescription = descriptionOf(page);
+  tryLesson(page, runDescription);
+  openLessonStep(page, runDescription, countLessonSteps(runDescription.lesson!) - 1);
   page.exit();
-  expect(page.store.getState()).toMatchObject({ sheet: 'make', subject, tool: null });
+  expect(page.store.getState()).toMatchObject({ sheet: 'make', runDescription, tool: null });
 });
 
 const EDITS: readonly ((page: Raftarium) => void)[] = [
@@ -153,7 +153,7 @@ const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
   (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
   (page) => page.undo(),
   (page) => page.startNewRun({ seed: 2 }),
-  (page) => (subjectOf(page) === null ? undefined : tryLesson(page, subjectOf(page))),
+  (page) => (descriptionOf(page) === null ? undefined : tryLesson(page, descriptionOf(page))),
 ];
 
 it('The editor reopens with the last edit after any sequence of actions', async () => {
@@ -165,7 +165,10 @@ it('The editor reopens with the last edit after any sequence of actions', async 
     fc.asyncProperty(fc.array(round, { maxLength: 5 }), async (rounds) => {
       stored.clear();
       let page = loadPage();
-      const written = (): unknown => [subjectOf(page).title, currentPartSteps(subjectOf(page))];
+      const written = (): unknown => [
+        descriptionOf(page).title,
+        currentPartSteps(descriptionOf(page)),
+      ];
       for (const [edit, slips] of rounds) {
         edit(page);
         const before = written();

@@ -4,10 +4,10 @@ import { questionWords } from '../../../src/i18n/catalogs/questions.js';
 import { QUESTION_NAMES } from '../../../src/teaching/scenarios/learner-questions.js';
 
 const search = await loadGallerySearch();
-const subjects = (query: string, count = 3) =>
+const runDescriptions = (query: string, count = 3) =>
   search(query)
     .entries.slice(0, count)
-    .map(({ subject }) => subject);
+    .map(({ runDescription }) => runDescription);
 
 /** Common questions in other words than the page's, their usual keywords, and the question that answers them. */
 const COMMON = [
@@ -54,8 +54,8 @@ const COMMON = [
 
 describe('The search', () => {
   it.each(COMMON)('answers “%s” first, and finds it by “%s”', (question, keywords, name) => {
-    expect(subjects(question, 1)).toEqual([`question/${name}`]);
-    expect(subjects(keywords)).toContain(`question/${name}`);
+    expect(runDescriptions(question, 1)).toEqual([`question/${name}`]);
+    expect(runDescriptions(keywords)).toContain(`question/${name}`);
     expect([search(question).isAnswered, search(keywords).isAnswered]).toEqual([true, true]);
   });
 
@@ -63,9 +63,9 @@ describe('The search', () => {
     'ranks each question first when its text is typed in %s',
     (language) => {
       const { questions } = questionWords[language];
-      expect(QUESTION_NAMES.flatMap((name) => subjects(questions[name].question, 1))).toEqual(
-        QUESTION_NAMES.map((name) => `question/${name}`),
-      );
+      expect(
+        QUESTION_NAMES.flatMap((name) => runDescriptions(questions[name].question, 1)),
+      ).toEqual(QUESTION_NAMES.map((name) => `question/${name}`));
     },
   );
 
@@ -93,8 +93,8 @@ describe('The search', () => {
     ['no bounds check', 'bug/no-bounds-check'],
     ['last included term', 'definition/lastIncludedTerm'],
     ['state machine safety', 'definition/state-machine-safety'],
-  ])('finds “%s”', (query, subject) => {
-    expect(subjects(query)).toContain(subject);
+  ])('finds “%s”', (query, runDescription) => {
+    expect(runDescriptions(query)).toContain(runDescription);
     expect(search(query).isAnswered).toBe(true);
   });
 
@@ -111,7 +111,7 @@ describe('The search', () => {
 
   it('links to the scenario stop with the matching text, and lists its scenario once', () => {
     const found = search('queued messages').entries.filter(
-      ({ subject }) => subject === 'scenario/frozen-leader',
+      ({ runDescription }) => runDescription === 'scenario/frozen-leader',
     );
     expect(found.map(({ place }) => place)).toEqual([{ scenario: 'frozen-leader', stop: 4 }]);
   });
@@ -143,7 +143,7 @@ it.each([
 ])(
   'The search finds the same for the Traditional Chinese %s as for %s',
   (traditional, simplified) => {
-    expect(subjects(traditional)).not.toEqual([]);
-    expect(subjects(traditional)).toEqual(subjects(simplified));
+    expect(runDescriptions(traditional)).not.toEqual([]);
+    expect(runDescriptions(traditional)).toEqual(runDescriptions(simplified));
   },
 );

@@ -77,8 +77,8 @@ it('An unknown question opens the list, and suggests the nearest name', () => {
 it.each([
   [{ bug: 'no-bounds-check' }, 'counterexample'],
   [{ comparison: 'pre-vote' }, 'comparison'],
-  [{ scenario: 'split-vote', stop: 0 }, 'subject'],
-  [{ lesson: 'write' }, 'subject'],
+  [{ scenario: 'split-vote', stop: 0 }, 'content'],
+  [{ lesson: 'write' }, 'content'],
 ] as const)('The search result %j closes the list and opens its run', async (place, mode) => {
   vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
   const raftarium = newPage();

@@ -30,8 +30,8 @@ const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 
 const newPage = () => createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
 const currentItem = (raftarium: Raftarium) => {
-  const { lecture, subject } = raftarium.store.getState();
-  return [lecture?.at, subject?.name ?? subject?.lesson?.name];
+  const { lecture, runDescription } = raftarium.store.getState();
+  return [lecture?.at, runDescription?.name ?? runDescription?.lesson?.name];
 };
 
 /** Presses the clicker until another item is open. */
@@ -114,10 +114,10 @@ describe('A lecture', () => {
   it('returns to the moment at which it left a scenario when stepping back', async () => {
     const raftarium = newPage();
     await openLectureFromHash(raftarium, LINK);
-    const { subject } = raftarium.store.getState();
+    const { runDescription } = raftarium.store.getState();
     let left: unknown;
     const unsubscribe = raftarium.store.subscribe((state) => {
-      if (state.subject === subject) left = state.moment.world;
+      if (state.runDescription === runDescription) left = state.moment.world;
     });
     await stepToAdjacentItem(raftarium, 1);
     unsubscribe();
@@ -178,11 +178,11 @@ describe('A lecture', () => {
     async (item) => {
       const raftarium = newPage();
       await openLectureFromHash(raftarium, `#class=${item},lesson/leader`);
-      const { subject } = raftarium.store.getState();
+      const { runDescription } = raftarium.store.getState();
       raftarium.stepOver(-1);
       await loadCourseLessons();
       await vi.dynamicImportSettled();
-      expect(raftarium.store.getState().subject).toBe(subject);
+      expect(raftarium.store.getState().runDescription).toBe(runDescription);
     },
   );
 
@@ -262,7 +262,9 @@ describe('A lecture', () => {
 it('A lecture offers the second part of a split lesson, unless it has that part already', async () => {
   const course = await loadCourseLessons();
   const offered = (items: readonly string[]) =>
-    course.flatMap((subject) => unplannedSecondPart(course, subject, items)?.lesson?.name ?? []);
+    course.flatMap(
+      (runDescription) => unplannedSecondPart(course, runDescription, items)?.lesson?.name ?? [],
+    );
   expect(offered([])).toEqual(['leases', 'joint-consensus']);
   expect(offered(['lesson/joint-consensus'])).toEqual(['leases']);
 });

@@ -7,7 +7,7 @@ import {
   parseScenario,
   scenarioToJson,
   type LessonPart,
-  type RunSubject,
+  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { lessonIdOf } from '../../../src/app/features/lesson/progress-storage.js';
@@ -29,14 +29,14 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleSize } from '../../support/sample.js';
 
 /** The lesson as its recipient gets it. */
-function sharedSubject(raftarium: Raftarium): RunSubject {
+function sharedDescription(raftarium: Raftarium): RunDescription {
   const read = parseScenario(JSON.parse(JSON.stringify(scenarioToJson(toRunDocument(raftarium)))));
   if (!read.ok || read.ignored) throw new Error(JSON.stringify(read));
-  return read.value.subject!;
+  return read.value.runDescription!;
 }
 
 const sharedParts = (raftarium: Raftarium): readonly LessonPart[] =>
-  sharedSubject(raftarium).lesson!.parts;
+  sharedDescription(raftarium).lesson!.parts;
 
 /** The world after each number of events, up to the end of the lesson. */
 function worldsOf(part: LessonPart): readonly World[] {
@@ -162,7 +162,7 @@ it.each([
 
 it('Two questions without a title do not share their progress', () => {
   const [first, second] = [0, 1].map((back) =>
-    lessonIdOf(askAfterCrash(back).store.getState().subject!),
+    lessonIdOf(askAfterCrash(back).store.getState().runDescription!),
   );
   expect(first).not.toBe(second);
 });
@@ -211,10 +211,10 @@ it('asks every question at the moment at which it was written, after any sequenc
       else if (length > 1) EDITS[name](author, choice % length);
     }
     expect(refusals.filter((one) => one !== null && one !== 'other-branch')).toEqual([]);
-    const subject = sharedSubject(author);
+    const runDescription = sharedDescription(author);
     const student = createRaftarium({ seed: 2 }, returningVisitorPreferences);
-    for (const [i, { ask }] of currentPartSteps(subject).entries()) {
-      openLessonStep(student, subject, i);
+    for (const [i, { ask }] of currentPartSteps(runDescription).entries()) {
+      openLessonStep(student, runDescription, i);
       expect(pictureOf(student)).toEqual(pictures.get(ask));
       showStepStart(author, i);
       expect(pictureOf(author)).toEqual(pictures.get(ask));

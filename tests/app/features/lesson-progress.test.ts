@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   parseScenario,
-  type RunSubject,
+  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import {
   LESSON_NAMES,
@@ -30,17 +30,17 @@ const saved = JSON.parse(
 const LESSONS = LESSON_NAMES.map((name) => [name, `lessons/${name}`] as const);
 const TESTS = Object.keys(COURSE_EXAM_LOADERS).map((name) => [name, `tests/${name}`] as const);
 
-function readLesson(path: string): RunSubject {
+function readLesson(path: string): RunDescription {
   const read = parseScenario(
     JSON.parse(readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8')),
   );
   if (!read.ok) throw new Error(path);
-  return read.value.subject!;
+  return read.value.runDescription!;
 }
 
 /** The same lesson with another title, a new question at its beginning, and all answers in reverse order. */
-function reworked(subject: RunSubject): RunSubject {
-  const lesson = subject.lesson!;
+function reworked(runDescription: RunDescription): RunDescription {
+  const lesson = runDescription.lesson!;
   const added = { id: 99, ask: 'New?', answers: [{ say: 'Yes', right: true, reply: '' }] };
   const parts = lesson.parts.map((part, i) => ({
     ...part,
@@ -51,7 +51,7 @@ function reworked(subject: RunSubject): RunSubject {
       ),
     ],
   }));
-  return { ...subject, title: 'Another title', lesson: { ...lesson, parts } };
+  return { ...runDescription, title: 'Another title', lesson: { ...lesson, parts } };
 }
 
 const english = (wording: LocalizedText) => (typeof wording === 'string' ? wording : wording.en!);
@@ -95,19 +95,19 @@ describe('Progress saved by the first release', () => {
   const { version: _version, ...leader } = readLesson('lessons/leader');
 
   it.each([
-    ['unchanged', (subject: RunSubject) => subject],
+    ['unchanged', (runDescription: RunDescription) => runDescription],
     ['reworked', reworked],
   ])('is loaded for a lesson that is %s', async (_, revised) => {
     const page = await loadPageWith(saved.storage);
-    const savedAnswers = (subject: RunSubject) =>
+    const savedAnswers = (runDescription: RunDescription) =>
       page
-        .questionsWithSavedAnswers(revised(subject))
+        .questionsWithSavedAnswers(revised(runDescription))
         .flatMap(({ id, answerId }) => (id === 99 ? [] : [answerId]));
     expect(savedAnswers(majority)).toEqual([1, 0, 2, 1, 0]);
     expect(savedAnswers(leader)).toEqual([2, 1, 0, 0, 0, ...Array<undefined>(5)]);
     expect(savedAnswers(test)).toEqual([1, 0, 2, 0, 0, 1, 2, 0, 0, 2, 1, 0, 0, 1]);
     const done = [majority, leader, test].map(
-      (subject) => page.loadLessonProgress(revised(subject)).done,
+      (runDescription) => page.loadLessonProgress(revised(runDescription)).done,
     );
     expect(done).toEqual([true, false, true]);
   });
@@ -138,9 +138,9 @@ describe('Progress saved by the first release', () => {
     const revised = [majority, leader, test].map(reworked);
     for (const [i, result] of results.entries()) {
       const before = [majority, leader, test][i]!.lesson!;
-      const subject = page.findLessonOfResult(result, revised);
-      expect(subject).toBe(revised[i]);
-      const described = page.describeAnswers(result, subject, english, {
+      const runDescription = page.findLessonOfResult(result, revised);
+      expect(runDescription).toBe(revised[i]);
+      const described = page.describeAnswers(result, runDescription, english, {
         question: String,
         answer: String,
       });
@@ -184,30 +184,30 @@ describe('A built-in lesson that was rewritten', () => {
 
   it('restarts if it was unfinished, while a link to the old version resumes', async () => {
     const page = await loadPageWith(storage);
-    const subject = rewritten('only-once');
-    const { step, done, answers } = page.loadLessonProgress(subject);
+    const runDescription = rewritten('only-once');
+    const { step, done, answers } = page.loadLessonProgress(runDescription);
     expect([step, done, answers]).toEqual([0, false, {}]);
-    page.saveCurrentStep(subject, 1);
-    const { version: _, ...fromOldLink } = subject;
+    page.saveCurrentStep(runDescription, 1);
+    const { version: _, ...fromOldLink } = runDescription;
     expect(page.loadLessonProgress(fromOldLink).step).toBe(7);
   });
 
   it('shows the teacher the questions of the version that the student took', async () => {
     const page = await loadPageWith('{}');
-    const subject = rewritten('only-once');
+    const runDescription = rewritten('only-once');
     const describeResult = (result: LessonResult) =>
-      page.describeAnswers(result, subject, english, { question: String, answer: String });
+      page.describeAnswers(result, runDescription, english, { question: String, answer: String });
     const old = parseResultLine(
       'R1.WyJvbmx5LW9uY2UiLCJBZGEiLCJjczEwMSIsWzEsMCwwLDAsMSwxXSxbMSwxLDAsMCwxLDBdLDcsbnVsbCwxNzk4MDczODMzXQ.yr09ut',
     )!;
     expect(scoreLessonResult(old)).toEqual({ right: 4, questions: 6 });
     expect(describeResult(old)[3]).toMatchObject({ answer: 'Yes, from its log', isRight: true });
 
-    const question = listLessonQuestions(subject.lesson!)[0]!;
-    page.saveLessonAnswer(subject, question.step, 0);
+    const question = listLessonQuestions(runDescription.lesson!)[0]!;
+    page.saveLessonAnswer(runDescription, question.step, 0);
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
     const result = {
-      ...buildLessonResult(subject, english),
+      ...buildLessonResult(runDescription, english),
       studentName: 'Ada',
       word: '',
       run: null,
@@ -219,7 +219,7 @@ describe('A built-in lesson that was rewritten', () => {
 });
 
 describe('Lesson 1, which had 13 steps in its first version', () => {
-  const subject = readLesson('lessons/one-two');
+  const runDescription = readLesson('lessons/one-two');
   const title = 'One server, two servers';
 
   it.each([
@@ -229,13 +229,13 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
     [{ [title]: { step: 10, began: 1, first: { 2: 1 } } }, false],
   ])('opens at its first step and stays marked as finished with %j', async (storage, done) => {
     const page = await loadPageWith(JSON.stringify(storage));
-    expect(page.loadLessonProgress(subject)).toMatchObject({ step: 0, done });
+    expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done });
   });
 
   it.each(['one-two', title])('shows the old questions for a result about “%s”', async (about) => {
     const page = await loadPageWith('{}');
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
-    const { version: _, ...unversioned } = buildLessonResult(subject, english);
+    const { version: _, ...unversioned } = buildLessonResult(runDescription, english);
     const old = {
       ...unversioned,
       about,
@@ -244,7 +244,7 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
       word: '',
       run: null,
     };
-    const described = page.describeAnswers(old, subject, english, {
+    const described = page.describeAnswers(old, runDescription, english, {
       question: String,
       answer: String,
     });
@@ -257,11 +257,11 @@ describe.each([
   ['leader', 'Choosing a leader', 7, 1, 'No, the waits are too similar'],
   ['leader-dies', 'The leader crashes', 2, 0, 'Ask for the value of x'],
 ])('The lesson %s, whose answer key was corrected', (name, title, id, key, text) => {
-  const subject = readLesson(`lessons/${name}`);
+  const runDescription = readLesson(`lessons/${name}`);
 
   it.each([name, title])('stays finished if it was saved as “%s”', async (about) => {
     const page = await loadPageWith(JSON.stringify({ [about]: { step: 11, began: 1, first: {} } }));
-    expect(page.loadLessonProgress(subject)).toMatchObject({ step: 0, done: true });
+    expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done: true });
   });
 
   it('shows an earlier result with its original answer and score', async () => {
@@ -276,7 +276,7 @@ describe.each([
       word: '',
       run: null,
     };
-    const described = page.describeAnswers(old, subject, english, {
+    const described = page.describeAnswers(old, runDescription, english, {
       question: String,
       answer: String,
     });
@@ -288,25 +288,27 @@ describe('A learner who goes back', () => {
   it('keeps the furthest step reached and the free-text answers', async () => {
     const { saveCurrentStep, saveFreeTextAnswer, furthestStepReached, loadLessonProgress } =
       await loadPageWith('{}');
-    const subject = readLesson(`lessons/${LESSON_NAMES[1]}`);
-    saveCurrentStep(subject, 6);
-    saveFreeTextAnswer(subject, 6, 'Two majorities overlap.');
-    saveCurrentStep(subject, 1);
-    expect([loadLessonProgress(subject).step, furthestStepReached(subject)]).toEqual([1, 6]);
-    expect(loadLessonProgress(subject).wrote).toEqual({ 6: 'Two majorities overlap.' });
+    const runDescription = readLesson(`lessons/${LESSON_NAMES[1]}`);
+    saveCurrentStep(runDescription, 6);
+    saveFreeTextAnswer(runDescription, 6, 'Two majorities overlap.');
+    saveCurrentStep(runDescription, 1);
+    expect([loadLessonProgress(runDescription).step, furthestStepReached(runDescription)]).toEqual([
+      1, 6,
+    ]);
+    expect(loadLessonProgress(runDescription).wrote).toEqual({ 6: 'Two majorities overlap.' });
   });
 });
 
 describe('A learner who starts over', () => {
   it('submits the number of restarts, also after a reload', async () => {
-    const subject = readLesson('lessons/majority');
-    const { step } = listLessonQuestions(subject.lesson!)[0]!;
+    const runDescription = readLesson('lessons/majority');
+    const { step } = listLessonQuestions(runDescription.lesson!)[0]!;
     async function submitted() {
       const { buildLessonResult } =
         await import('../../../src/app/features/lesson/submit-result.js');
       return parseResultLine(
         formatResultLine({
-          ...buildLessonResult(subject, english),
+          ...buildLessonResult(runDescription, english),
           studentName: 'Ada',
           word: '',
           run: null,
@@ -315,23 +317,23 @@ describe('A learner who starts over', () => {
     }
     const page = await loadPageWith('{}');
     // Without answers, there is nothing to clear.
-    page.resetLessonProgress(subject);
-    page.saveLessonAnswer(subject, step, 0);
+    page.resetLessonProgress(runDescription);
+    page.saveLessonAnswer(runDescription, step, 0);
     expect(await submitted()).not.toHaveProperty('restarts');
-    page.resetLessonProgress(subject);
-    page.saveLessonAnswer(subject, step, 1);
+    page.resetLessonProgress(runDescription);
+    page.saveLessonAnswer(runDescription, step, 1);
     expect(await submitted()).toHaveProperty('restarts', 1);
-    (await loadPageWith(page.stored())).resetLessonProgress(subject);
+    (await loadPageWith(page.stored())).resetLessonProgress(runDescription);
     expect(await submitted()).toHaveProperty('restarts', 2);
   });
 });
 
 it('Progress is reported as unsaved when the browser refuses to store it', async () => {
   const { saveCurrentStep, isProgressSaved } = await loadPageWith('{}');
-  const subject = readLesson('lessons/majority');
-  saveCurrentStep(subject, 0);
+  const runDescription = readLesson('lessons/majority');
+  saveCurrentStep(runDescription, 0);
   expect(isProgressSaved()).toBe(true);
   vi.stubGlobal('localStorage', undefined);
-  saveCurrentStep(subject, 1);
+  saveCurrentStep(runDescription, 1);
   expect(isProgressSaved()).toBe(false);
 });

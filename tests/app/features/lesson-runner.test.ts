@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   parseScenario,
   type ScenarioDocument,
-  type RunSubject,
+  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { localizeText } from '../../../src/i18n/localized-text.js';
@@ -50,21 +50,24 @@ import {
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleOf } from '../../support/sample.js';
 
-function readLesson(name: string): RunSubject {
+function readLesson(name: string): RunDescription {
   const read = parseScenario(
     JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
   );
   if (!read.ok) throw new Error(name);
-  return read.value.subject!;
+  return read.value.runDescription!;
 }
 
 /** A learner at a step of a lesson. */
-function startLesson(name = 'majority', step = 0): { raftarium: Raftarium; subject: RunSubject } {
+function startLesson(
+  name = 'majority',
+  step = 0,
+): { raftarium: Raftarium; runDescription: RunDescription } {
   const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
-  const subject = readLesson(name);
-  openLessonStep(raftarium, subject, step);
+  const runDescription = readLesson(name);
+  openLessonStep(raftarium, runDescription, step);
   playUntilStopped(raftarium);
-  return { raftarium, subject };
+  return { raftarium, runDescription };
 }
 
 /** Plays frame by frame until the run stops. Returns the elapsed real time in ms. */
@@ -82,8 +85,8 @@ describe('A lesson', () => {
   it.each(sampleOf(LESSON_NAMES))(
     'can be completed with only answers and actions, and never plays for 15 seconds without stopping: %s',
     (name) => {
-      const { raftarium, subject } = startLesson(name);
-      const steps = countLessonSteps(subject.lesson!);
+      const { raftarium, runDescription } = startLesson(name);
+      const steps = countLessonSteps(runDescription.lesson!);
       const taken: number[] = [];
       for (let presses = 0; presses < 4 * steps; presses++) {
         const { phase, progress: now } = activeStep(raftarium);
@@ -113,8 +116,8 @@ describe('A lesson', () => {
   });
 
   it('can be stepped through to its end, and back, with the clicker alone', () => {
-    const { raftarium, subject } = startLesson();
-    const steps = countLessonSteps(subject.lesson!);
+    const { raftarium, runDescription } = startLesson();
+    const steps = countLessonSteps(runDescription.lesson!);
     const seen = new Set<string>();
     for (let presses = 0; presses < 4 * steps; presses++) {
       const { phase, progress: now } = activeStep(raftarium);
@@ -134,7 +137,7 @@ describe('A lesson', () => {
   });
 
   it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
-    const titleNow = () => raftarium.store.getState().subject?.title;
+    const titleNow = () => raftarium.store.getState().runDescription?.title;
     await loadCourseLessons();
     const [first, second, last] = ['one-two', 'majority', 'figure-2'].map(readLesson);
     const { raftarium } = startLesson('one-two', countLessonSteps(first!.lesson!) - 1);
@@ -160,12 +163,12 @@ describe('A lesson', () => {
     raftarium.play();
     for (let now = 0; now < 5000; now += 16) raftarium.tick(16, now);
     expect(worldOf(raftarium).time).toBeGreaterThan(left.time);
-    expect(toRunDocument(raftarium).subject).toBeUndefined();
+    expect(toRunDocument(raftarium).runDescription).toBeUndefined();
     raftarium.endDetour();
     playUntilStopped(raftarium);
     expect(worldOf(raftarium)).toEqual(left);
     expect(activeStep(raftarium).phase).toBe('awaiting-action');
-    expect(toRunDocument(raftarium).subject?.lesson).toBeDefined();
+    expect(toRunDocument(raftarium).runDescription?.lesson).toBeDefined();
   });
 
   it('leaves the learner’s branch on the first Exit, and the lesson on the second', () => {
@@ -174,7 +177,7 @@ describe('A lesson', () => {
     raftarium.exit();
     expect(activeStep(raftarium).phase).toBe('awaiting-action');
     raftarium.exit();
-    expect(raftarium.store.getState()).toMatchObject({ subject: null, tool: null });
+    expect(raftarium.store.getState()).toMatchObject({ runDescription: null, tool: null });
   });
 
   it.each([
@@ -191,55 +194,55 @@ describe('A lesson', () => {
   );
 
   it('waits at a question, accepts a number key as the answer, and asks again when the step is reopened', () => {
-    const { raftarium, subject } = startLesson('majority', 2);
+    const { raftarium, runDescription } = startLesson('majority', 2);
     expect(activeStep(raftarium).phase).toBe('awaiting-answer');
     const { tool } = raftarium.store.getState();
     expect(tool?.actionForDigit?.(3)).toBeNull();
     tool?.actionForDigit?.(2)?.();
     expect(activeStep(raftarium).progress.said).toEqual({ 2: 1 });
     // A learner who goes back is asked again.
-    openLessonStep(raftarium, subject, 2);
+    openLessonStep(raftarium, runDescription, 2);
     expect(activeStep(raftarium).phase).toBe('awaiting-answer');
   });
 });
 
-function reopen(subject: RunSubject): Raftarium {
+function reopen(runDescription: RunDescription): Raftarium {
   const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
-  resumeLesson(raftarium, subject);
+  resumeLesson(raftarium, runDescription);
   return raftarium;
 }
 
 it.each(sampleOf([...LESSON_NAMES, '../tests/test-a']))(
   'A reopened lesson asks only unanswered questions, and shows its result once it is finished: %s',
   (name) => {
-    const subject = readLesson(name);
-    resetLessonProgress(subject);
-    const steps = subject.lesson!.parts.flatMap((part) => part.steps);
+    const runDescription = readLesson(name);
+    resetLessonProgress(runDescription);
+    const steps = runDescription.lesson!.parts.flatMap((part) => part.steps);
     for (const [i, { answers, points }] of steps.entries()) {
-      saveCurrentStep(subject, i);
+      saveCurrentStep(runDescription, i);
       if ((answers ?? points) === undefined) continue;
-      const raftarium = reopen(subject);
+      const raftarium = reopen(runDescription);
       expect(activeStep(raftarium).phase).toBe('awaiting-answer');
       answerLessonQuestion(raftarium, 1);
-      if (subject.lesson!.test) continue;
-      expect(activeStep(reopen(subject)).progress.said).toEqual({ [i]: answers ? 1 : null });
+      if (runDescription.lesson!.test) continue;
+      expect(activeStep(reopen(runDescription)).progress.said).toEqual({ [i]: answers ? 1 : null });
     }
-    saveResultSeen(subject);
-    const finished = reopen(subject);
+    saveResultSeen(runDescription);
+    const finished = reopen(runDescription);
     expect(activeStep(finished).phase).toBe('complete');
     expect(finished.store.getState().playing).toBe(false);
-    resetLessonProgress(subject);
+    resetLessonProgress(runDescription);
   },
 );
 
-const finish = (subject: RunSubject) =>
-  saveCurrentStep(subject, countLessonSteps(subject.lesson!) - 1);
+const finish = (runDescription: RunDescription) =>
+  saveCurrentStep(runDescription, countLessonSteps(runDescription.lesson!) - 1);
 
 describe('A course test', () => {
   it('is offered only after all lessons are finished, in a version not taken yet', () => {
     const all = ['one-two', 'majority'].map(readLesson);
     const courseTests = ['../tests/test-a', '../tests/test-b'].map(readLesson);
-    for (const subject of [...all, ...courseTests]) resetLessonProgress(subject);
+    for (const runDescription of [...all, ...courseTests]) resetLessonProgress(runDescription);
     expect(findDueTest(all, courseTests)).toBeUndefined();
     finish(courseTests[0]!);
     expect(findDueTest(all, courseTests)).toBeUndefined();
@@ -247,7 +250,7 @@ describe('A course test', () => {
     expect(findDueTest(all, courseTests)).toBeUndefined();
     finish(all[1]!);
     expect(findDueTest(all, courseTests)).toBe(courseTests[1]);
-    for (const subject of [...all, ...courseTests]) resetLessonProgress(subject);
+    for (const runDescription of [...all, ...courseTests]) resetLessonProgress(runDescription);
   });
 
   it('has an explanation and a related lesson for every question', () => {
@@ -265,8 +268,8 @@ describe('A course test', () => {
   });
 
   it('allows changing an answer until the last question is answered', () => {
-    const { raftarium, subject } = startLesson('../tests/test-a');
-    const last = countLessonSteps(subject.lesson!) - 1;
+    const { raftarium, runDescription } = startLesson('../tests/test-a');
+    const last = countLessonSteps(runDescription.lesson!) - 1;
     answerLessonQuestion(raftarium, 0);
     raftarium.stepOver(-1);
     expect(activeStep(raftarium)).toMatchObject({
@@ -274,13 +277,13 @@ describe('A course test', () => {
       progress: { step: 0 },
     });
     for (let step = 0; step <= last; step++) answerLessonQuestion(raftarium, 1);
-    expect(loadLessonProgress(subject).answers[0]).toBe(1);
+    expect(loadLessonProgress(runDescription).answers[0]).toBe(1);
     raftarium.stepOver(-1);
     expect(activeStep(raftarium)).toMatchObject({ phase: 'complete', progress: { step: last } });
-    openLessonStep(raftarium, subject, 0);
+    openLessonStep(raftarium, runDescription, 0);
     answerLessonQuestion(raftarium, 0);
-    expect(loadLessonProgress(subject).answers[0]).toBe(1);
-    expect(isLessonFinished(subject)).toBe(true);
+    expect(loadLessonProgress(runDescription).answers[0]).toBe(1);
+    expect(isLessonFinished(runDescription)).toBe(true);
   });
 });
 
@@ -302,23 +305,26 @@ describe('A lesson made from a run', () => {
       value: ScenarioDocument;
     };
     expect(ok).toBe(true);
-    const subject = value.subject!;
-    expect(subject).toMatchObject({ title: 'Mine', marks: { a: 449 } });
-    expect(currentPartSteps(subject).map((step) => step.do)).toEqual(['request', 'kill']);
-    const places = [0, 1].map((i) => locateLessonStep(subject.lesson!, i)!);
+    const runDescription = value.runDescription!;
+    expect(runDescription).toMatchObject({ title: 'Mine', marks: { a: 449 } });
+    expect(currentPartSteps(runDescription).map((step) => step.do)).toEqual(['request', 'kill']);
+    const places = [0, 1].map((i) => locateLessonStep(runDescription.lesson!, i)!);
     expect(places.map(({ step, range }) => validateLessonStep(step, range))).toEqual([[], []]);
 
     const other = createRaftarium({ seed: 2 }, returningVisitorPreferences);
-    openLessonStep(other, subject, 1);
+    openLessonStep(other, runDescription, 1);
     playUntilStopped(other);
     expect(activeStep(other).phase).toBe('awaiting-action');
     performLessonAction(other);
     playUntilStopped(other);
     expect(worldOf(other).servers.map(({ status }) => status)).toEqual(['up', 'up', 'down']);
     updateRunDescription(other, { title: 'Ours' });
-    expect(toRunDocument(other).subject).toMatchObject({ title: 'Ours', lesson: { parts: [{}] } });
+    expect(toRunDocument(other).runDescription).toMatchObject({
+      title: 'Ours',
+      lesson: { parts: [{}] },
+    });
     setLessonSteps(other, []);
-    expect(toRunDocument(other).subject?.lesson).toBeUndefined();
+    expect(toRunDocument(other).runDescription?.lesson).toBeUndefined();
   });
 });
 

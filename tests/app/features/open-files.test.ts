@@ -41,7 +41,7 @@ describe.each(Object.entries(ENCODINGS))('A file %s', (_, encode) => {
 
   it('opens as a lesson', async () => {
     const withLesson = await openFile('lesson.json', encoded(lesson));
-    expect(withLesson.raftarium.store.getState().subject?.lesson?.parts).not.toHaveLength(0);
+    expect(withLesson.raftarium.store.getState().runDescription?.lesson?.parts).not.toHaveLength(0);
   });
 });
 

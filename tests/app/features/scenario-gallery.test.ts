@@ -23,7 +23,7 @@ const thumbnails = [
 it.each(thumbnails)('The thumbnail of %s matches its run', (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openScenario(raftarium, name);
-  raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
+  raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);
   const { timeline, world } = raftarium.playhead().moment;
   const leaders = timeline.lanes
     .flatMap((lane, i) =>

@@ -30,7 +30,7 @@ async function pageDownAtEnd(raftarium: Raftarium): Promise<void> {
 }
 
 const positionOf = ({ store }: Raftarium) => [
-  store.getState().subject?.name,
+  store.getState().runDescription?.name,
   currentStop(store.getState())?.place,
 ];
 

@@ -9,7 +9,7 @@ it('A challenge’s card comes to the front every time it is solved', () => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   const challenge = customChallenge();
   openRunDocument(raftarium, challenge);
-  showChallengeCardWhenSolved(raftarium, challenge.subject!);
+  showChallengeCardWhenSolved(raftarium, challenge.runDescription!);
   for (let attempt = 0; attempt < 3; attempt++) {
     raftarium.toggleSheet('setup');
     raftarium.dispatch({ do: 'time-out', node: 'S2' });

@@ -21,15 +21,15 @@ it.each([
   const steps = [{ ask: 'Which?', answers }];
   const parsed = parseScenario({ raftarium: 1, seed: 1, title, test: true, steps });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const subject = parsed.value.subject!;
-  saveLessonAnswer(subject, 0, chosen);
-  const { right, questions } = scoreLessonResult(buildLessonResult(subject, () => ''));
+  const runDescription = parsed.value.runDescription!;
+  saveLessonAnswer(runDescription, 0, chosen);
+  const { right, questions } = scoreLessonResult(buildLessonResult(runDescription, () => ''));
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   const markup = renderToStaticMarkup(
     createElement(
       AppProvider,
       { value: { raftarium } as AppContextValue },
-      createElement(WrongAnswersReview, { subject }),
+      createElement(WrongAnswersReview, { runDescription }),
     ),
   );
   expect([questions - right, markup.split('Which?').length - 1]).toEqual([wrong, wrong]);

@@ -122,8 +122,8 @@ export const MOVES = {
   },
   goToBranch: (page, choice) => page.goToBranch(pick(page.run().branches, choice).id),
   lessonStep: (page, choice) => {
-    const { subject } = page.store.getState();
-    if (subject !== null) openLessonStep(page, subject, choice % 4);
+    const { runDescription } = page.store.getState();
+    if (runDescription !== null) openLessonStep(page, runDescription, choice % 4);
   },
   answer: (page, choice) => answerLessonQuestion(page, choice % 2),
   exit: (page) => page.exit(),

@@ -161,7 +161,7 @@ const enter =
 const reload: Step = async (_, tab) => {
   const work = workIn(tab.page.run());
   // A lesson opens its step afresh.
-  const isLesson = tab.page.store.getState().subject?.lesson !== undefined;
+  const isLesson = tab.page.store.getState().runDescription?.lesson !== undefined;
   await tab.reload();
   if (!isLesson) expect(workIn(tab.page.run())).toEqual(work);
 };
@@ -172,7 +172,7 @@ function expectHeadline(page: Raftarium): void {
   const kind = chooseHeadlineKind(state);
   expect(state.problems).toEqual([]);
   if (lessonProgressOf(state.tool) !== undefined) expect(activeLessonStep(state)).not.toBeNull();
-  if (kind === 'description' || kind === 'stop') expect(state.subject).not.toBeNull();
+  if (kind === 'description' || kind === 'stop') expect(state.runDescription).not.toBeNull();
   if (kind === 'members') expect(memberSelectionOf(page)).not.toBeNull();
   if (kind === 'run') expect(currentHeadline(state, en).title).not.toBe('');
 }

@@ -44,7 +44,7 @@ export const DRAFTS: Readonly<Record<string, InputAction>> = {
     const title = `My lesson ${choice}`;
     updateRunDescription(page, { title });
     updateStep(page, 0, { say: 'Watch.' });
-    if (choice % 2 === 0) tryLesson(page, page.store.getState().subject!);
+    if (choice % 2 === 0) tryLesson(page, page.store.getState().runDescription!);
     return {
       name: 'lesson',
       value: true,
@@ -61,10 +61,10 @@ export const DRAFTS: Readonly<Record<string, InputAction>> = {
 export const PROGRESS: Readonly<Record<string, InputAction>> = {
   async writeAnswer(_, choice) {
     const name = pick(['leader', 'write'], choice);
-    const subject = await loadLessonFile(LESSON_LOADERS[name]);
+    const runDescription = await loadLessonFile(LESSON_LOADERS[name]);
     const value = `Answer ${choice}`;
-    saveFreeTextAnswer(subject, 0, value);
-    return { name, value, read: () => loadLessonProgress(subject).wrote?.[0] };
+    saveFreeTextAnswer(runDescription, 0, value);
+    return { name, value, read: () => loadLessonProgress(runDescription).wrote?.[0] };
   },
   changeSetting(page, choice) {
     const name = pick(['letterKeys', 'skipQuiet', 'everyEvent'], choice);

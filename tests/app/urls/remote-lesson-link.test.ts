@@ -17,7 +17,7 @@ it('An embedded page links to a remote lesson’s URL only while that lesson is 
   vi.stubGlobal('document', { baseURI: 'https://raftarium.example/', querySelector: () => null });
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   await openRemoteLesson(raftarium, 'https://course.example/a+b.json');
-  openLessonStep(raftarium, raftarium.store.getState().subject!, 1);
+  openLessonStep(raftarium, raftarium.store.getState().runDescription!, 1);
   expect(await createRunLink(toRunDocument(raftarium))).toBe(
     'https://raftarium.example/?lesson=https://course.example/a%2Bb.json',
   );

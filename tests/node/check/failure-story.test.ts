@@ -59,7 +59,7 @@ describe.each(CASES)('the failure scenario for $name', (testCase) => {
           if (to === 'S1' && path !== '/request' && reply?.status === 200)
             delivered.set(id, request as Request);
       },
-      story.subject?.end?.at,
+      story.runDescription?.end?.at,
     );
     expect(problems).toEqual([]);
     expect(normalize([...delivered.values()])).toEqual(normalize(await requestsInCheck(testCase)));
@@ -70,7 +70,10 @@ describe.each(CASES)('the failure scenario for $name', (testCase) => {
     expect(checkedAt.size).toBeGreaterThan(0);
     for (const [correct, at] of checkedAt) {
       const story = await storyOf(testCase, correct, 'Your node crashed. '.repeat(20));
-      expect(story.subject?.end).toMatchObject({ at, why: expect.stringContaining(correct) });
+      expect(story.runDescription?.end).toMatchObject({
+        at,
+        why: expect.stringContaining(correct),
+      });
       expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
     }
   });
@@ -78,7 +81,7 @@ describe.each(CASES)('the failure scenario for $name', (testCase) => {
 
 it('explains commitIndex before the end of the story about a follower’s commit', async () => {
   const testCase = CASES.find(({ name }) => name === 'follower-commit') as Case;
-  const titles = (await storyOf(testCase, '')).subject?.stops?.map(({ title }) => title);
+  const titles = (await storyOf(testCase, '')).runDescription?.stops?.map(({ title }) => title);
   expect(JSON.stringify(titles)).toMatch(
     /a heartbeat .* leaderCommit 2\.","S1 keeps commitIndex 0/,
   );

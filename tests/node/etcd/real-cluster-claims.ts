@@ -214,7 +214,7 @@ export function realClusterClaims(
 
     claim(
       'timer-ran-out',
-      (scene, { ms }) => Math.abs(timerRan(scene, scene.subject) - ms) <= CLOCK_TOLERANCE_MS,
+      (scene, { ms }) => Math.abs(timerRan(scene, scene.titleNode) - ms) <= CLOCK_TOLERANCE_MS,
     ),
     claim('timer-reset', isReset),
     line('election: reset election timer', isReset),

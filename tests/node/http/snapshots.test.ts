@@ -93,9 +93,9 @@ describe('snapshots over HTTP', () => {
     ['/install_snapshot', { ...snapshotOf({}), lastConfig: { voters: [] } }, 'lastConfig.voters'],
     ['/request', { command: 'GET x', read: 'lease' }, 'A read by lease'],
     ['/compact', {}, 'A snapshot'],
-  ])('%s responds with 400 to %j', (path, body, subject) =>
+  ])('%s responds with 400 to %j', (path, body, field) =>
     withNode(async (node) => {
-      const error: unknown = expect.stringMatching(`^${subject} `);
+      const error: unknown = expect.stringMatching(`^${field} `);
       expect(await node.post(path, body)).toMatchObject({ status: 400, body: { error } });
     }),
   );

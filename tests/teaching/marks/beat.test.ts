@@ -101,7 +101,7 @@ describe('A highlight', () => {
 
   it('merges equal annotations for one index, and counts copies from before the first event', () => {
     const beat = beatAt('figure-8', 684);
-    expect(beat?.subjects).toEqual(['S2', 'S3']);
+    expect(beat?.highlightedServers).toEqual(['S2', 'S3']);
     expect(beat && verdictsOf(beat)[0]?.compared).toEqual({
       text: 'copies-left',
       values: { had: 3, left: 1 },
@@ -111,7 +111,7 @@ describe('A highlight', () => {
   it('highlights no server if more than three act, and gives each rejecting server its own verdict', () => {
     const beat = beatAt('figure-7', 105);
     expect(beat?.events).toHaveLength(6);
-    expect(beat?.subjects).toEqual([]);
+    expect(beat?.highlightedServers).toEqual([]);
     expect(beat && verdictsOf(beat).filter(({ tone }) => tone === 'refusal')).toHaveLength(4);
   });
 
@@ -130,7 +130,7 @@ it.each(sampleOf(Object.values(SCENARIOS_BY_TOPIC).flat()))(
   'Every stop of %s highlights its target',
   (name) => {
     const raftarium = scenarioAt(name);
-    const stops = raftarium.store.getState().subject?.outline?.stops.slice(1) ?? [];
+    const stops = raftarium.store.getState().runDescription?.outline?.stops.slice(1) ?? [];
     const unmarked = stops.filter((stop) => {
       raftarium.goToStop(stop);
       const { beat } = raftarium.store.getState();
@@ -151,7 +151,7 @@ it.each([
   'without-single-server',
 ] as const)('The end of %s shows both conflicting actions of its violation', (name) => {
   const raftarium = scenarioAt(name);
-  raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
+  raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);
   const { beat, moment } = raftarium.store.getState();
   expect(verdictsOf(beat!)).toMatchObject(
     moment.safety.violations.at(-1)!.nodes.map((node) => ({ node, tone: 'violation' })),

@@ -14,7 +14,7 @@ import { parseScenario } from '../../../src/teaching/scenarios/scenario-document
 async function playLesson(name: LessonName) {
   const read = parseScenario((await LESSON_LOADERS[name]()).default);
   if (!read.ok) throw new Error(name);
-  const steps = read.value.subject!.lesson!.parts.flatMap((part) => {
+  const steps = read.value.runDescription!.lesson!.parts.flatMap((part) => {
     const { run } = SavedRunReplayer.of(part.run);
     return computeStepRanges(part).map(({ begins, ends }) => {
       let start = run.at(0, 0);

@@ -31,7 +31,7 @@ function attempt(name: ChallengeName, { steps, by }: Solution): ExpectationStatu
   pass(by);
   const { id, actions } = raftarium.branch();
   expect(actions).toHaveLength(steps.length);
-  const tracker = new ExpectationTracker(raftarium.run(), document.subject?.expect ?? []);
+  const tracker = new ExpectationTracker(raftarium.run(), document.runDescription?.expect ?? []);
   return tracker.at(id, raftarium.playhead().moment.world.events);
 }
 
@@ -43,7 +43,7 @@ describe.each(names)('The challenge %s', (name) => {
   const { steps, by } = CHALLENGE_SOLUTIONS[name];
 
   it('has goals that are reached one after the other', () => {
-    const expected = loadScenario(name).subject?.expect ?? [];
+    const expected = loadScenario(name).runDescription?.expect ?? [];
     expect(expected.length).toBeGreaterThan(0);
     expect(expected.every((one) => 'next' in one)).toBe(true);
   });

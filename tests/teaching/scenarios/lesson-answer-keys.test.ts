@@ -48,7 +48,7 @@ const steps = (
       const read = parseScenario((await load()).default);
       if (!read.ok) throw new Error(name);
       return read.value
-        .subject!.lesson!.parts.flatMap((part) =>
+        .runDescription!.lesson!.parts.flatMap((part) =>
           computeStepRanges(part).map(({ begins }, i) => ({ ...part.steps[i]!, part, begins })),
         )
         .map((step, i) => ({ ...step, place: `${name} ${i + 1}` }));

@@ -11,7 +11,7 @@ const lessons = await Promise.all(
   LESSON_NAMES.filter((name) => !CORE_LESSON_NAMES.includes(name)).map(async (name) => {
     const read = parseScenario((await LESSON_LOADERS[name]()).default);
     if (!read.ok) throw new Error(name);
-    return { name, questions: listLessonQuestions(read.value.subject!.lesson!) };
+    return { name, questions: listLessonQuestions(read.value.runDescription!.lesson!) };
   }),
 );
 

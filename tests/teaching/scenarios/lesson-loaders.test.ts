@@ -29,7 +29,7 @@ const FOLDER = 'src/teaching/scenarios/lessons';
 function lessonIn(json: unknown): Lesson {
   const read = parseScenario(json);
   if (!read.ok || read.ignored) throw new Error(JSON.stringify(read));
-  return read.value.subject!.lesson!;
+  return read.value.runDescription!.lesson!;
 }
 
 const fileOf = (name: string): unknown =>
@@ -226,7 +226,7 @@ describe('A lesson', () => {
       const last = file.next?.length ?? 0;
       const read = parseScenario({ ...file, part: last });
       if (!read.ok) throw new Error(name);
-      expect(read.value.subject?.lesson?.part).toBe(last);
+      expect(read.value.runDescription?.lesson?.part).toBe(last);
       const written = scenarioToJson(read.value);
       expect(parseScenario(JSON.parse(JSON.stringify(written)))).toEqual(read);
       expect(parseScenario(runLinkCodec.unpack(runLinkCodec.pack(written)))).toEqual(read);

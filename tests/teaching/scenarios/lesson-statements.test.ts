@@ -12,7 +12,7 @@ function stepEndsOf(name: string) {
     JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
   );
   if (!read.ok) throw new Error(name);
-  return read.value.subject!.lesson!.parts.flatMap((part) => {
+  return read.value.runDescription!.lesson!.parts.flatMap((part) => {
     const { run } = SavedRunReplayer.of(part.run);
     let moment = run.at(0, 0);
     return computeStepRanges(part).map(({ ends }) => {

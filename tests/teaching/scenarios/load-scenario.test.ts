@@ -21,12 +21,12 @@ import { sampleOf } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 /** The scenarios that tell a story, whether or not the gallery lists them. */
-const names = SCENARIO_NAMES.filter((name) => loadScenario(name).subject?.end !== undefined);
+const names = SCENARIO_NAMES.filter((name) => loadScenario(name).runDescription?.end !== undefined);
 
 /** The expectations of a scenario. */
 function expected(name: ScenarioName): readonly Expectation[] {
-  const { subject } = loadScenario(name);
-  return subject === undefined ? [] : expectationsFromMetadata(subject);
+  const { runDescription } = loadScenario(name);
+  return runDescription === undefined ? [] : expectationsFromMetadata(runDescription);
 }
 
 /** Every moment of a scenario, and the final status of its expectations. */
@@ -145,7 +145,7 @@ describe('The four indexes', () => {
   const { moments } = playNamed('four-indexes');
 
   it('have the values that the stops’ texts mention', () => {
-    const { stops = [] } = loadScenario('four-indexes').subject ?? {};
+    const { stops = [] } = loadScenario('four-indexes').runDescription ?? {};
     const indexes = stops.map(({ at }) => {
       const { servers = [] } = moments.findLast(({ world }) => world.time <= at)?.world ?? {};
       const [, leader, follower] = servers.map(({ node }) => node);

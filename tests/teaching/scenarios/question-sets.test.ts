@@ -7,8 +7,8 @@ import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 describe.each(Object.entries(QUESTION_SET_LOADERS))('the questions %s', (name, load) => {
   it('are a valid lesson without unknown fields', async () => {
     const read = parseScenario((await load()).default);
-    expect(read).toMatchObject({ ok: true, value: { subject: { lesson: { name } } } });
-    const lesson = read.ok ? read.value.subject?.lesson : undefined;
+    expect(read).toMatchObject({ ok: true, value: { runDescription: { lesson: { name } } } });
+    const lesson = read.ok ? read.value.runDescription?.lesson : undefined;
     expect(lesson && validateLesson(lesson)).toEqual([]);
     expect(read.ok && read.ignored).toBeFalsy();
   });
@@ -16,7 +16,7 @@ describe.each(Object.entries(QUESTION_SET_LOADERS))('the questions %s', (name, l
 
 it('the question about needing every server shows that one crash stops the cluster', async () => {
   const read = parseScenario((await QUESTION_SET_LOADERS['edit-figure-2']()).default);
-  const part = read.ok ? read.value.subject?.lesson?.parts.at(-1) : undefined;
+  const part = read.ok ? read.value.runDescription?.lesson?.parts.at(-1) : undefined;
   const { at } = part!.steps[0]!.until as { at: number };
   const { statuses } = playScenario(part!, [
     { at: 100, committed: 'SET x = 1' },

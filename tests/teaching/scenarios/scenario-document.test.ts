@@ -4,7 +4,7 @@ import type { Expectation } from '../../../src/teaching/scenarios/expectation.js
 import {
   parseScenario,
   scenarioToJson,
-  type RunSubject,
+  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
@@ -45,7 +45,7 @@ const everyKind: readonly Expectation[] = [
   { at: 4, panics: [0, 3] },
 ];
 
-const subjects: fc.Arbitrary<RunSubject> = fc.record({
+const runDescriptions: fc.Arbitrary<RunDescription> = fc.record({
   name: fc.constantFrom(null, ...SCENARIO_NAMES),
   title: fc.option(fc.string({ unit: 'grapheme', maxLength: 20 })),
   watch: fc.option(fc.string({ unit: 'grapheme', maxLength: 40 })),
@@ -67,7 +67,7 @@ describe('A scenario as a file', () => {
       value: {
         run: { origin: { seed: 1 } },
         from: 300,
-        subject: { name: null, title: 'Mine', watch: 'Look.', expect: everyKind },
+        runDescription: { name: null, title: 'Mine', watch: 'Look.', expect: everyKind },
       },
     });
     expect(parseScenario(run)).toMatchObject({ ok: true });
@@ -89,7 +89,7 @@ describe('A scenario as a file', () => {
 
   it('normalizes commands as they are stored in the log', () => {
     expect(parseScenario(expecting({ at: 1, stored: 'set x 5' }))).toMatchObject({
-      value: { subject: { expect: [{ at: 1, stored: 'SET x = 5' }] } },
+      value: { runDescription: { expect: [{ at: 1, stored: 'SET x = 5' }] } },
     });
   });
 
@@ -97,9 +97,11 @@ describe('A scenario as a file', () => {
     await fc.assert(
       fc.asyncProperty(
         arbitrarySampleDocument,
-        subjects.filter((subject) => Object.values(subject).some((one) => one !== null)),
-        async (document, subject) => {
-          const about = { ...document, subject };
+        runDescriptions.filter((runDescription) =>
+          Object.values(runDescription).some((one) => one !== null),
+        ),
+        async (document, runDescription) => {
+          const about = { ...document, runDescription };
           // Clusters with fewer than three nodes have no S3.
           if (about.run.origin.nodes !== undefined && about.run.origin.nodes < 3) return;
           const text = formatRunFile(about);

@@ -16,7 +16,7 @@ describe('The stops of a scenario file', () => {
   it('are kept in a saved file and in a link', async () => {
     const parsed = parseScenario(file);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-    expect(parsed.value.subject).toMatchObject({ stops: [stop], end });
+    expect(parsed.value.runDescription).toMatchObject({ stops: [stop], end });
     const text = formatRunFile(parsed.value);
     expect(JSON.parse(text)).toEqual(file);
     expect(parseRunFile(text, text.length)).toEqual(parsed);

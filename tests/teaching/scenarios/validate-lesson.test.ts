@@ -9,7 +9,7 @@ const good = { ask: 'Is it?', answers: [right, wrong] };
 
 function lessonWith(steps: readonly object[], more: object = {}): Lesson {
   const read = parseScenario({ raftarium: 2, title: 'Own', seed: 1, from: 430, steps, ...more });
-  const lesson = read.ok ? read.value.subject?.lesson : undefined;
+  const lesson = read.ok ? read.value.runDescription?.lesson : undefined;
   if (lesson === undefined) throw new Error(JSON.stringify(read));
   return lesson;
 }

@@ -80,7 +80,7 @@ export const clientClaims: readonly Claim[] = [
     (scene, { node }) => isAnswered(scene, node) && scene.processIs(node).status === 'down',
   ),
   claim('nobody-took', (scene, { command }) =>
-    endedCalls(scene).some((call) => call.node === scene.subject && call.command === command),
+    endedCalls(scene).some((call) => call.node === scene.titleNode && call.command === command),
   ),
   claim('answers-no-leader', (scene, { node }) => isAnswered(scene, node)),
   claim(
@@ -88,7 +88,7 @@ export const clientClaims: readonly Claim[] = [
     (scene, { node }) => isAnswered(scene, node) && scene.is(node).leadership === null,
   ),
   claim('answers-overwritten', (scene, { node }) => isAnswered(scene, node)),
-  claim('was-overwritten', (scene) => isOverwritten(scene, scene.subject)),
+  claim('was-overwritten', (scene) => isOverwritten(scene, scene.titleNode)),
   claim(
     'answers-unreachable',
     (scene, { node }) => isAnswered(scene, node) && scene.exchange?.path === '/request',

@@ -24,7 +24,7 @@ const votersOf = ({ history, is, input }: Scene, candidate: string): readonly st
 };
 
 const hasMajority = (scene: Scene) =>
-  isQuorum(configurationIn(scene.was(scene.subject)), votersOf(scene, scene.subject));
+  isQuorum(configurationIn(scene.was(scene.titleNode)), votersOf(scene, scene.titleNode));
 
 /** The votes that a candidate counts among its voters. */
 const countedVotes = ({ was, countedVoters }: Scene, id: string) =>
@@ -85,9 +85,9 @@ export const timerRan = ({ was, now }: Scene, node: string) => {
 };
 
 /** True if a candidate had too few votes until now. */
-const isShortOfVotes = ({ subject, was }: Scene) =>
-  was(subject).candidacy !== null &&
-  !isQuorum(configurationIn(was(subject)), was(subject).candidacy?.granted ?? []);
+const isShortOfVotes = ({ titleNode, was }: Scene) =>
+  was(titleNode).candidacy !== null &&
+  !isQuorum(configurationIn(was(titleNode)), was(titleNode).candidacy?.granted ?? []);
 
 /** True if a text names its node in every language, so it makes no statement about the whole cluster. */
 const namesNode = (key: keyof typeof enFactHeadlines) =>
@@ -105,29 +105,30 @@ export const electionClaims: readonly Claim[] = [
   claim(
     'no-majority-within',
     (scene, { ms }) =>
-      isShortOfVotes(scene) && Math.abs(timerRan(scene, scene.subject) - ms) <= 0.5,
+      isShortOfVotes(scene) && Math.abs(timerRan(scene, scene.titleNode) - ms) <= 0.5,
   ),
   claim(
     'no-majority-so-far',
-    (scene) => isShortOfVotes(scene) && timerRan(scene, scene.subject) <= 0.5,
+    (scene) => isShortOfVotes(scene) && timerRan(scene, scene.titleNode) <= 0.5,
   ),
-  claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.subject) - ms) <= 0.5),
-  claim('timer-ran-out-at-once', (scene) => timerRan(scene, scene.subject) <= 0.5),
+  claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.titleNode) - ms) <= 0.5),
+  claim('timer-ran-out-at-once', (scene) => timerRan(scene, scene.titleNode) <= 0.5),
   claim(
     'new-term-alone',
-    ({ subject, was, is }) =>
-      is(subject).currentTerm > was(subject).currentTerm && is(subject).votedFor === subject,
+    ({ titleNode, was, is }) =>
+      is(titleNode).currentTerm > was(titleNode).currentTerm &&
+      is(titleNode).votedFor === titleNode,
   ),
   claim(
     'new-term',
     (scene) =>
-      scene.is(scene.subject).currentTerm > scene.was(scene.subject).currentTerm &&
-      scene.is(scene.subject).votedFor === scene.subject &&
-      scene.hasAskedAll(scene.subject, '/request_vote'),
+      scene.is(scene.titleNode).currentTerm > scene.was(scene.titleNode).currentTerm &&
+      scene.is(scene.titleNode).votedFor === scene.titleNode &&
+      scene.hasAskedAll(scene.titleNode, '/request_vote'),
   ),
   claim(
     'same-term',
-    ({ subject, was, is }) => is(subject).currentTerm === was(subject).currentTerm,
+    ({ titleNode, was, is }) => is(titleNode).currentTerm === was(titleNode).currentTerm,
   ),
   claim('asks-again', (scene, { node, from: voters, term }) => {
     const received = scene.sentBy(node, '/request_vote');
@@ -168,23 +169,23 @@ export const electionClaims: readonly Claim[] = [
   ),
   claim(
     'had-asked',
-    ({ subject, is, history }, { candidate }) =>
-      history.timesAsked(candidate, subject, is(subject).currentTerm) > 0,
+    ({ titleNode, is, history }, { candidate }) =>
+      history.timesAsked(candidate, titleNode, is(titleNode).currentTerm) > 0,
   ),
   claim('vote-was-free', (scene, { candidate }) => {
-    const { currentTerm, votedFor } = scene.was(scene.subject);
+    const { currentTerm, votedFor } = scene.was(scene.titleNode);
     return (
-      (currentTerm < scene.is(scene.subject).currentTerm || votedFor === null) &&
+      (currentTerm < scene.is(scene.titleNode).currentTerm || votedFor === null) &&
       voteRequest(scene).candidateId === candidate &&
-      !isLogBehind(voteRequest(scene), scene.is(scene.subject).log)
+      !isLogBehind(voteRequest(scene), scene.is(scene.titleNode).log)
     );
   }),
-  claim('timer-reset', ({ subject, is, now }) => {
-    const timer = is(subject).electionTimer;
+  claim('timer-reset', ({ titleNode, is, now }) => {
+    const timer = is(titleNode).electionTimer;
     return timer !== null && timer.deadline - timer.duration === now;
   }),
-  claim('timer-reset-wrong', ({ subject, is, now, input }) => {
-    const timer = is(subject).electionTimer;
+  claim('timer-reset-wrong', ({ titleNode, is, now, input }) => {
+    const timer = is(titleNode).electionTimer;
     const refused = input?.leg === 'request' && input.path !== '/request';
     return refused && timer !== null && timer.deadline - timer.duration === now;
   }),
@@ -192,13 +193,13 @@ export const electionClaims: readonly Claim[] = [
     'voted-already-wrong',
     (scene, { votedFor: other }) =>
       other !== voteRequest(scene).candidateId &&
-      scene.history.votesOf(scene.subject, scene.is(scene.subject).currentTerm).includes(other),
+      scene.history.votesOf(scene.titleNode, scene.is(scene.titleNode).currentTerm).includes(other),
   ),
   claim(
     'log-behind-wrong',
     (scene, { candidate }) =>
       voteRequest(scene).candidateId === candidate &&
-      isLogBehind(voteRequest(scene), scene.is(scene.subject).log),
+      isLogBehind(voteRequest(scene), scene.is(scene.titleNode).log),
   ),
 
   claim(
@@ -227,7 +228,7 @@ export const electionClaims: readonly Claim[] = [
   ),
   // A general rule given as the reason, so it must be the actual reason.
   claim('one-vote', (scene) => {
-    const { currentTerm, votedFor } = scene.was(scene.subject);
+    const { currentTerm, votedFor } = scene.was(scene.titleNode);
     const { term, candidateId } = voteRequest(scene);
     return currentTerm === term && votedFor !== null && votedFor !== candidateId;
   }),
@@ -251,12 +252,12 @@ export const electionClaims: readonly Claim[] = [
       !isLogBehind(voteRequest(scene), scene.is(values.node).log) &&
       !votedForAnother(scene, values.node, values.candidate, voteRequest(scene).term),
   ),
-  claim('later-log', (scene) => voteRequest(scene).lastLogTerm < lastTermOfSubject(scene)),
+  claim('later-log', (scene) => voteRequest(scene).lastLogTerm < lastTermOfTitleNode(scene)),
   claim(
     'longer-log',
     (scene) =>
-      voteRequest(scene).lastLogTerm === lastTermOfSubject(scene) &&
-      voteRequest(scene).lastLogIndex < scene.is(scene.subject).log.length,
+      voteRequest(scene).lastLogTerm === lastTermOfTitleNode(scene) &&
+      voteRequest(scene).lastLogIndex < scene.is(scene.titleNode).log.length,
   ),
 
   claim('counts-vote', (scene, { node: candidate, voter, votes, needed }) => {
@@ -292,13 +293,14 @@ export const electionClaims: readonly Claim[] = [
   }),
   claim(
     'counted-twice-wrong',
-    ({ subject, was, input }) => was(subject).candidacy?.granted.includes(input?.to ?? '') === true,
+    ({ titleNode, was, input }) =>
+      was(titleNode).candidacy?.granted.includes(input?.to ?? '') === true,
   ),
   claim(
     'old-vote-wrong',
     (scene, { requestTerm: term }) =>
       scene.received('/request_vote', 'reply')?.request.term === term &&
-      term < scene.was(scene.subject).currentTerm,
+      term < scene.was(scene.titleNode).currentTerm,
   ),
   claim(
     'wins',
@@ -355,13 +357,13 @@ export const electionClaims: readonly Claim[] = [
       was(node).candidacy !== null &&
       is(node).candidacy === null,
   ),
-  claim('was-in-term', ({ subject, was }, { from: term }) => was(subject).currentTerm === term),
+  claim('was-in-term', ({ titleNode, was }, { from: term }) => was(titleNode).currentTerm === term),
   claim(
     'higher-term-wins',
-    ({ subject, was, is }) =>
-      is(subject).currentTerm > was(subject).currentTerm &&
-      is(subject).leadership === null &&
-      is(subject).candidacy === null,
+    ({ titleNode, was, is }) =>
+      is(titleNode).currentTerm > was(titleNode).currentTerm &&
+      is(titleNode).leadership === null &&
+      is(titleNode).candidacy === null,
   ),
   claim(
     'follows',
@@ -373,7 +375,7 @@ export const electionClaims: readonly Claim[] = [
   ),
   claim('is-leader', (scene, { leader }) => {
     const taken = scene.received('/append_entries', 'request');
-    const { currentTerm: term } = scene.is(scene.subject);
+    const { currentTerm: term } = scene.is(scene.titleNode);
     return (
       taken?.from === leader &&
       taken.request.term === term &&
@@ -393,7 +395,7 @@ export const electionClaims: readonly Claim[] = [
   ),
   claim(
     'reply-of-older-term',
-    ({ subject, is }, { currentTerm: term }) => is(subject).currentTerm === term,
+    ({ titleNode, is }, { currentTerm: term }) => is(titleNode).currentTerm === term,
   ),
   claim(
     'no-longer-needs-vote',
@@ -404,6 +406,6 @@ export const electionClaims: readonly Claim[] = [
   claim('late-vote', ({ isUnchanged, input }) => isUnchanged() && input?.leg === 'reply'),
 ];
 
-function lastTermOfSubject({ is, subject }: Scene): number {
-  return lastLogTerm(is(subject).log);
+function lastTermOfTitleNode({ is, titleNode }: Scene): number {
+  return lastLogTerm(is(titleNode).log);
 }

@@ -84,7 +84,7 @@ const isSupport =
     )[0]?.[0] === values.votes &&
     values.needed === majorityOf(scene.voterCount());
 
-const isBuggy = ({ before, subject }: Scene) => before.oddities.mistakes[subject] !== undefined;
+const isBuggy = ({ before, titleNode }: Scene) => before.oddities.mistakes[titleNode] !== undefined;
 
 /** True if a majority has replied to requests from the time that a lease lasts. */
 const hasLease = (scene: Scene, id: string) =>
@@ -110,12 +110,12 @@ export const leadershipClaims: readonly Claim[] = [
   }),
   claim('would-vote-because', (scene) => {
     return (
-      !hasRecentLeader(scene, scene.subject) &&
-      (isBuggy(scene) || !isLogBehind(preVoteRequest(scene), scene.was(scene.subject).log))
+      !hasRecentLeader(scene, scene.titleNode) &&
+      (isBuggy(scene) || !isLogBehind(preVoteRequest(scene), scene.was(scene.titleNode).log))
     );
   }),
-  claim('would-vote-wrong', (scene) => hasRecentLeader(scene, scene.subject)),
-  claim('is-no-vote', (scene) => keepsTerm(scene, scene.subject)),
+  claim('would-vote-wrong', (scene) => hasRecentLeader(scene, scene.titleNode)),
+  claim('is-no-vote', (scene) => keepsTerm(scene, scene.titleNode)),
   claim(
     'would-not-vote-term',
     (scene, { node, candidate, term, currentTerm }) =>
@@ -136,7 +136,7 @@ export const leadershipClaims: readonly Claim[] = [
   claim('would-not-vote-log', (scene, { node, candidate }) =>
     hasReplied(scene, node, candidate, false),
   ),
-  claim('leader-is-active', (scene) => hasRecentLeader(scene, scene.subject)),
+  claim('leader-is-active', (scene) => hasRecentLeader(scene, scene.titleNode)),
   claim('counts-support', isSupport(true)),
   claim('hears-no-support', isSupport(false)),
   claim(
@@ -158,7 +158,7 @@ export const leadershipClaims: readonly Claim[] = [
       scene.received('/pre_vote', 'reply')?.to === from &&
       scene.is(node).candidacy === scene.was(node).candidacy,
   ),
-  claim('answer-is-no-vote', (scene) => keepsTerm(scene, scene.subject)),
+  claim('answer-is-no-vote', (scene) => keepsTerm(scene, scene.titleNode)),
   claim(
     'has-support',
     (scene, { node }) =>
@@ -170,7 +170,7 @@ export const leadershipClaims: readonly Claim[] = [
   claim('ignores-for-leader', (scene, { node, heard }) => hasHeard(scene, node, heard)),
   claim(
     'cannot-depose',
-    (scene) => hasRecentLeader(scene, scene.subject) && keepsTerm(scene, scene.subject),
+    (scene) => hasRecentLeader(scene, scene.titleNode) && keepsTerm(scene, scene.titleNode),
   ),
   claim(
     'adopts-term-wrong',
@@ -192,7 +192,7 @@ export const leadershipClaims: readonly Claim[] = [
   claim('may-have-happened', (scene, { command }) =>
     endedCalls(scene).some((call) => call.command === command),
   ),
-  claim('could-not-commit', (scene) => scene.is(scene.subject).leadership === null),
+  claim('could-not-commit', (scene) => scene.is(scene.titleNode).leadership === null),
   claim('answers-unknown', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),
   ),
@@ -237,7 +237,7 @@ export const leadershipClaims: readonly Claim[] = [
   claim('has-no-timer', ({ was }, { node }) => was(node).electionTimer === null),
   claim(
     'was-asked-to-lead',
-    (scene) => scene.received('/timeout_now', 'request')?.to === scene.subject,
+    (scene) => scene.received('/timeout_now', 'request')?.to === scene.titleNode,
   ),
   claim(
     'ignores-transfer',
@@ -292,8 +292,8 @@ export const leadershipClaims: readonly Claim[] = [
     (scene, { node, command }) =>
       scene.was(node).leadership !== null && isReadAt(scene, node, command),
   ),
-  claim('knows-no-commit', ({ subject, was }) => {
-    const { log, commitIndex, currentTerm } = was(subject);
+  claim('knows-no-commit', ({ titleNode, was }) => {
+    const { log, commitIndex, currentTerm } = was(titleNode);
     return termIn(log, commitIndex) !== currentTerm;
   }),
   claim(
@@ -331,5 +331,5 @@ export const leadershipClaims: readonly Claim[] = [
   ),
   claim('nobody-else-until-then', (scene, { node }) => hasLease(scene, node)),
   claim('reads-locally', (scene, { node, command }) => isReadAt(scene, node, command)),
-  claim('may-be-stale', (scene) => scene.sentBy(scene.subject, '/append_entries').length === 0),
+  claim('may-be-stale', (scene) => scene.sentBy(scene.titleNode, '/append_entries').length === 0),
 ];

@@ -15,15 +15,15 @@ import { matchesVoterCount, lacksOnly } from '../quorum-counts.js';
 import { electionTimeoutRange } from './leadership.js';
 
 /** The configurations that a node adopts in this event. A leader can append several. */
-const adoptedConfigurations = ({ configurations, is, subject }: Scene) => [
-  ...configurations(subject).slice(1),
-  configurationIn(is(subject)),
+const adoptedConfigurations = ({ configurations, is, titleNode }: Scene) => [
+  ...configurations(titleNode).slice(1),
+  configurationIn(is(titleNode)),
 ];
 
 const countDifferences = (a: readonly string[], b: readonly string[]) =>
   [...a, ...b].filter((id) => a.includes(id) !== b.includes(id)).length;
 
-const catchUpOf = ({ was, subject }: Scene) => was(subject).leadership?.beyond?.catchUp;
+const catchUpOf = ({ was, titleNode }: Scene) => was(titleNode).leadership?.beyond?.catchUp;
 
 /** The servers that count towards an election or a commit. */
 const supporters = (scene: Scene, values: { readonly node: string; readonly to?: number }) =>

@@ -145,7 +145,7 @@ export const networkClaims: readonly Claim[] = [
     'cannot-be-delivered',
     (scene, values) => isAbout(scene, values) && scene.processIs(values.to).status === 'down',
   ),
-  claim('nothing-listens', ({ subject, processIs }) => processIs(subject).status === 'down'),
+  claim('nothing-listens', ({ titleNode, processIs }) => processIs(titleNode).status === 'down'),
   claim(
     'call-failed',
     (scene, { from, path, to }) =>

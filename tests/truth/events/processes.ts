@@ -36,9 +36,9 @@ export const processClaims: readonly Claim[] = [
     ({ processWas, processIs }, { node }) =>
       processWas(node).status !== 'down' && processIs(node).status === 'down',
   ),
-  claim('is-silent', ({ subject, processIs }) => processIs(subject).status === 'down'),
-  claim('keeps-entries', ({ subject, is }, { entries }) => is(subject).log.length === entries),
-  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.subject, loses)),
+  claim('is-silent', ({ titleNode, processIs }) => processIs(titleNode).status === 'down'),
+  claim('keeps-entries', ({ titleNode, is }, { entries }) => is(titleNode).log.length === entries),
+  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.titleNode, loses)),
   claim(
     'panicked',
     ({ processIs }, { node, message }) =>
@@ -46,8 +46,8 @@ export const processClaims: readonly Claim[] = [
   ),
   claim(
     'own-error',
-    ({ subject, processWas, processIs }) =>
-      processWas(subject).panic === null && processIs(subject).panic !== null,
+    ({ titleNode, processWas, processIs }) =>
+      processWas(titleNode).panic === null && processIs(titleNode).panic !== null,
   ),
   ...claimsByUserOrNot(
     'you-restarted',
@@ -55,25 +55,25 @@ export const processClaims: readonly Claim[] = [
     ({ processWas, processIs }, { node }) =>
       processWas(node).status === 'down' && processIs(node).status === 'up',
   ),
-  claim('log-is-empty', ({ subject, is }) => is(subject).log.length === 0),
+  claim('log-is-empty', ({ titleNode, is }) => is(titleNode).log.length === 0),
   claim(
     'finds-entries',
-    ({ subject, is }, { entries }) =>
-      is(subject).log.length === entries && is(subject).commitIndex === 0,
+    ({ titleNode, is }, { entries }) =>
+      is(titleNode).log.length === entries && is(titleNode).commitIndex === 0,
   ),
   claim(
     'rebuilds-values',
-    ({ subject, is, processIs }) =>
-      is(subject).lastApplied === 0 &&
-      ['x', 'y', 'n'].every((key) => processIs(subject).machine.get(key) == null),
+    ({ titleNode, is, processIs }) =>
+      is(titleNode).lastApplied === 0 &&
+      ['x', 'y', 'n'].every((key) => processIs(titleNode).machine.get(key) == null),
   ),
   ...claimsByUserOrNot(
     'you-wiped',
     'is-wiped',
     ({ processIs }, { node }) => processIs(node).status === 'down',
   ),
-  claim('disk-gone', ({ subject, is }) => {
-    const { currentTerm, votedFor, log } = is(subject);
+  claim('disk-gone', ({ titleNode, is }) => {
+    const { currentTerm, votedFor, log } = is(titleNode);
     return currentTerm === 0 && votedFor === null && log.length === 0;
   }),
   // A general statement about Raft.
@@ -83,16 +83,16 @@ export const processClaims: readonly Claim[] = [
     'is-frozen',
     ({ processIs }, { node }) => processIs(node).status === 'paused',
   ),
-  claim('stands-still', ({ subject, processIs }) => processIs(subject).status === 'paused'),
+  claim('stands-still', ({ titleNode, processIs }) => processIs(titleNode).status === 'paused'),
   ...claimsByUserOrNot(
     'you-thawed',
     'is-thawed',
     ({ processWas, processIs }, { node }) =>
       processWas(node).status === 'paused' && processIs(node).status === 'up',
   ),
-  claim('nothing-queued', (scene) => messagesHeldFor(scene, scene.subject).length === 0),
+  claim('nothing-queued', (scene) => messagesHeldFor(scene, scene.titleNode).length === 0),
   claim('queue-arrives', (scene, { waiting: count }) => {
-    const held = messagesHeldFor(scene, scene.subject);
+    const held = messagesHeldFor(scene, scene.titleNode);
     return (
       held.length === count &&
       scene.after.exchanges.every((one) => !one.held || !held.some(({ id }) => id === one.id))

@@ -85,7 +85,7 @@ const isGone = (was: Log, is: Log, first: number, last: number) => {
 /** §5.3: the first index at which the follower's entry differs from the leader's. */
 const conflictIn = (scene: Scene): number | null => {
   const { prevLogIndex, entries } = requestOf(scene);
-  const { log } = scene.was(scene.subject);
+  const { log } = scene.was(scene.titleNode);
   const at = entries.findIndex(({ term }, i) => {
     const own = termIn(log, prevLogIndex + 1 + i);
     return own !== null && own !== term;
@@ -96,7 +96,7 @@ const conflictIn = (scene: Scene): number | null => {
 /** True if correct Raft must reject this request, because the previous entry is missing. */
 const hasToBeginEarlier = (scene: Scene, leader: string) => {
   const { leaderId, prevLogIndex, prevLogTerm } = requestOf(scene);
-  return leaderId === leader && termIn(scene.is(scene.subject).log, prevLogIndex) !== prevLogTerm;
+  return leaderId === leader && termIn(scene.is(scene.titleNode).log, prevLogIndex) !== prevLogTerm;
 };
 
 /** The followers that just got the leader's last entry. */
@@ -107,12 +107,12 @@ const sentNewest = (scene: Scene, leader: string) =>
 
 /** The followers that have not been sent the leader's newest entry, if all of them must first confirm earlier ones. */
 const deferredFollowers = (scene: Scene): readonly string[] | null => {
-  const { subject, was } = scene;
-  const { sent = {}, nextIndex = {} } = was(subject).leadership ?? {};
-  const receivers = sentNewest(scene, subject).map(({ to }) => to);
-  const others = scene.others(subject).filter((id) => !receivers.includes(id));
+  const { titleNode, was } = scene;
+  const { sent = {}, nextIndex = {} } = was(titleNode).leadership ?? {};
+  const receivers = sentNewest(scene, titleNode).map(({ to }) => to);
+  const others = scene.others(titleNode).filter((id) => !receivers.includes(id));
   const hasUnconfirmedEntries = (id: string) =>
-    Math.max(sent[id]?.upTo ?? 0, was(subject).log.start) >= (nextIndex[id] ?? Infinity);
+    Math.max(sent[id]?.upTo ?? 0, was(titleNode).log.start) >= (nextIndex[id] ?? Infinity);
   return others.every(hasUnconfirmedEntries) ? others : null;
 };
 
@@ -133,8 +133,8 @@ export const countKnownCopies = ({ is, holders }: Scene, leader: string, index: 
   countPerVoterSet(configurationIn(is(leader)), holders(leader, index)).at(-1)?.[0] ?? 0;
 
 /** Whether a leader knows of a majority for an entry, for each configuration that it had during the event. */
-const hasQuorumPerConfiguration = ({ subject, configurations, holders }: Scene, index: number) =>
-  configurations(subject).map((one) => isQuorum(one, holders(subject, index)));
+const hasQuorumPerConfiguration = ({ titleNode, configurations, holders }: Scene, index: number) =>
+  configurations(titleNode).map((one) => isQuorum(one, holders(titleNode, index)));
 
 /** Claims about AppendEntries, logs and commitment (§5.3, §5.4.2). */
 export const replicationClaims: readonly Claim[] = [
@@ -165,16 +165,16 @@ export const replicationClaims: readonly Claim[] = [
   claim(
     'last-index-so-earlier',
     (scene, { lastLogIndex: last, leader }) =>
-      scene.is(scene.subject).log.length === last && last > 0 && hasToBeginEarlier(scene, leader),
+      scene.is(scene.titleNode).log.length === last && last > 0 && hasToBeginEarlier(scene, leader),
   ),
   claim(
     'log-empty-so-earlier',
     (scene, { leader }) =>
-      scene.is(scene.subject).log.length === 0 && hasToBeginEarlier(scene, leader),
+      scene.is(scene.titleNode).log.length === 0 && hasToBeginEarlier(scene, leader),
   ),
   claim('so-earlier', (scene, { leader }) => hasToBeginEarlier(scene, leader)),
   claim('tells-conflict', (scene, { leader, ownTerm, conflictIndex: first }) => {
-    const { log } = scene.is(scene.subject);
+    const { log } = scene.is(scene.titleNode);
     const { prevLogIndex: last } = requestOf(scene);
     const terms = Array.from({ length: last - first + 1 }, (_, i) => termIn(log, first + i));
     return (
@@ -203,19 +203,19 @@ export const replicationClaims: readonly Claim[] = [
   claim(
     'conflict',
     (scene, { from: index, ownTerm: own, leaderTerm: its }) =>
-      termIn(scene.was(scene.subject).log, index) === own &&
+      termIn(scene.was(scene.titleNode).log, index) === own &&
       leadersTerm(scene, index) === its &&
       own !== its,
   ),
   claim('leader-log-wins', (scene, { from }) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    const { log } = scene.is(scene.subject);
+    const { log } = scene.is(scene.titleNode);
     return logsAgree(log, leadersLog(scene), from, prevLogIndex + entries.length);
   }),
   claim('no-conflict-wrong', (scene) => conflictIn(scene) === null),
   claim('tail-kept-wrong', (scene, { from: first, to: last }) => {
     const conflict = conflictIn(scene);
-    return conflict !== null && conflict <= first && last < scene.was(scene.subject).log.length;
+    return conflict !== null && conflict <= first && last < scene.was(scene.titleNode).log.length;
   }),
   claim(
     'accepts-heartbeat',
@@ -228,13 +228,13 @@ export const replicationClaims: readonly Claim[] = [
     (scene, { prevLogIndex: index }) =>
       requestOf(scene).prevLogIndex === index &&
       index > 0 &&
-      termIn(scene.was(scene.subject).log, index) === leadersTerm(scene, index),
+      termIn(scene.was(scene.titleNode).log, index) === leadersTerm(scene, index),
   ),
   claim(
     'no-match-wrong',
     (scene, { prevLogIndex: index }) =>
       requestOf(scene).prevLogIndex === index &&
-      termIn(scene.was(scene.subject).log, index) !== requestOf(scene).prevLogTerm,
+      termIn(scene.was(scene.titleNode).log, index) !== requestOf(scene).prevLogTerm,
   ),
   claim('has-already', (scene, { node, range, entries: count }) => {
     const { first, last } = range.values;
@@ -249,16 +249,21 @@ export const replicationClaims: readonly Claim[] = [
   }),
   claim('nothing-new', (scene) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    const { was, is, subject } = scene;
+    const { was, is, titleNode } = scene;
     return (
-      is(subject).log.length <= was(subject).log.length &&
-      logsAgree(was(subject).log, is(subject).log, prevLogIndex + 1, prevLogIndex + entries.length)
+      is(titleNode).log.length <= was(titleNode).log.length &&
+      logsAgree(
+        was(titleNode).log,
+        is(titleNode).log,
+        prevLogIndex + 1,
+        prevLogIndex + entries.length,
+      )
     );
   }),
   claim('stores', (scene, { node, range }) => hasStored(scene, node, range)),
   claim('stored-already-wrong', (scene) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    return scene.is(scene.subject).log.length > prevLogIndex + entries.length;
+    return scene.is(scene.titleNode).log.length > prevLogIndex + entries.length;
   }),
 
   // The leader
@@ -295,23 +300,23 @@ export const replicationClaims: readonly Claim[] = [
   claim(
     'appends-alone',
     (scene) =>
-      scene.is(scene.subject).leadership !== null && scene.others(scene.subject).length === 0,
+      scene.is(scene.titleNode).leadership !== null && scene.others(scene.titleNode).length === 0,
   ),
   claim(
     'appends-and-sends',
     (scene) =>
-      scene.others(scene.subject).length > 0 &&
-      sentNewest(scene, scene.subject).length === scene.others(scene.subject).length,
+      scene.others(scene.titleNode).length > 0 &&
+      sentNewest(scene, scene.titleNode).length === scene.others(scene.titleNode).length,
   ),
-  claim('appends', (scene) => scene.is(scene.subject).leadership !== null),
+  claim('appends', (scene) => scene.is(scene.titleNode).leadership !== null),
   claim(
     'waits-for-all',
-    (scene) => deferredFollowers(scene)?.length === scene.others(scene.subject).length,
+    (scene) => deferredFollowers(scene)?.length === scene.others(scene.titleNode).length,
   ),
   claim(
     'waits-for-some',
     (scene, { left }) =>
-      deferredFollowers(scene)?.length === left && left < scene.others(scene.subject).length,
+      deferredFollowers(scene)?.length === left && left < scene.others(scene.titleNode).length,
   ),
   claim(
     'hears-from',
@@ -343,7 +348,7 @@ export const replicationClaims: readonly Claim[] = [
   }),
   claim('older-reply-wrong', (scene) => {
     const response = scene.received('/append_entries', 'reply');
-    return response !== null && response.request.term < scene.was(scene.subject).currentTerm;
+    return response !== null && response.request.term < scene.was(scene.titleNode).currentTerm;
   }),
   claim('vouches-for-less-wrong', (scene, { vouched: index }) => {
     const response = scene.received('/append_entries', 'reply');
@@ -408,7 +413,7 @@ export const replicationClaims: readonly Claim[] = [
       termIn(scene.is(node).log, to) === scene.is(node).currentTerm &&
       hasQuorumPerConfiguration(scene, to).includes(true),
   ),
-  claim('applied', ({ subject, is }) => is(subject).lastApplied === is(subject).commitIndex),
+  claim('applied', ({ titleNode, is }) => is(titleNode).lastApplied === is(titleNode).commitIndex),
   claim(
     'commits-earlier',
     ({ hasCommitted }, { node, to, count, range: { values } }) =>
@@ -416,9 +421,9 @@ export const replicationClaims: readonly Claim[] = [
       values.last === to - 1 &&
       count === to - values.first,
   ),
-  claim('earlier-term-wrong', ({ subject, is }) => {
-    const term = termIn(is(subject).log, is(subject).commitIndex);
-    return term !== null && term < is(subject).currentTerm;
+  claim('earlier-term-wrong', ({ titleNode, is }) => {
+    const term = termIn(is(titleNode).log, is(titleNode).commitIndex);
+    return term !== null && term < is(titleNode).currentTerm;
   }),
   claim('too-few-copies-wrong', (scene, { to }) =>
     hasQuorumPerConfiguration(scene, to).includes(false),
@@ -437,14 +442,15 @@ export const replicationClaims: readonly Claim[] = [
   claim(
     'applies-up-to',
     (scene, { to: index }) =>
-      scene.was(scene.subject).lastApplied < index && scene.is(scene.subject).lastApplied === index,
+      scene.was(scene.titleNode).lastApplied < index &&
+      scene.is(scene.titleNode).lastApplied === index,
   ),
   claim('commits-beyond-wrong', (scene, { leaderCommit: commitIndex, vouched }) => {
     const { leaderCommit, prevLogIndex, entries } = requestOf(scene);
     return (
       leaderCommit === commitIndex &&
       prevLogIndex + entries.length === vouched &&
-      scene.is(scene.subject).commitIndex > vouched
+      scene.is(scene.titleNode).commitIndex > vouched
     );
   }),
   claim('applies', (scene, { node, range }) =>

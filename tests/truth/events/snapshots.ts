@@ -21,7 +21,7 @@ export const hadLastIncludedEntry = (scene: Scene) =>
   termIn(scene.was(scene.actor).log, snapshotRequest(scene)?.lastIncludedIndex ?? NaN) ===
   snapshotRequest(scene)?.lastIncludedTerm;
 
-const entryCount = ({ is, subject }: Scene) => [...is(subject).log].length;
+const entryCount = ({ is, titleNode }: Scene) => [...is(titleNode).log].length;
 
 const isNumbered = (
   { is }: Scene,

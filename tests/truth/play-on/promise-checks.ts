@@ -16,7 +16,7 @@ type Check = (sentence: Sentence) => boolean | null;
 type EntryCheck = (sentence: Sentence, entry: IndexedEntry) => boolean | null;
 
 /** The server that a sentence names, or else the newest leader. */
-function subjectOf({ values, world }: Sentence): RaftNode {
+function conclusionOf({ values, world }: Sentence): RaftNode {
   const id = values['leader'] ?? values['node'];
   if (id !== undefined) return nodeIn(world, id);
   const leaders = world.servers.map(({ node }) => node).filter((node) => node.leadership !== null);
@@ -103,7 +103,7 @@ function loyalTo({ world }: Sentence, leader: RaftNode): readonly NodeId[] {
 
 /** Returns the leader after its next write; null if it does not stay in office for that. */
 function afterNextWrite(sentence: Sentence): RaftNode | null {
-  const leader = subjectOf(sentence);
+  const leader = conclusionOf(sentence);
   const group = loyalTo(sentence, leader);
   if (!isQuorum(configurationIn(leader), group)) return null;
   const later = nodeIn(write(carryOn(sentence.world, leader.id, group), leader.id), leader.id);
@@ -122,7 +122,7 @@ const keepsCommitted: Check = (sentence) => {
 
 /** Without an entry from the leader's term, any number of copies leaves the entry unmarked. */
 const staysUnmarked = ofEntry((sentence, { index }) => {
-  const leader = subjectOf(sentence);
+  const leader = conclusionOf(sentence);
   if (leader.log.last()?.term === leader.currentTerm) return null;
   const group = loyalTo(sentence, leader);
   return group.length === 0
@@ -147,7 +147,7 @@ function takesExactly(
 }
 
 const needsCopies = ofEntry((sentence, { index }) => {
-  const leader = subjectOf(sentence);
+  const leader = conclusionOf(sentence);
   const counted = idsIn(sentence.world).filter(
     (id) => (leader.leadership?.matchIndex[id] ?? 0) >= index,
   );
@@ -193,7 +193,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'writes-committed': isCommitted,
   'has-committed': isCommitted,
   'no-op-committed': withIntactDisks((sentence) => {
-    const { currentTerm } = subjectOf(sentence);
+    const { currentTerm } = conclusionOf(sentence);
     const entry = sentence.entries.find(
       ({ term, command }) => term === currentTerm && command === '',
     );
@@ -212,7 +212,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
     const entry = sentence.entries.findLast(
       ({ configuration, ...rest }) =>
         configuration !== undefined &&
-        has(sentence, subjectOf(sentence), rest) &&
+        has(sentence, conclusionOf(sentence), rest) &&
         String(configuration.voters.flat().toSorted()) ===
           String(sentence.values['voters']?.match(/S\d/g)?.toSorted()),
     );

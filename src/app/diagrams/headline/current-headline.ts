@@ -7,7 +7,7 @@
  * 4. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
-import { isNamedSubject } from '../../../teaching/marks/mark-types.js';
+import { isNamedTarget } from '../../../teaching/marks/mark-types.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
@@ -70,7 +70,7 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
  */
 export function headlineEventOf({ moment, beat }: AppState): World | null {
   if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
-  if (beat === null || isNamedSubject(beat.latest.fact)) return null;
+  if (beat === null || isNamedTarget(beat.latest.fact)) return null;
   // After a seek, the highlight holds a replayed copy of the playhead's world, so compare event numbers.
   return beat.latest.after.events === moment.world.events ? moment.world : beat.latest.after;
 }

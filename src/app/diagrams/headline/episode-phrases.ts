@@ -5,7 +5,7 @@ import { findClientDisagreement } from '../../../teaching/episodes/client-disagr
 import { findSettingsCause } from '../../../teaching/episodes/election-cause.js';
 import {
   findLatestDisagreement,
-  subjectOf,
+  conclusionOf,
   type ClosedEpisode,
   type Episode,
   type EpisodeReport,
@@ -128,13 +128,13 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   if (factTrait(action.fact, 'episode') === null)
     return episode.phase !== 'open' || episode.opening.kind !== 'election';
   if (episode.phase === 'open') return false;
-  const subject = subjectOf(episode);
-  if (subject.kind === 'still-leads') return subject.caughtUp.length > 0;
-  if (subject.kind === 'lost-election' && action.fact.kind === 'timed-out-by-hand')
-    return subject.reason !== 'no-majority';
+  const conclusion = conclusionOf(episode);
+  if (conclusion.kind === 'still-leads') return conclusion.caughtUp.length > 0;
+  if (conclusion.kind === 'lost-election' && action.fact.kind === 'timed-out-by-hand')
+    return conclusion.reason !== 'no-majority';
   // A failed election is never the result of a client's request.
   if (action.request !== null) return false;
-  const isFailedElection = subject.kind === 'split' || subject.kind === 'lost-election';
+  const isFailedElection = conclusion.kind === 'split' || conclusion.kind === 'lost-election';
   return isFailedElection && action.since.some(({ fact }) => isRefusedVote(fact));
 }
 

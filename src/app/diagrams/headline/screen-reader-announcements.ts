@@ -142,7 +142,7 @@ export function describeViewAndModeChanges(
     depth < depthBefore &&
       isAnnounced(before) &&
       aloud.state(pageModeLabel(before, words) ?? '', false),
-    depth === 0 && depthBefore > 0 && before.subject !== null && aloud.freePlay,
+    depth === 0 && depthBefore > 0 && before.runDescription !== null && aloud.freePlay,
   ].filter((sentence) => typeof sentence === 'string');
 }
 
@@ -152,7 +152,7 @@ export function describeViewAndModeChanges(
  */
 function isAnnounced(state: AppState): boolean {
   const mode = currentPageMode(state);
-  return mode !== 'sheet' && mode !== 'subject' && mode !== 'detour';
+  return mode !== 'sheet' && mode !== 'content' && mode !== 'detour';
 }
 
 const hasHighlight = ({ selection, causalChain }: AppState) =>

@@ -1,7 +1,7 @@
 import { loadedWords } from '../../../i18n/languages.js';
 import { announcementWords } from '../../../i18n/catalogs/screen-reader-announcements.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { detourStartOf, isOnDetour } from '../../store/modes/detour.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
@@ -29,7 +29,7 @@ export function startScreenReaderNarration(
   const words = () => ({ ...loadedWords(store.getState().preferences.language), aloud: hints() });
 
   /** Names a scenario or lesson that was just opened. */
-  async function announceSubject({ name, title, lesson }: RunSubject): Promise<void> {
+  async function announceRunDescription({ name, title, lesson }: RunDescription): Promise<void> {
     const { language } = store.getState().preferences;
     if (name === null) announcer.announceNow(localizeText(title ?? '', language));
     else {
@@ -40,10 +40,11 @@ export function startScreenReaderNarration(
   }
 
   store.subscribe((now, before) => {
-    const hasNewSubject =
-      now.subject?.name !== before.subject?.name || now.subject?.title !== before.subject?.title;
-    if (now.subject !== null && hasNewSubject && now.moment !== before.moment)
-      void announceSubject(now.subject);
+    const hasNewDescription =
+      now.runDescription?.name !== before.runDescription?.name ||
+      now.runDescription?.title !== before.runDescription?.title;
+    if (now.runDescription !== null && hasNewDescription && now.moment !== before.moment)
+      void announceRunDescription(now.runDescription);
     for (const sentence of describeViewAndModeChanges(now, before, words()))
       announcer.announceNow(sentence);
     if (isOnDetour(before) && now.branch.id === detourStartOf(before)?.branch)

@@ -27,7 +27,10 @@ export function namedIndexValues(state: AppState): readonly VerdictText[] {
     .map((text = '') => localizeText(text, state.preferences.language))
     .join();
   const { world } = state.moment;
-  const marked = new Set([...beat.subjects, ...beat.latest.marks.map(({ node }) => node)]);
+  const marked = new Set([
+    ...beat.highlightedServers,
+    ...beat.latest.marks.map(({ node }) => node),
+  ]);
   return world.servers.flatMap(({ id, node }) => {
     const text = Object.entries(indexesOf(node, findLeader(world)?.node))
       .filter(([name, value]) => value !== undefined && headline.includes(name))

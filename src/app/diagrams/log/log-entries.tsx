@@ -44,8 +44,8 @@ export function LogEntries(props: Props) {
   const words = useCatalogWords(votesAndLogMarksWords);
   const em = useRootFontSizePx();
   const { id } = server;
-  const { moment, subject } = raftarium.store.getState();
-  const isLesson = subject?.lesson !== undefined;
+  const { moment, runDescription } = raftarium.store.getState();
+  const isLesson = runDescription?.lesson !== undefined;
   const appearanceOf =
     log === server.node.log ? entryAppearancesOf(server, moment, words, isLesson) : undefined;
 

@@ -22,7 +22,8 @@ export function ServerSpots({ beat, geometry: { spots, outerRadius, em } }: Prop
   const pointed = usePointedName();
   return spots
     .filter(
-      ({ id }) => beat?.subjects.includes(id) || (pointed?.kind === 'server' && pointed.id === id),
+      ({ id }) =>
+        beat?.highlightedServers.includes(id) || (pointed?.kind === 'server' && pointed.id === id),
     )
     .map(({ id, x, y }) => (
       <circle

@@ -135,7 +135,7 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
 function StartOverButton({ close }: Pick<Props, 'close'>) {
   const { startOver } = useFaultWords().more;
   const { raftarium } = useApp();
-  const isFreePlay = useAppState(({ subject }) => subject === null);
+  const isFreePlay = useAppState(({ runDescription }) => runDescription === null);
   function start(): void {
     close();
     raftarium.startOver();

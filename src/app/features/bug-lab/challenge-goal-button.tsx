@@ -12,9 +12,12 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): Markup {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const statuses = useExpectationStatuses(
-    useMemo(() => (subject ? expectationsFromMetadata(subject) : []), [subject]),
+    useMemo(
+      () => (runDescription ? expectationsFromMetadata(runDescription) : []),
+      [runDescription],
+    ),
   );
   if (statuses.some(({ is }) => is === 'missed')) return <>{children}</>;
   const isSolved = statuses.every(({ is }) => is === 'met');

@@ -6,9 +6,9 @@ import { useAppState } from '../../ui/app-context.js';
 export function usePrimaryViolation(
   violations: readonly SafetyViolation[],
 ): SafetyViolation | undefined {
-  const subject = useAppState((state) => state.subject);
-  if (subject === null || violations.length < 2) return violations[0];
-  const goal = expectationsFromMetadata(subject).findLast(
+  const runDescription = useAppState((state) => state.runDescription);
+  if (runDescription === null || violations.length < 2) return violations[0];
+  const goal = expectationsFromMetadata(runDescription).findLast(
     (one) => 'violation' in one && !('never' in one),
   );
   const goalProperty = goal !== undefined && 'violation' in goal ? goal.violation : null;

@@ -20,8 +20,9 @@ export function ViolationHeadline() {
   const moment = useAppState((state) => state.moment);
   const headline = useHeadlineContent();
   const isInChallenge = useAppState(
-    ({ subject }) =>
-      subject !== null && (isBuiltInChallenge(subject.name) || subject.challenge !== undefined),
+    ({ runDescription }) =>
+      runDescription !== null &&
+      (isBuiltInChallenge(runDescription.name) || runDescription.challenge !== undefined),
   );
   const { violations } = moment.safety;
   const [first] = violations;

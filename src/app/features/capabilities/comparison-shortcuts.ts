@@ -31,9 +31,9 @@ export function interceptComparisonKeys(
     else raftarium.setComparison(null);
   }
   function stepByStop(direction: 1 | -1): void {
-    const { subject, lecture } = raftarium.store.getState();
+    const { runDescription, lecture } = raftarium.store.getState();
     const returnsToScenario =
-      direction === -1 && isAtEdge(direction) && subject !== null && lecture === null;
+      direction === -1 && isAtEdge(direction) && runDescription !== null && lecture === null;
     if (returnsToScenario) raftarium.setComparison(null);
     else step(direction);
   }

@@ -51,7 +51,7 @@ export function clipFrames(
     speed,
     playing: true,
     tool: null,
-    subject: hasStops ? page.subject : null,
+    runDescription: hasStops ? page.runDescription : null,
     preferences: { ...page.preferences, language, skipQuiet },
   };
   if (!hasBeats(state) && !hasStops) {

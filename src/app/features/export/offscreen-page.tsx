@@ -147,8 +147,8 @@ function copyRun(
     { ...preferences, theme, language },
     pictureView === 'all',
   );
-  const { run, branch, playhead, subject } = raftarium.simulatedPosition();
-  if (liveSource === null) copy.openRun(run, branch, playhead, subject);
+  const { run, branch, playhead, runDescription } = raftarium.simulatedPosition();
+  if (liveSource === null) copy.openRun(run, branch, playhead, runDescription);
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);

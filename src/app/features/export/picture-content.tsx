@@ -25,7 +25,7 @@ export type PictureView = (typeof PICTURE_VIEWS)[number];
 
 /** The content of a picture, drawn by the page's own components. */
 export function PictureContent({
-  view: subject,
+  view: pictureView,
   note,
 }: {
   readonly view: PictureView;
@@ -36,7 +36,8 @@ export function PictureContent({
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   const pageShowsLogs = useAppState((state) => !partsHiddenByLesson(state).includes('log'));
   const isOnPage = (view: PictureView) => (view === 'log' ? pageShowsLogs : view === mainView);
-  const shows = (view: PictureView) => subject === view || (subject === 'all' && isOnPage(view));
+  const shows = (view: PictureView) =>
+    pictureView === view || (pictureView === 'all' && isOnPage(view));
   const servers = useAppState(({ moment }) => moment.world.servers.length);
   if (useAppState(({ sheet }) => sheet === 'logs'))
     return (
@@ -49,12 +50,12 @@ export function PictureContent({
   return (
     <div
       data-picture
-      className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}
+      className={`composition of-${pictureView} ${note === '' ? '' : 'noted'}`}
       data-unexplained={hiddenParts}
       style={{ '--nodes': servers }}
     >
       {note !== '' && <p className="note-on-picture">{note}</p>}
-      {subject === 'all' && (
+      {pictureView === 'all' && (
         <section className="headline-bar">
           <PictureHeadline />
           <FastForwardNote />

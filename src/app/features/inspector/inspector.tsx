@@ -45,7 +45,7 @@ function InspectorParts(): Markup {
   return (
     <>
       <div className="inspected">
-        <InspectedSubject step={step} />
+        <InspectedSelection step={step} />
       </div>
       <VariableTable before={step?.before ?? world} after={step?.after ?? world} />
     </>
@@ -67,7 +67,7 @@ function useInspectedStep(): InspectedStep | null {
   }, [after, branch, raftarium]);
 }
 
-function InspectedSubject({ step }: { readonly step: InspectedStep | null }): Markup {
+function InspectedSelection({ step }: { readonly step: InspectedStep | null }): Markup {
   const selection = useAppState((state) => state.selection);
   if (selection?.kind === 'node') return <NodeInspector id={selection.id} />;
   if (selection?.kind === 'message')

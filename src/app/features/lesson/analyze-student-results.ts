@@ -1,5 +1,5 @@
 import { group } from 'd3';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
@@ -15,10 +15,10 @@ import { lessonIdOf } from './progress-storage.js';
 /** The lesson or test of a result; undefined for challenges and for lessons made by users. */
 export function findLessonOfResult(
   { about, run }: LessonResult,
-  subjects: readonly RunSubject[],
-): RunSubject | undefined {
+  runDescriptions: readonly RunDescription[],
+): RunDescription | undefined {
   return run === null
-    ? subjects.find((one) => lessonIdOf(one) === stableLessonName(about))
+    ? runDescriptions.find((one) => lessonIdOf(one) === stableLessonName(about))
     : undefined;
 }
 
@@ -128,13 +128,13 @@ const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
   { about, firstAnswers, correctAnswers, version, answerTexts, wrote = [] }: LessonResult,
-  subject: RunSubject | undefined,
+  runDescription: RunDescription | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
 ): readonly DescribedAnswer[] {
   const questions: readonly QuestionTexts[] =
     EARLIER_QUESTIONS.get(lessonVersionKey(stableLessonName(about), version)) ??
-    (subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson));
+    (runDescription?.lesson === undefined ? [] : listLessonQuestions(runDescription.lesson));
   const choices = correctAnswers.flatMap((correct, id) => {
     const given = firstAnswers[id] ?? null;
     if (correct === null && given === null) return [];

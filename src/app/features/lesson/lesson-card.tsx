@@ -9,19 +9,23 @@ import './lesson.css';
 
 /** The current step of a lesson, in the Story panel. */
 export function LessonCard() {
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const current = useActiveStep();
   const localize = useLocalizer();
   useLessonFocus();
-  if (subject?.lesson === undefined) return null;
+  if (runDescription?.lesson === undefined) return null;
   return (
-    <section className="lesson-card stack" aria-label={localize(subject.title ?? '')} tabIndex={-1}>
+    <section
+      className="lesson-card stack"
+      aria-label={localize(runDescription.title ?? '')}
+      tabIndex={-1}
+    >
       {current === null ? (
-        <p>{localize(subject.watch ?? '')}</p>
+        <p>{localize(runDescription.watch ?? '')}</p>
       ) : current.phase === 'other-branch' ? (
         <DetourNote />
       ) : (
-        <LessonStepContent current={current} subject={subject} />
+        <LessonStepContent current={current} runDescription={runDescription} />
       )}
     </section>
   );

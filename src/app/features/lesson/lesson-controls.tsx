@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { Suspense, use } from 'react';
 import { isOnDetour } from '../../store/modes/detour.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
@@ -19,15 +19,19 @@ import { useLessonWords, useLocalizer } from './words.js';
 export function LessonControls() {
   const words = useLessonWords();
   const { raftarium } = useApp();
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const current = useActiveStep();
   const canExit = useAppState(isOnDetour);
   useLessonFocus();
-  if (subject === null || canExit) return null;
+  if (runDescription === null || canExit) return null;
   return (
     <div className="headline-actions lesson-controls">
       {current === null || current.phase === 'other-branch' ? (
-        <button type="button" className="primary" onClick={() => resumeLesson(raftarium, subject)}>
+        <button
+          type="button"
+          className="primary"
+          onClick={() => resumeLesson(raftarium, runDescription)}
+        >
           {words.resume}
         </button>
       ) : (
@@ -39,7 +43,7 @@ export function LessonControls() {
           >
             {(close) => <LessonStepTrack onOpen={close} />}
           </MenuButton>
-          <ForwardButton current={current} subject={subject} />
+          <ForwardButton current={current} runDescription={runDescription} />
         </>
       )}
     </div>
@@ -48,10 +52,10 @@ export function LessonControls() {
 
 function ForwardButton({
   current: { step, progress, lesson, phase },
-  subject,
+  runDescription,
 }: {
   readonly current: ActiveLessonStep;
-  readonly subject: RunSubject;
+  readonly runDescription: RunDescription;
 }) {
   const words = useLessonWords();
   const { raftarium } = useApp();
@@ -70,7 +74,7 @@ function ForwardButton({
   if (isComplete && progress.step === countLessonSteps(lesson) - 1)
     return (
       <Suspense>
-        <NextLessonButton subject={subject} />
+        <NextLessonButton runDescription={runDescription} />
       </Suspense>
     );
   return (
@@ -81,7 +85,9 @@ function ForwardButton({
       type="button"
       className={isComplete && step.bet !== true ? 'primary' : undefined}
       disabled={!isComplete}
-      onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, progress.step + 1))}
+      onClick={ignoreDoubleClick(() =>
+        openLessonStep(raftarium, runDescription, progress.step + 1),
+      )}
     >
       {words.next} <ArrowRight size="1em" aria-hidden="true" />
     </button>
@@ -92,13 +98,13 @@ function ForwardButton({
  * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
  * hidden in a custom lesson outside a lecture, so that students do not leave before they hand in their result.
  */
-function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
+function NextLessonButton({ runDescription }: { readonly runDescription: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
   const lecture = useAppState((state) => (state.presenting ? state.lecture : null));
   const course = use(loadCourseLessons());
-  const next = adjacentLesson(course, subject, 1);
-  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(subject));
+  const next = adjacentLesson(course, runDescription, 1);
+  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
   if (isCustomLesson && lecture === null) return null;
   function openNext(): void {
     if (lecture !== null) lecture.stepToItem(1);
@@ -106,7 +112,7 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
     else continueOrRestartLesson(raftarium, next);
   }
   const courseLabel = next === undefined ? words.toList : words.toNext;
-  const secondPart = lecture && unplannedSecondPart(course, subject, lecture.items);
+  const secondPart = lecture && unplannedSecondPart(course, runDescription, lecture.items);
   return (
     <>
       {secondPart && (

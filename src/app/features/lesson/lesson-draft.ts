@@ -4,7 +4,7 @@ import type { RunData } from '../../../core/history/run.js';
 import { parseRunFile } from '../../../formats/run-file.js';
 import {
   scenarioToJson,
-  type RunSubject,
+  type RunDescription,
   type ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { lessonToolOf } from '../../store/app-state.js';
@@ -17,7 +17,12 @@ import { openLessonStep } from './lesson-runner.js';
 /** The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. */
 export const LESSON_DRAFT: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
 
-export const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
+export const EMPTY_DESCRIPTION: RunDescription = {
+  name: null,
+  title: null,
+  watch: null,
+  expect: null,
+};
 
 const fileOf = (document: ScenarioDocument): string => JSON.stringify(scenarioToJson(document));
 
@@ -32,25 +37,27 @@ function stopTakingLesson({ store }: Raftarium): void {
 }
 
 /** Applies an edited description to the run, and saves both as the lesson draft. */
-export function saveEditedSubject(raftarium: Raftarium, subject: RunSubject): void {
-  if (subject.lesson === undefined) stopTakingLesson(raftarium);
-  raftarium.setSubject(subject);
-  const { lesson, title, watch, marks = {} } = subject;
+export function saveEditedDescription(raftarium: Raftarium, runDescription: RunDescription): void {
+  if (runDescription.lesson === undefined) stopTakingLesson(raftarium);
+  raftarium.setRunDescription(runDescription);
+  const { lesson, title, watch, marks = {} } = runDescription;
   const isEmpty = (lesson ?? title ?? watch) === null && Object.keys(marks).length === 0;
   raftarium.drafts.write(
     LESSON_DRAFT,
-    isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), subject }),
+    isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), runDescription }),
   );
 }
 
 /** Returns the saved lesson draft, unless the open run already has the same description. */
 export function findClosedLessonDraft({ drafts, store }: Raftarium): ScenarioDocument | undefined {
   const draft = parseFile(drafts.read(LESSON_DRAFT));
-  const { subject } = store.getState();
-  if (draft === undefined || subject === null) return draft;
+  const { runDescription } = store.getState();
+  if (draft === undefined || runDescription === null) return draft;
   // Serializing and parsing normalizes the order of the fields, so that the JSON can be compared.
-  const open = parseFile(fileOf({ ...draft, subject }));
-  return JSON.stringify(open?.subject) === JSON.stringify(draft.subject) ? undefined : draft;
+  const open = parseFile(fileOf({ ...draft, runDescription }));
+  return JSON.stringify(open?.runDescription) === JSON.stringify(draft.runDescription)
+    ? undefined
+    : draft;
 }
 
 /**
@@ -64,15 +71,15 @@ function commandsOf({ origin, branches }: RunData): string {
 /** Restores the draft's description to the open run, if the draft was made from this run. */
 export function reattachLessonDraft(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const isBlank = isFreePlay(state) || state.subject === EMPTY_DESCRIPTION;
+  const isBlank = isFreePlay(state) || state.runDescription === EMPTY_DESCRIPTION;
   const draft = findClosedLessonDraft(raftarium);
-  if (!isBlank || draft?.subject === undefined) return;
+  if (!isBlank || draft?.runDescription === undefined) return;
   const run = raftarium.run().toData();
   const hasPlayedAsFar = draft.run.branches.every(
     ({ events }, i) => events <= (run.branches[i]?.events ?? 0),
   );
   if (hasPlayedAsFar && commandsOf(run) === commandsOf(draft.run))
-    raftarium.setSubject(draft.subject);
+    raftarium.setRunDescription(draft.runDescription);
 }
 
 /** Opens the editor with the draft, in the draft's own run. */
@@ -88,16 +95,16 @@ export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
 /** Removes the draft, also from the open run. */
 export function discardLessonDraft(raftarium: Raftarium): void {
   if (findClosedLessonDraft(raftarium) === undefined)
-    saveEditedSubject(raftarium, EMPTY_DESCRIPTION);
+    saveEditedDescription(raftarium, EMPTY_DESCRIPTION);
   else raftarium.drafts.write(LESSON_DRAFT, undefined);
 }
 
 /** Shows the lesson as a learner sees it. Exit returns to the editor. */
-export function tryLesson(raftarium: Raftarium, subject: RunSubject): void {
+export function tryLesson(raftarium: Raftarium, runDescription: RunDescription): void {
   // Leave any lesson in progress first, or it would continue in the author's run.
   stopTakingLesson(raftarium);
   const covered = raftarium.runToCover();
-  openLessonStep(raftarium, subject, 0);
+  openLessonStep(raftarium, runDescription, 0);
   if (raftarium.run() !== covered.position.run)
     raftarium.showDemonstration(covered, { sheet: 'make' });
 }

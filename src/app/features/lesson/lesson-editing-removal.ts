@@ -1,6 +1,10 @@
 import { toUndoPoint, withNewAction } from '../../store/undo/undo-history.js';
 import type { Raftarium } from '../../store/store.js';
-import { findClosedLessonDraft, reattachLessonDraft, saveEditedSubject } from './lesson-draft.js';
+import {
+  findClosedLessonDraft,
+  reattachLessonDraft,
+  saveEditedDescription,
+} from './lesson-draft.js';
 import { isSameJson } from './lesson-editing-parts.js';
 import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
 import {
@@ -44,7 +48,7 @@ function reopenDraft(raftarium: Raftarium): boolean {
 /** Removes a step, and returns a function that puts it back. */
 function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => void) {
   const { getState } = raftarium.store;
-  const before = getState().subject!;
+  const before = getState().runDescription!;
   const steps = editorSteps(raftarium).map(withNamedCommand);
   const removed = steps.splice(index, 1)[0]!;
   const previous = steps[index - 1];
@@ -53,14 +57,14 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => 
   if (previous !== undefined && (previous.step.do === undefined || removed.step.do === undefined))
     steps[index - 1] = { ...previous, step: { ...previous.step, until: { at: removed.range.at } } };
   const refusal = saveSteps(raftarium, steps);
-  const after = getState().subject;
+  const after = getState().runDescription;
   function restore(): void {
     const current = editorSteps(raftarium).map(withNamedCommand);
     const isMerged =
-      getState().subject !== after &&
+      getState().runDescription !== after &&
       branchFitsSteps(raftarium.branch(), [removed]) &&
       saveSteps(raftarium, withStepInserted(current, removed)) === null;
-    if (!isMerged) saveEditedSubject(raftarium, before);
+    if (!isMerged) saveEditedDescription(raftarium, before);
   }
   return refusal ?? restore;
 }

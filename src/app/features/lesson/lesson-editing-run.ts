@@ -8,7 +8,7 @@ import { seekOnBranch } from './lesson-runner.js';
 
 /** Lists the steps that the editor shows. */
 export const editorSteps = ({ store }: Raftarium): readonly EditorStep[] =>
-  editedParts(store.getState().subject?.lesson).flatMap(placeSteps);
+  editedParts(store.getState().runDescription?.lesson).flatMap(placeSteps);
 
 /**
  * Returns whether `branch` has the same user actions as the run that the steps were written for. Actions after the last
@@ -28,15 +28,17 @@ export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): b
  * Seeks to the start of a step. If the open run no longer contains that moment, the lesson's own run is opened first.
  */
 export function showStepStart(raftarium: Raftarium, index: number): void {
-  const { subject, sheet, liveSource } = raftarium.store.getState();
+  const { runDescription, sheet, liveSource } = raftarium.store.getState();
   const steps = editorSteps(raftarium);
   const start = steps[index]?.start;
   const isSimulated = liveSource === null && !raftarium.run().isRecorded;
-  if (start === undefined || subject?.lesson === undefined || !isSimulated) return;
+  if (start === undefined || runDescription?.lesson === undefined || !isSimulated) return;
   const branches = [raftarium.branch(), ...raftarium.run().branches];
   const branch = branches.find((one) => branchFitsSteps(one, steps));
   if (branch === undefined) {
-    raftarium.showProblems(openRunDocument(raftarium, documentForLesson(subject, subject.lesson)));
+    raftarium.showProblems(
+      openRunDocument(raftarium, documentForLesson(runDescription, runDescription.lesson)),
+    );
     raftarium.store.setState({ sheet });
   }
   seekOnBranch(raftarium, (branch ?? raftarium.branch()).id, start.events);

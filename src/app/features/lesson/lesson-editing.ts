@@ -8,7 +8,7 @@ import {
   MAX_LATER_PARTS,
   type MarkTimes,
   type LessonPart,
-  type RunSubject,
+  type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
 import {
   LESSON_LIMITS,
@@ -17,7 +17,7 @@ import {
 } from '../../../teaching/scenarios/lesson-steps.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { EMPTY_DESCRIPTION, saveEditedSubject } from './lesson-draft.js';
+import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
 import {
   divideIntoParts,
   editedParts,
@@ -37,22 +37,22 @@ export type EditRefusal = 'other-branch' | 'no-start' | 'too-many-parts';
  * Returns an editable run description. A library scenario keeps only its lettered stops. The outline is dropped,
  * because an edit invalidates it.
  */
-export function editableRunDescription(subject: RunSubject | null): RunSubject {
-  if (subject?.name !== null)
-    return { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
-  const { outline: _, ...description } = subject;
+export function editableRunDescription(runDescription: RunDescription | null): RunDescription {
+  if (runDescription?.name !== null)
+    return { ...EMPTY_DESCRIPTION, ...(runDescription?.marks && { marks: runDescription.marks }) };
+  const { outline: _, ...description } = runDescription;
   return description;
 }
 
-const currentDescription = ({ store }: Raftarium): RunSubject =>
-  editableRunDescription(store.getState().subject);
+const currentDescription = ({ store }: Raftarium): RunDescription =>
+  editableRunDescription(store.getState().runDescription);
 
-export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunSubject>): void {
-  const subject = { ...currentDescription(raftarium), ...changes };
-  saveParts(raftarium, editedParts(subject.lesson), subject);
+export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunDescription>): void {
+  const runDescription = { ...currentDescription(raftarium), ...changes };
+  saveParts(raftarium, editedParts(runDescription.lesson), runDescription);
 }
 
-export const currentPartSteps = ({ lesson }: RunSubject): readonly LessonStep[] =>
+export const currentPartSteps = ({ lesson }: RunDescription): readonly LessonStep[] =>
   editedParts(lesson).flatMap(({ steps }) => steps);
 
 /** A lesson made from a run begins this long before the first action. */
@@ -73,7 +73,7 @@ function partOnOpenBranch(raftarium: Raftarium): LessonPart {
 function saveParts(
   raftarium: Raftarium,
   changed: readonly LessonPart[],
-  { lesson, ...subject }: RunSubject = currentDescription(raftarium),
+  { lesson, ...runDescription }: RunDescription = currentDescription(raftarium),
 ): EditRefusal | null {
   const { parts: before = [], test = false } = lesson ?? {};
   const replaced = editedParts(lesson);
@@ -82,17 +82,18 @@ function saveParts(
   // other runs.
   const kept = changed.length > 0 ? changed : [partOnOpenBranch(raftarium)];
   const marked = kept.map((one) =>
-    one.marks === subject.marks ? one : { ...one, marks: subject.marks },
+    one.marks === runDescription.marks ? one : { ...one, marks: runDescription.marks },
   );
   const parts = before.toSpliced(part, replaced.length, ...marked);
   if (parts.length > 1 + MAX_LATER_PARTS) return 'too-many-parts';
   // Drop the built-in name, because an edited lesson no longer belongs to the course. Progress and results are then
   // stored under the title. An untitled lesson gets a name from its checksum.
-  const name = subject.title === null ? `untitled-${resultChecksum(JSON.stringify(parts))}` : null;
+  const name =
+    runDescription.title === null ? `untitled-${resultChecksum(JSON.stringify(parts))}` : null;
   const hasSteps = parts.some(({ steps }) => steps.length > 0);
-  saveEditedSubject(
+  saveEditedDescription(
     raftarium,
-    hasSteps ? { ...subject, lesson: { name, parts, part, test } } : subject,
+    hasSteps ? { ...runDescription, lesson: { name, parts, part, test } } : runDescription,
   );
   return null;
 }

@@ -8,7 +8,7 @@ import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
 import {
   documentForLesson,
   MARK_LETTERS,
-  type RunSubject,
+  type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
 import {
   useApp,
@@ -65,8 +65,8 @@ export function LessonEditorSheet() {
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
   const [file, setFile] = useDraft(LESSON_DRAFT);
   // Render again when the run description changes, because it determines whether the draft is open.
-  useAppState(({ subject }) => subject);
-  const closed = findClosedLessonDraft(raftarium)?.subject;
+  useAppState(({ runDescription }) => runDescription);
+  const closed = findClosedLessonDraft(raftarium)?.runDescription;
   function changeDraft(restored: string | undefined): void {
     if (restored === undefined) return discardLessonDraft(raftarium);
     setFile(restored);
@@ -90,7 +90,7 @@ export function LessonEditorSheet() {
  * Offers to continue a draft that is not open. It is shown instead of the editor's fields, since typing into them would
  * overwrite the draft.
  */
-function ClosedDraft({ draft }: { readonly draft: RunSubject }): Markup {
+function ClosedDraft({ draft }: { readonly draft: RunDescription }): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const localize = useLocalizer();
@@ -123,9 +123,9 @@ function MomentPreview() {
 function LessonFields() {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const isRecorded = useIsRecorded();
-  const draft = editableRunDescription(subject);
+  const draft = editableRunDescription(runDescription);
   const steps = editedParts(draft.lesson).flatMap(placeSteps);
   const isReady = steps.length > 0 && !isRecorded && findCustomLessonProblems(draft).length === 0;
   const { commandLabels } = useWords();
@@ -134,7 +134,7 @@ function LessonFields() {
   useEffect(() => {
     // Focus the first question only in a new lesson. Focusing an existing step would move the playhead away from the
     // moment that the author has just picked.
-    if (raftarium.store.getState().subject?.lesson !== undefined) return;
+    if (raftarium.store.getState().runDescription?.lesson !== undefined) return;
     // Wait for a microtask, because the sheet focuses itself first.
     if (mayTakeFocus()) queueMicrotask(() => focusQuestion(list.current, 0));
   }, [raftarium]);
@@ -187,8 +187,8 @@ function LessonFields() {
         )}
       </p>
       <RefusalNote refusal={refusal} />
-      {isReady && subject !== null ? (
-        <LessonLink subject={subject} />
+      {isReady && runDescription !== null ? (
+        <LessonLink runDescription={runDescription} />
       ) : (
         <p className="note">{words.intro}</p>
       )}
@@ -213,23 +213,28 @@ function revealLink(link: HTMLElement | null): void {
     link.scrollIntoView({ block: 'nearest' });
 }
 
-const createLessonLink = async (subject: RunSubject): Promise<string | null> =>
-  subject.lesson === undefined ? null : createRunLink(documentForLesson(subject, subject.lesson));
+const createLessonLink = async (runDescription: RunDescription): Promise<string | null> =>
+  runDescription.lesson === undefined
+    ? null
+    : createRunLink(documentForLesson(runDescription, runDescription.lesson));
 
-function LessonLink({ subject }: { readonly subject: RunSubject }) {
+function LessonLink({ runDescription }: { readonly runDescription: RunDescription }) {
   const words = useCatalogWords(shareWords);
   const { make } = useLessonWords();
   const [link, setLink] = useState<string | null>('');
   const [copied, setCopied] = useState<string>();
   const [trackLatest] = useState(() => keepLatestResult<string | null>(setLink));
-  useEffect(() => void trackLatest(createLessonLink(subject)), [trackLatest, subject]);
+  useEffect(
+    () => void trackLatest(createLessonLink(runDescription)),
+    [trackLatest, runDescription],
+  );
   if (link === null) return <p className="note">{words.noLink}</p>;
   return (
     <div className="stack" ref={revealLink}>
       <CopyableTextField
         label={make.link}
         value={link}
-        getLatest={() => createLessonLink(subject)}
+        getLatest={() => createLessonLink(runDescription)}
         onCopied={setCopied}
       >
         {words.copy}
@@ -242,7 +247,7 @@ function LessonLink({ subject }: { readonly subject: RunSubject }) {
   );
 }
 
-function DescriptionFields({ draft }: { readonly draft: RunSubject }) {
+function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const marks = Object.entries(draft.marks ?? {});

@@ -11,7 +11,7 @@ import { useLessonWords, useLocalizer } from './words.js';
  */
 export function LessonHeadline() {
   const localize = useLocalizer();
-  const title = useAppState(({ subject }) => subject?.title ?? '');
+  const title = useAppState(({ runDescription }) => runDescription?.title ?? '');
   return <HeadlineText {...(useStepHeadline() ?? { title: localize(title) })} />;
 }
 

@@ -1,6 +1,6 @@
 import { ArrowRight, Check } from 'lucide-react';
 import { use, useId, useState } from 'react';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
@@ -31,8 +31,8 @@ export function LessonListSheet() {
   const lessons = use(loadCourseLessons());
   const tests = use(loadCourseTests());
   const next = firstUnfinishedLesson(lessons) ?? findDueTest(lessons, tests);
-  const subjectsByGroup: Readonly<Record<LessonGroup, readonly RunSubject[]>> = {
-    course: lessons.filter((subject) => !isOptionalLesson(subject)),
+  const lessonsByGroup: Readonly<Record<LessonGroup, readonly RunDescription[]>> = {
+    course: lessons.filter((runDescription) => !isOptionalLesson(runDescription)),
     optional: lessons.filter(isOptionalLesson),
     tests,
   };
@@ -53,7 +53,7 @@ export function LessonListSheet() {
             }}
           >
             {words.groups[group].title}{' '}
-            <small className="caption">{subjectsByGroup[group].length}</small>
+            <small className="caption">{lessonsByGroup[group].length}</small>
           </button>
         ))}
         <TeacherLinks />
@@ -66,12 +66,12 @@ export function LessonListSheet() {
               <p className="note">{words.groups[group].note}</p>
             </header>
             <ul className="cards">
-              {subjectsByGroup[group].map((subject) => (
-                <li key={lessonIdOf(subject)}>
+              {lessonsByGroup[group].map((runDescription) => (
+                <li key={lessonIdOf(runDescription)}>
                   <LessonButton
-                    subject={subject}
-                    number={group === 'tests' ? null : lessons.indexOf(subject) + 1}
-                    isNext={subject === next}
+                    runDescription={runDescription}
+                    number={group === 'tests' ? null : lessons.indexOf(runDescription) + 1}
+                    isNext={runDescription === next}
                   />
                 </li>
               ))}
@@ -104,11 +104,11 @@ function TeacherLinks() {
 }
 
 function LessonButton({
-  subject,
+  runDescription,
   number,
   isNext,
 }: {
-  readonly subject: RunSubject;
+  readonly runDescription: RunDescription;
   /** The lesson's number in the list, or null for a test. */
   readonly number: number | null;
   readonly isNext: boolean;
@@ -116,14 +116,14 @@ function LessonButton({
   const { raftarium } = useApp();
   const words = useLessonWords();
   const localize = useLocalizer();
-  const { step } = loadLessonProgress(subject);
-  const isFinished = isLessonFinished(subject);
+  const { step } = loadLessonProgress(runDescription);
+  const isFinished = isLessonFinished(runDescription);
   const isInProgress = step > 0 && !isFinished;
   return (
     <button
       type="button"
       className={isNext ? 'card next' : 'card'}
-      onClick={() => continueOrRestartLesson(raftarium, subject)}
+      onClick={() => continueOrRestartLesson(raftarium, runDescription)}
     >
       {isFinished ? (
         <i className="counter finished">
@@ -132,13 +132,13 @@ function LessonButton({
       ) : (
         number !== null && <i className="counter">{number}</i>
       )}{' '}
-      <b>{localize(subject.title ?? '')}</b>{' '}
+      <b>{localize(runDescription.title ?? '')}</b>{' '}
       {isNext && <em>{step > 0 ? words.goOn : words.start}</em>}{' '}
       <span>
-        {localize(subject.watch ?? '')}{' '}
+        {localize(runDescription.watch ?? '')}{' '}
         {isInProgress &&
-          subject.lesson &&
-          words.stoppedAt(step + 1, countLessonSteps(subject.lesson))}
+          runDescription.lesson &&
+          words.stoppedAt(step + 1, countLessonSteps(runDescription.lesson))}
       </span>
     </button>
   );

@@ -11,14 +11,14 @@ export function WarnIfLessonHasProblems({ children }: { readonly children: React
   const { raftarium } = useApp();
   const { make } = useLessonWords();
   const words = useCatalogWords(fileProblemWords);
-  const subject = useAppState((state) => state.subject);
-  const [accepted, setAccepted] = useState<typeof subject>(null);
+  const runDescription = useAppState((state) => state.runDescription);
+  const [accepted, setAccepted] = useState<typeof runDescription>(null);
   const problems = useMemo(() => {
     // If the learner has left the lesson, only the run is shared.
-    const { lesson } = (subject && toRunDocument(raftarium).subject) ?? {};
+    const { lesson } = (runDescription && toRunDocument(raftarium).runDescription) ?? {};
     return lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
-  }, [raftarium, subject]);
-  if (problems.length === 0 || accepted === subject) return <>{children}</>;
+  }, [raftarium, runDescription]);
+  if (problems.length === 0 || accepted === runDescription) return <>{children}</>;
   return (
     <section className="lesson-problems" role="status">
       <p>{make.faulty}</p>
@@ -27,7 +27,7 @@ export function WarnIfLessonHasProblems({ children }: { readonly children: React
           <li key={JSON.stringify(problem)}>{formatLessonProblem(problem, words)}</li>
         ))}
       </ul>
-      <button type="button" onClick={() => setAccepted(subject)}>
+      <button type="button" onClick={() => setAccepted(runDescription)}>
         {make.shareAnyway}
       </button>
     </section>

@@ -72,10 +72,10 @@ function AnswerButtons({
   const words = useLessonWords();
   const localize = useLocalizer();
   const { raftarium } = useApp();
-  const savedAnswer = useAppState(({ subject }) =>
-    subject === null || testStep === null
+  const savedAnswer = useAppState(({ runDescription }) =>
+    runDescription === null || testStep === null
       ? undefined
-      : questionsWithSavedAnswers(subject).find(({ step }) => step === testStep)?.answerId,
+      : questionsWithSavedAnswers(runDescription).find(({ step }) => step === testStep)?.answerId,
   );
   const idAt = (index: number | null) => (index === null ? null : (answers[index]?.id ?? index));
   const buttonProps = (index: number | null) => ({
@@ -182,10 +182,13 @@ function FreeTextAnswer({
   const words = useLessonWords();
   const localize = useLocalizer();
   const { raftarium } = useApp();
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
-  const attempt = subject && `${lessonIdOf(subject)}.${loadLessonProgress(subject).restarts ?? 0}`;
-  const savedText = (): string => (subject && loadLessonProgress(subject).wrote?.[step]) ?? '';
+  const attempt =
+    runDescription &&
+    `${lessonIdOf(runDescription)}.${loadLessonProgress(runDescription).restarts ?? 0}`;
+  const savedText = (): string =>
+    (runDescription && loadLessonProgress(runDescription).wrote?.[step]) ?? '';
   const field = useRef<HTMLTextAreaElement>(null);
   useOtherTabSave(() => {
     if (field.current !== null) field.current.value = savedText();
@@ -200,7 +203,7 @@ function FreeTextAnswer({
         ref={field}
         defaultValue={savedText()}
         onChange={({ target }) => {
-          if (subject !== null) saveFreeTextAnswer(subject, step, target.value);
+          if (runDescription !== null) saveFreeTextAnswer(runDescription, step, target.value);
         }}
       />
       {isUnanswered ? (

@@ -12,7 +12,7 @@ import type { World } from '../../../core/simulation/world.js';
 import {
   documentForLesson,
   type Lesson,
-  type RunSubject,
+  type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
 import { findMode } from '../../store/modes/mode-stack.js';
@@ -34,7 +34,7 @@ import {
   type LocatedLessonStep,
 } from './step-lookup.js';
 import { saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
-import { subjectOfStep } from './step-subject.js';
+import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
@@ -47,7 +47,7 @@ export interface ActiveLessonStep extends LocatedLessonStep {
 
 /** The current step, or null outside a lesson. */
 export function activeLessonStep(state: AppState): ActiveLessonStep | null {
-  const lesson = state.subject?.lesson;
+  const lesson = state.runDescription?.lesson;
   const progress = lessonProgressOf(state.tool);
   if (lesson === undefined || progress === undefined) return null;
   const located = locateLessonStep(lesson, progress.step);
@@ -65,18 +65,22 @@ export function activeStepAtPlayhead(
 }
 
 /** Opens a step, clears its answer, and lets the run continue until the step needs the learner. */
-export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: number): void {
-  const { lesson } = subject;
+export function openLessonStep(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  step: number,
+): void {
+  const { lesson } = runDescription;
   const located = lesson && locateLessonStep(lesson, step);
   if (lesson === undefined || located == null) return;
-  const { tool, modeStack, subject: previousSubject } = raftarium.store.getState();
+  const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
   const progress =
-    previousSubject?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
+    previousDescription?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
   let path = progress?.path;
-  if (path === undefined || previousSubject?.lesson?.part !== located.part) {
+  if (path === undefined || previousDescription?.lesson?.part !== located.part) {
     const problems = openRunDocument(
       raftarium,
-      documentForLesson(subject, { ...lesson, part: located.part }),
+      documentForLesson(runDescription, { ...lesson, part: located.part }),
     );
     raftarium.showProblems(problems);
     if (problems.length > 0) return;
@@ -88,7 +92,7 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
   seekOnBranch(raftarium, path, located.range.begins);
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said: otherAnswers });
-  saveCurrentStep(subject, step);
+  saveCurrentStep(runDescription, step);
   raftarium.selectTab('story');
   playIfStepNeedsIt(raftarium);
 }
@@ -99,15 +103,15 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
  */
 export function resumeLessonOnDetour(
   raftarium: Raftarium,
-  subject: RunSubject,
+  runDescription: RunDescription,
   progress: LessonProgress,
 ): void {
-  const { lesson } = subject;
+  const { lesson } = runDescription;
   const located = lesson && locateLessonStep(lesson, progress.step);
   if (lesson === undefined || located == null) return;
-  raftarium.setSubject({
-    ...subject,
-    ...documentForLesson(subject, { ...lesson, part: located.part }).subject,
+  raftarium.setRunDescription({
+    ...runDescription,
+    ...documentForLesson(runDescription, { ...lesson, part: located.part }).runDescription,
   });
   setLessonTool(raftarium, progress);
   raftarium.selectTab('story');
@@ -121,14 +125,15 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
   const current = activeStepAtPlayhead(raftarium);
   if (current?.phase !== 'awaiting-answer') return;
   const { progress, lesson } = current;
-  const { subject } = raftarium.store.getState();
-  if (subject !== null) saveLessonAnswer(subject, progress.step, answerIndex);
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription !== null) saveLessonAnswer(runDescription, progress.step, answerIndex);
   setLessonTool(raftarium, {
     ...progress,
     said: { ...progress.said, [progress.step]: answerIndex },
   });
   // A test continues with the next question.
-  if (lesson.test && subject !== null) openLessonStep(raftarium, subject, progress.step + 1);
+  if (lesson.test && runDescription !== null)
+    openLessonStep(raftarium, runDescription, progress.step + 1);
   else playIfStepNeedsIt(raftarium);
 }
 
@@ -177,11 +182,14 @@ export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
  */
 async function openStepOrAdjacentLesson(
   raftarium: Raftarium,
-  subject: RunSubject,
+  runDescription: RunDescription,
   step: number,
 ): Promise<void> {
-  if (subject.lesson !== undefined && locateLessonStep(subject.lesson, step) !== null) {
-    openLessonStep(raftarium, subject, step);
+  if (
+    runDescription.lesson !== undefined &&
+    locateLessonStep(runDescription.lesson, step) !== null
+  ) {
+    openLessonStep(raftarium, runDescription, step);
     return;
   }
   const direction = step < 0 ? -1 : 1;
@@ -190,7 +198,7 @@ async function openStepOrAdjacentLesson(
     lecture.stepToItem(direction);
     return;
   }
-  const lesson = adjacentLesson(await loadCourseLessons(), subject, direction);
+  const lesson = adjacentLesson(await loadCourseLessons(), runDescription, direction);
   if (lesson?.lesson !== undefined)
     openLessonStep(raftarium, lesson, direction === 1 ? 0 : countLessonSteps(lesson.lesson) - 1);
   else if (direction === 1) raftarium.toggleSheet('lessons');
@@ -215,7 +223,7 @@ function setLessonTool(raftarium: Raftarium, progress: LessonProgress): void {
 }
 
 function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool {
-  const { lesson } = raftarium.store.getState().subject ?? {};
+  const { lesson } = raftarium.store.getState().runDescription ?? {};
   const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
   const getCurrent = () => activeStepAtPlayhead(raftarium);
   return {
@@ -230,9 +238,11 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, digit - 1);
       };
     },
-    subjectAt(moment) {
+    highlightTargetAt(moment) {
       const current = activeStepAtPlayhead(raftarium, moment);
-      return current === null ? undefined : subjectOfStep(current, current.phase, moment.world);
+      return current === null
+        ? undefined
+        : highlightTargetOfStep(current, current.phase, moment.world);
     },
     stopAt(moment): QuestionPauseTiming {
       const current = activeStepAtPlayhead(raftarium, moment);
@@ -246,8 +256,9 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     onAdvance(how) {
       const current = getCurrent();
       const state = raftarium.store.getState();
-      const { subject, playing } = state;
-      if (current === null || subject === null || current.phase === 'other-branch') return false;
+      const { runDescription, playing } = state;
+      if (current === null || runDescription === null || current.phase === 'other-branch')
+        return false;
       const resumesRun = current.phase === 'running' && !playing;
       const skipsToAction = current.phase === 'awaiting-action' && playing;
       if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
@@ -255,7 +266,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       else if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, null);
       else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
       else if (current.phase === 'complete')
-        void openStepOrAdjacentLesson(raftarium, subject, progress.step + 1);
+        void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
       // Continuing early skips to the end of the step.
       else if (current.phase === 'running' && playing)
         seekOnBranch(raftarium, progress.path, current.range.ends);
@@ -264,15 +275,16 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     },
     onStepBack() {
       const current = getCurrent();
-      const { subject } = raftarium.store.getState();
-      if (current === null || subject === null || current.phase === 'other-branch') return false;
+      const { runDescription } = raftarium.store.getState();
+      if (current === null || runDescription === null || current.phase === 'other-branch')
+        return false;
       if (isLessonHidden(raftarium)) {
         revealLesson(raftarium);
         return true;
       }
       const targetStep = hasStepStarted(current) ? progress.step : progress.step - 1;
       if (canGoToPreviousStep(current))
-        void openStepOrAdjacentLesson(raftarium, subject, targetStep);
+        void openStepOrAdjacentLesson(raftarium, runDescription, targetStep);
       return true;
     },
     // Override clicks on servers, messages and links, so that they open no details that the lesson has not explained

@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useRef } from 'react';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords } from '../../ui/app-context.js';
@@ -19,10 +19,10 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 /** A step's text, question and outcome. */
 export function LessonStepContent({
   current,
-  subject,
+  runDescription,
 }: {
   readonly current: ActiveLessonStep;
-  readonly subject: RunSubject;
+  readonly runDescription: RunDescription;
 }) {
   const { step, range, progress, phase } = current;
   const words = useLessonWords();
@@ -65,10 +65,10 @@ export function LessonStepContent({
       {progress.step === 0 && <UnsavedProgressWarning />}
       {/* This scroll target precedes the summary, because scrolling to the summary would hide the feedback. */}
       <div className="step-end" ref={end} />
-      {isDone && <LessonSummary subject={subject} />}
-      {isDone && subject.lesson?.test === true && (
+      {isDone && <LessonSummary runDescription={runDescription} />}
+      {isDone && runDescription.lesson?.test === true && (
         <Suspense>
-          <WrongAnswersReview subject={subject} />
+          <WrongAnswersReview runDescription={runDescription} />
         </Suspense>
       )}
     </>
@@ -76,16 +76,17 @@ export function LessonStepContent({
 }
 
 /** The score, the form for submitting it, and a way to start over. */
-function LessonSummary({ subject }: { readonly subject: RunSubject }) {
+function LessonSummary({ runDescription }: { readonly runDescription: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
   const { gap } = useWords().facts.grammar;
-  const result = buildLessonResult(subject, useLocalizer());
+  const result = buildLessonResult(runDescription, useLocalizer());
   const { right, questions } = scoreLessonResult(result);
-  const isSingleQuestion = subject.lesson?.test === false && countLessonSteps(subject.lesson) === 1;
+  const isSingleQuestion =
+    runDescription.lesson?.test === false && countLessonSteps(runDescription.lesson) === 1;
   const hasAnswered = result.firstAnswers.some((answer) => answer !== null);
   const score = useAnnouncedRef<HTMLParagraphElement>();
-  useEffect(() => saveResultSeen(subject), [subject]);
+  useEffect(() => saveResultSeen(runDescription), [runDescription]);
   return (
     <div className="lesson-summary">
       {/* A lesson with a single question needs no score, because the feedback already gives the result. */}
@@ -95,7 +96,7 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
           {gap}
           {questions > 0 &&
             hasAnswered &&
-            words.score(right, questions, subject.lesson?.test === true)}
+            words.score(right, questions, runDescription.lesson?.test === true)}
         </p>
       )}
       <SubmitResultForm result={{ ...result, run: null }} isFolded={isSingleQuestion} />
@@ -105,8 +106,8 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
         <button
           type="button"
           onClick={() => {
-            resetLessonProgress(subject);
-            openLessonStep(raftarium, subject, 0);
+            resetLessonProgress(runDescription);
+            openLessonStep(raftarium, runDescription, 0);
           }}
         >
           {words.clear}

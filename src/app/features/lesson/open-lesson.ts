@@ -1,5 +1,5 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import {
   validateLesson,
   type LessonStepProblem,
@@ -21,21 +21,27 @@ import {
 } from './lesson-runner.js';
 
 /** Continues a lesson where the learner stopped. A finished one starts over. */
-export function continueOrRestartLesson(raftarium: Raftarium, subject: RunSubject): void {
-  const { step } = loadLessonProgress(subject);
-  const isFinished = subject.lesson !== undefined && step >= countLessonSteps(subject.lesson) - 1;
-  if (isFinished) openLessonStep(raftarium, subject, 0);
-  else resumeLesson(raftarium, subject);
+export function continueOrRestartLesson(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+): void {
+  const { step } = loadLessonProgress(runDescription);
+  const isFinished =
+    runDescription.lesson !== undefined && step >= countLessonSteps(runDescription.lesson) - 1;
+  if (isFinished) openLessonStep(raftarium, runDescription, 0);
+  else resumeLesson(raftarium, runDescription);
 }
 
 /** All problems with a lesson that was opened from a file. */
-export const findCustomLessonProblems = ({ lesson }: RunSubject): readonly LessonStepProblem[] =>
+export const findCustomLessonProblems = ({
+  lesson,
+}: RunDescription): readonly LessonStepProblem[] =>
   lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
 
 /** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
-export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
-  const { step, sawResult = false } = loadLessonProgress(subject);
-  openLessonStep(raftarium, subject, step);
+export function resumeLesson(raftarium: Raftarium, runDescription: RunDescription): void {
+  const { step, sawResult = false } = loadLessonProgress(runDescription);
+  openLessonStep(raftarium, runDescription, step);
   const current = activeStepAtPlayhead(raftarium);
   // Do not restore saved answers in presenter mode, because the class would see the answers from the lecturer's
   // rehearsal.
@@ -47,7 +53,7 @@ export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
   if (lesson.test && !isLastStep) return;
   const hasQuestion = phase === 'awaiting-answer';
   if (hasQuestion) {
-    const answer = savedAnswerIndex(subject, step);
+    const answer = savedAnswerIndex(runDescription, step);
     if (answer === undefined) return;
     answerLessonQuestion(raftarium, answer);
   }

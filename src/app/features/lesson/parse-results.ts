@@ -21,7 +21,7 @@ export interface ParsedResults {
  * compared with it.
  */
 async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
-  const { challenge, title, version } = raftarium.store.getState().subject ?? {};
+  const { challenge, title, version } = raftarium.store.getState().runDescription ?? {};
   if (challenge === undefined) return null;
   const about = textInFirstLanguage(title ?? '');
   const run = await encodeRunLink(toRunDocument(raftarium));

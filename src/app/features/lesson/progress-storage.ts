@@ -1,4 +1,4 @@
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import {
   listLessonQuestions,
@@ -69,24 +69,24 @@ function isValidProgress(value: unknown): value is StoredProgress | LegacyProgre
 }
 
 /** The stable name of a lesson or, if it has none, its title in its first language. */
-export function lessonIdOf({ title, lesson }: RunSubject): string {
+export function lessonIdOf({ title, lesson }: RunDescription): string {
   return lesson?.name ?? stableLessonName(textInFirstLanguage(title ?? ''));
 }
 
-const storageKeyOf = (subject: RunSubject) =>
-  lessonVersionKey(lessonIdOf(subject), subject.version);
+const storageKeyOf = (runDescription: RunDescription) =>
+  lessonVersionKey(lessonIdOf(runDescription), runDescription.version);
 
 /**
  * Loads the learner's progress in a lesson. A new version of the lesson starts at the first step. It still counts as
  * finished if the learner finished an earlier version.
  */
-export function loadLessonProgress(subject: RunSubject): StoredProgress {
-  const name = lessonIdOf(subject);
+export function loadLessonProgress(runDescription: RunDescription): StoredProgress {
+  const name = lessonIdOf(runDescription);
   const legacy = findLegacyLesson(name);
   const all = loadAllProgress();
   const inCurrentFormat = (stored: StoredProgress | LegacyProgress) =>
-    'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(subject));
-  const key = storageKeyOf(subject);
+    'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(runDescription));
+  const key = storageKeyOf(runDescription);
   // Progress under an old title belongs to the lesson's first version.
   const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
   const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
@@ -99,12 +99,12 @@ export function loadLessonProgress(subject: RunSubject): StoredProgress {
 }
 
 /** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
-export const questionsOf = ({ lesson }: RunSubject): readonly MultipleChoiceQuestion[] =>
+export const questionsOf = ({ lesson }: RunDescription): readonly MultipleChoiceQuestion[] =>
   lesson === undefined ? [] : listLessonQuestions(lesson);
 
-const currentLayout = (subject: RunSubject): LegacyLessonLayout => ({
-  steps: subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson),
-  asked: questionsOf(subject).map(({ step }) => step),
+const currentLayout = (runDescription: RunDescription): LegacyLessonLayout => ({
+  steps: runDescription.lesson === undefined ? 0 : countLessonSteps(runDescription.lesson),
+  asked: questionsOf(runDescription).map(({ step }) => step),
 });
 
 /** Converts progress from the old format. The old positions of questions and answers become their ids. */
@@ -117,24 +117,28 @@ function migrateProgress(
   return { step, began, done, answers: Object.fromEntries(answers) as Answers };
 }
 
-export function saveCurrentStep(subject: RunSubject, step: number): void {
-  const progress = loadLessonProgress(subject);
-  const { lesson } = subject;
+export function saveCurrentStep(runDescription: RunDescription, step: number): void {
+  const progress = loadLessonProgress(runDescription);
+  const { lesson } = runDescription;
   const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
-  const reached = Math.max(furthestStepReached(subject), step);
-  saveProgress(subject, { ...progress, step, done, reached });
+  const reached = Math.max(furthestStepReached(runDescription), step);
+  saveProgress(runDescription, { ...progress, step, done, reached });
 }
 
 /** Returns the highest step that the learner has reached, even if they have gone back since. */
-export function furthestStepReached(subject: RunSubject): number {
-  const { step, reached = 0 } = loadLessonProgress(subject);
+export function furthestStepReached(runDescription: RunDescription): number {
+  const { step, reached = 0 } = loadLessonProgress(runDescription);
   return Math.max(step, reached);
 }
 
 /** Saves a written answer. It is called as the learner types. */
-export function saveFreeTextAnswer(subject: RunSubject, step: number, text: string): void {
-  const progress = loadLessonProgress(subject);
-  saveProgress(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
+export function saveFreeTextAnswer(
+  runDescription: RunDescription,
+  step: number,
+  text: string,
+): void {
+  const progress = loadLessonProgress(runDescription);
+  saveProgress(runDescription, { ...progress, wrote: { ...progress.wrote, [step]: text } });
 }
 
 /**
@@ -142,22 +146,25 @@ export function saveFreeTextAnswer(subject: RunSubject, step: number, text: stri
  * test ends.
  */
 export function saveLessonAnswer(
-  subject: RunSubject,
+  runDescription: RunDescription,
   step: number,
   answerIndex: number | null,
 ): void {
-  const questions = questionsOf(subject);
+  const questions = questionsOf(runDescription);
   const question = questions.find((one) => one.step === step);
-  const progress = loadLessonProgress(subject);
+  const progress = loadLessonProgress(runDescription);
   if (question === undefined) {
-    saveProgress(subject, { ...progress, compared: { ...progress.compared, [step]: true } });
+    saveProgress(runDescription, { ...progress, compared: { ...progress.compared, [step]: true } });
     return;
   }
   const isLastAnswered = (questions.at(-1)?.id ?? -1) in progress.answers;
-  const canStillChange = subject.lesson?.test === true && !isLastAnswered;
+  const canStillChange = runDescription.lesson?.test === true && !isLastAnswered;
   if (question.id in progress.answers && !canStillChange) return;
   const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
-  saveProgress(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
+  saveProgress(runDescription, {
+    ...progress,
+    answers: { ...progress.answers, [question.id]: answer },
+  });
 }
 
 /**
@@ -168,40 +175,48 @@ export interface AnsweredQuestion extends MultipleChoiceQuestion {
   readonly answerId: number | null | undefined;
 }
 
-export function questionsWithSavedAnswers(subject: RunSubject): readonly AnsweredQuestion[] {
-  const { answers } = loadLessonProgress(subject);
-  return questionsOf(subject).map((question) => ({ ...question, answerId: answers[question.id] }));
+export function questionsWithSavedAnswers(
+  runDescription: RunDescription,
+): readonly AnsweredQuestion[] {
+  const { answers } = loadLessonProgress(runDescription);
+  return questionsOf(runDescription).map((question) => ({
+    ...question,
+    answerId: answers[question.id],
+  }));
 }
 
 /**
  * Returns the index of the learner's graded answer among a step's options. Returns null if the learner continued
  * without choosing, and undefined if the question is unanswered.
  */
-export function savedAnswerIndex(subject: RunSubject, step: number): number | null | undefined {
-  const question = questionsWithSavedAnswers(subject).find((one) => one.step === step);
+export function savedAnswerIndex(
+  runDescription: RunDescription,
+  step: number,
+): number | null | undefined {
+  const question = questionsWithSavedAnswers(runDescription).find((one) => one.step === step);
   if (question === undefined)
-    return loadLessonProgress(subject).compared?.[step] ? null : undefined;
+    return loadLessonProgress(runDescription).compared?.[step] ? null : undefined;
   if (question.answerId === null) return null;
   const index = question.answers.findIndex(({ id }) => id === question.answerId);
   return index === -1 ? undefined : index;
 }
 
-export function saveResultSeen(subject: RunSubject): void {
-  saveProgress(subject, { ...loadLessonProgress(subject), sawResult: true });
+export function saveResultSeen(runDescription: RunDescription): void {
+  saveProgress(runDescription, { ...loadLessonProgress(runDescription), sawResult: true });
 }
 
 /**
  * Clears the learner's progress. The restart is counted if there were any answers, because the learner now knows the
  * correct ones.
  */
-export function resetLessonProgress(subject: RunSubject): void {
-  const { answers, wrote = {}, restarts: before = 0 } = loadLessonProgress(subject);
+export function resetLessonProgress(runDescription: RunDescription): void {
+  const { answers, wrote = {}, restarts: before = 0 } = loadLessonProgress(runDescription);
   const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);
   const cleared = { step: 0, began: Date.now(), done: false, answers: {} };
-  saveProgress(subject, restarts > 0 ? { ...cleared, restarts } : cleared);
+  saveProgress(runDescription, restarts > 0 ? { ...cleared, restarts } : cleared);
 }
 
-function saveProgress(subject: RunSubject, progress: StoredProgress): void {
-  const changes = { ...unsaved, [storageKeyOf(subject)]: progress };
+function saveProgress(runDescription: RunDescription, progress: StoredProgress): void {
+  const changes = { ...unsaved, [storageKeyOf(runDescription)]: progress };
   unsaved = writeStored('local', STORAGE_KEY, { ...loadAllProgress(), ...changes }) ? {} : changes;
 }

@@ -10,11 +10,11 @@ import './step-track.css';
 export function LessonStepTrack({ onOpen }: { readonly onOpen?: () => void }) {
   const words = useLessonWords();
   const { raftarium } = useApp();
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const current = useActiveStep();
-  if (subject === null || current === null) return null;
+  if (runDescription === null || current === null) return null;
   const stepCount = countLessonSteps(current.lesson);
-  const reached = furthestStepReached(subject);
+  const reached = furthestStepReached(runDescription);
   return (
     <ol className="step-track line" aria-label={words.steps}>
       {Array.from({ length: stepCount }, (_, i) => (
@@ -26,7 +26,7 @@ export function LessonStepTrack({ onOpen }: { readonly onOpen?: () => void }) {
             disabled={i > reached || !canGoToPreviousStep(current)}
             onClick={() => {
               onOpen?.();
-              openLessonStep(raftarium, subject, i);
+              openLessonStep(raftarium, runDescription, i);
             }}
           >
             <span className="counter">{i + 1}</span>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
@@ -31,22 +31,22 @@ const MAX_FREE_TEXT_LENGTH = 500;
  * lesson.
  */
 export function buildLessonResult(
-  subject: RunSubject,
+  runDescription: RunDescription,
   localize: (wording: LocalizedText) => string,
 ): Omit<LessonResult, 'studentName' | 'word' | 'run' | 'at'> {
-  const { began, wrote = {}, restarts } = loadLessonProgress(subject);
+  const { began, wrote = {}, restarts } = loadLessonProgress(runDescription);
   const firstAnswers: (number | null)[] = [];
   const correctAnswers: (number | null)[] = [];
   const texts: (QuestionAndAnswer | null)[] = [];
   const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
-  for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(subject)) {
+  for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(runDescription)) {
     firstAnswers[id] = answerId;
     // If several answers are marked as correct, each of them counts.
     const correct = answers.filter((one) => one.right).map((one) => one.id);
     correctAnswers[id] = correct.find((one) => one === answerId) ?? correct[0] ?? null;
     texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
   }
-  const about = lessonIdOf(subject);
+  const about = lessonIdOf(runDescription);
   return {
     about,
     // The arrays are indexed by question id, so fill the holes left by deleted questions with null.
@@ -54,12 +54,12 @@ export function buildLessonResult(
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     minutes: Math.ceil((Date.now() - began) / 60_000),
     ...(restarts !== undefined && { restarts }),
-    ...(subject.version !== undefined && { version: subject.version }),
+    ...(runDescription.version !== undefined && { version: runDescription.version }),
     ...(!isBuiltInLesson(about) && {
-      version: versionOf(subject),
+      version: versionOf(runDescription),
       answerTexts: Array.from(texts, (one) => one ?? null),
-      title: truncated(subject.title ?? questionsOf(subject)[0]?.ask ?? about),
-      wrote: (subject.lesson?.parts ?? [])
+      title: truncated(runDescription.title ?? questionsOf(runDescription)[0]?.ask ?? about),
+      wrote: (runDescription.lesson?.parts ?? [])
         .flatMap(({ steps }) => steps)
         .flatMap(({ points, ask = '' }, step) =>
           points === undefined
@@ -71,8 +71,8 @@ export function buildLessonResult(
 }
 
 /** Returns the version name that the author gave the lesson. The default is a short checksum of the questions. */
-const versionOf = (subject: RunSubject): string =>
-  subject.version ?? resultChecksum(JSON.stringify(questionsOf(subject))).slice(0, 4);
+const versionOf = (runDescription: RunDescription): string =>
+  runDescription.version ?? resultChecksum(JSON.stringify(questionsOf(runDescription))).slice(0, 4);
 
 /** Scrolls the open form into view whenever its panel changes size, as it does when a phone's keyboard opens. */
 function keepInView(section: HTMLDetailsElement): () => void {
@@ -135,7 +135,7 @@ export function SubmitChallengeForm({
 }) {
   const { raftarium } = useApp();
   const { submit: words, tooEasy } = useLessonWords();
-  const version = useAppState(({ subject }) => subject?.version);
+  const version = useAppState(({ runDescription }) => runDescription?.version);
   const [run, setRun] = useState<string | null>();
   useEffect(() => {
     // Encode the run when the goal is reached, even if playback continues, and again whenever it pauses.

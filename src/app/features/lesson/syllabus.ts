@@ -1,4 +1,7 @@
-import { parseScenario, type RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import {
+  parseScenario,
+  type RunDescription,
+} from '../../../teaching/scenarios/scenario-document.js';
 import {
   CORE_LESSON_NAMES,
   LESSON_LOADERS,
@@ -9,42 +12,47 @@ import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(
   load: () => Promise<{ readonly default: unknown }>,
-): Promise<RunSubject> {
+): Promise<RunDescription> {
   const parsed = parseScenario((await load()).default);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  return parsed.value.subject as RunSubject;
+  return parsed.value.runDescription as RunDescription;
 }
 
-let coursePromise: Promise<readonly RunSubject[]> | null = null;
+let coursePromise: Promise<readonly RunDescription[]> | null = null;
 
 /** All lessons in order, fetched once, because suspended components need the same promise each time. */
-export function loadCourseLessons(): Promise<readonly RunSubject[]> {
+export function loadCourseLessons(): Promise<readonly RunDescription[]> {
   return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
 }
 
-let testsPromise: Promise<readonly RunSubject[]> | null = null;
+let testsPromise: Promise<readonly RunDescription[]> | null = null;
 
 /** Both tests, fetched once. */
-export function loadCourseTests(): Promise<readonly RunSubject[]> {
+export function loadCourseTests(): Promise<readonly RunDescription[]> {
   return (testsPromise ??= Promise.all(Object.values(COURSE_EXAM_LOADERS).map(loadLessonFile)));
 }
 
 /** True if the learner has finished a lesson, even if it was started over since. */
-export const isLessonFinished = (subject: RunSubject): boolean => loadLessonProgress(subject).done;
+export const isLessonFinished = (runDescription: RunDescription): boolean =>
+  loadLessonProgress(runDescription).done;
 
 /** True for a lesson outside the core course, which the tests do not ask about. */
-export const isOptionalLesson = (subject: RunSubject): boolean =>
-  !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(subject));
+export const isOptionalLesson = (runDescription: RunDescription): boolean =>
+  !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(runDescription));
 
 /** The first unfinished lesson of the course; undefined if all are finished. */
-export const firstUnfinishedLesson = (course: readonly RunSubject[]): RunSubject | undefined =>
-  course.find((subject) => !isOptionalLesson(subject) && !isLessonFinished(subject));
+export const firstUnfinishedLesson = (
+  course: readonly RunDescription[],
+): RunDescription | undefined =>
+  course.find(
+    (runDescription) => !isOptionalLesson(runDescription) && !isLessonFinished(runDescription),
+  );
 
 /** The test to take after all lessons are finished. */
 export function findDueTest(
-  course: readonly RunSubject[],
-  courseTests: readonly RunSubject[],
-): RunSubject | undefined {
+  course: readonly RunDescription[],
+  courseTests: readonly RunDescription[],
+): RunDescription | undefined {
   return firstUnfinishedLesson(course) === undefined
     ? courseTests.find((test) => !isLessonFinished(test))
     : undefined;
@@ -52,12 +60,14 @@ export function findDueTest(
 
 /** The next or previous lesson, in the course or among the optional ones; undefined if there is none. */
 export function adjacentLesson(
-  course: readonly RunSubject[],
-  subject: RunSubject,
+  course: readonly RunDescription[],
+  runDescription: RunDescription,
   direction: 1 | -1,
-): RunSubject | undefined {
-  const sameGroup = course.filter((one) => isOptionalLesson(one) === isOptionalLesson(subject));
-  const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(subject));
+): RunDescription | undefined {
+  const sameGroup = course.filter(
+    (one) => isOptionalLesson(one) === isOptionalLesson(runDescription),
+  );
+  const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(runDescription));
   return index < 0 ? undefined : sameGroup[index + direction];
 }
 
@@ -66,11 +76,11 @@ export function adjacentLesson(
  * second half, unless the lecture's `items` already include it.
  */
 export function unplannedSecondPart(
-  course: readonly RunSubject[],
-  subject: RunSubject,
+  course: readonly RunDescription[],
+  runDescription: RunDescription,
   items: readonly string[],
-): RunSubject | undefined {
-  const next = adjacentLesson(course, subject, 1);
+): RunDescription | undefined {
+  const next = adjacentLesson(course, runDescription, 1);
   if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
-  return coversLesson(lessonIdOf(subject), lessonIdOf(next)) ? next : undefined;
+  return coversLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
 }

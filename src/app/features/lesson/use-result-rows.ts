@@ -42,11 +42,11 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
   const scenarios = useCatalogWords(scenarioWords);
   const localize = useLocalizer();
   // Also look up texts in the custom lesson that is open, because results in the oldest format contain no texts.
-  const openSubject = useAppState(({ subject }) => subject);
-  const subjects = [
+  const openDescription = useAppState(({ runDescription }) => runDescription);
+  const runDescriptions = [
     ...use(loadCourseLessons()),
     ...use(loadCourseTests()),
-    ...(openSubject === null ? [] : [openSubject]),
+    ...(openDescription === null ? [] : [openDescription]),
   ];
   function headingOf({ about, exercise, run, version = '' }: LessonResult, title: string): string {
     if (exercise !== undefined) {
@@ -67,10 +67,10 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
   const rows = latestSubmissions(submissions).map((latest) => {
     const { result, solution, line, attempts, earliest, ownership = 'own' } = latest;
     const { about, run, version, restarts, exercise } = result;
-    const subject = findLessonOfResult(result, subjects);
+    const runDescription = findLessonOfResult(result, runDescriptions);
     const title =
       exercise === undefined
-        ? localize(subject?.title ?? result.title ?? about)
+        ? localize(runDescription?.title ?? result.title ?? about)
         : exerciseWords.title;
     const copiedFrom = findStudentWithSameRun(latest, submissions);
     const mismatch = mismatches.get(line);
@@ -89,7 +89,7 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
       title: version === undefined ? title : words.version(title, version),
       answers:
         exercise === undefined
-          ? describeAnswers(result, subject, localize, words)
+          ? describeAnswers(result, runDescription, localize, words)
           : describeExerciseAnswers(result, exerciseWords),
       note: notes.length === 0 ? null : notes.join(', '),
     };

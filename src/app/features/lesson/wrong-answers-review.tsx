@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import reasons from '../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../ui/app-context.js';
@@ -14,10 +14,14 @@ import { useLessonWords, useLocalizer } from './words.js';
  * Shown after a test: each question with a wrong answer, the correct answer and its reason, and the lesson that
  * explains it.
  */
-export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }) {
+export function WrongAnswersReview({
+  runDescription,
+}: {
+  readonly runDescription: RunDescription;
+}) {
   const words = useLessonWords();
   const localize = useLocalizer();
-  const wrong = questionsWithSavedAnswers(subject).filter(isAnsweredWrongly);
+  const wrong = questionsWithSavedAnswers(runDescription).filter(isAnsweredWrongly);
   return (
     <ol className="wrong-answers stack">
       {wrong.map(({ id, ask, figure, answerId, answers }) => {
@@ -39,7 +43,7 @@ export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }
                 </li>
               )}
             </ul>
-            {isBuiltInTest(subject) && <Reason question={id} />}
+            {isBuiltInTest(runDescription) && <Reason question={id} />}
           </li>
         );
       })}
@@ -60,7 +64,7 @@ function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
  * Returns whether this is one of the two built-in tests. They cover the same topics in the same order, so they share
  * their explanations. Custom tests have none.
  */
-const isBuiltInTest = ({ lesson }: RunSubject) => lesson?.name?.startsWith('test-') === true;
+const isBuiltInTest = ({ lesson }: RunDescription) => lesson?.name?.startsWith('test-') === true;
 
 function Reason({ question }: { readonly question: number }) {
   const { raftarium } = useApp();

@@ -26,7 +26,7 @@ export function simulateLiveFaultsInNewTab(
   const file = formatRunFile({
     run: new Run(origin).toData(),
     view: { branch: 0, events: 0, time: 0, speed: 1, selected: null },
-    subject: { name: null, title, watch, expect: null },
+    runDescription: { name: null, title, watch, expect: null },
   });
   const problems = findReopenProblems(file);
   if (problems.length > 0) raftarium.showProblems(problems);

@@ -29,21 +29,21 @@ async function openParsedRun(
   const problems = await openRunDocumentWithProgress(raftarium, result.value);
   raftarium.showProblems(problems ?? []);
   if (problems?.length !== 0) return false;
-  const { subject } = result.value;
+  const { runDescription } = result.value;
   const isLesson = await resumeIfLesson(raftarium);
   // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
-  if (!isLesson && subject !== undefined) raftarium.selectTab('story');
+  if (!isLesson && runDescription !== undefined) raftarium.selectTab('story');
   // If a run has edited rules but no description, open Break it to show the edits, because they are the point of the
   // run.
-  if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
+  if (runDescription === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
     raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
     raftarium.toggleSheet('break-it');
   }
   const { ignored = [] } = result;
   const garbled = text === null ? null : findUndecodableCharacter(text);
   const lessonProblems =
-    isLesson && text !== null && subject !== undefined
-      ? (await loadLesson()).findCustomLessonProblems(subject)
+    isLesson && text !== null && runDescription !== undefined
+      ? (await loadLesson()).findCustomLessonProblems(runDescription)
       : [];
   if (ignored.length > 0 || garbled !== null || lessonProblems.length > 0) {
     const { difference = null, disks = [] } = raftarium.store.getState().loadNotes ?? {};
@@ -134,7 +134,7 @@ export async function openFilesFromUrls(
 /** Opens the file after `?lesson=`. */
 export async function openRemoteLesson(raftarium: Raftarium, file: string): Promise<boolean> {
   const isOpen = await openFilesFromUrls(raftarium, [file]);
-  const lesson = raftarium.store.getState().subject?.lesson;
+  const lesson = raftarium.store.getState().runDescription?.lesson;
   if (isOpen && lesson !== undefined) rememberRemoteLessonUrl(lesson, file);
   return isOpen;
 }
@@ -159,11 +159,11 @@ async function fetchFile(url: string): Promise<InputFile | null> {
 
 /** Continues a lesson where the learner stopped. Returns whether there was one. */
 async function resumeIfLesson(raftarium: Raftarium): Promise<boolean> {
-  const { subject } = raftarium.store.getState();
-  if (subject?.lesson === undefined) return false;
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription?.lesson === undefined) return false;
   const run = raftarium.run();
   const { resumeLesson } = await loadLesson();
   // Resume only if the user has not opened another run while the lesson code was loading.
-  if (raftarium.run() === run) resumeLesson(raftarium, subject);
+  if (raftarium.run() === run) resumeLesson(raftarium, runDescription);
   return true;
 }

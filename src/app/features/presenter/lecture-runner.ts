@@ -78,7 +78,7 @@ function setLecturePosition(
     slideAt(state) {
       if (!state.presenting || state.playing || isOnDetour(state)) return null;
       if (isClosed(state)) return 'end';
-      if (state.subject?.name == null) return null;
+      if (state.runDescription?.name == null) return null;
       const stop = currentStop(state);
       if (stop !== null) return stop.place === 'start' ? 'title' : null;
       return state.moment.world.events === scenarioStartEvent(raftarium) ? 'title' : null;
@@ -109,7 +109,7 @@ function leaveComparison(
  * conclusion.
  */
 function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
-  const end = raftarium.store.getState().subject?.outline?.stops.at(-1);
+  const end = raftarium.store.getState().runDescription?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
   setLecturePosition(raftarium, items, at);
 }
@@ -125,9 +125,10 @@ async function openItem(
   if (item === undefined) return;
   raftarium.setComparison('comparison' in item ? item.comparison : null);
   if ('lesson' in item) {
-    const subject = await loadLessonFile(LESSON_LOADERS[item.lesson]);
-    const last = subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson) - 1;
-    openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
+    const runDescription = await loadLessonFile(LESSON_LOADERS[item.lesson]);
+    const last =
+      runDescription.lesson === undefined ? 0 : countLessonSteps(runDescription.lesson) - 1;
+    openLessonStep(raftarium, runDescription, direction === 1 ? 0 : last);
   } else if ('scenario' in item) {
     openScenario(raftarium, item.scenario);
     raftarium.selectTab('story');
@@ -146,8 +147,8 @@ async function openItem(
  * last significant event. It is always true for a lesson, because a lesson checks its own boundaries.
  */
 function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
-  const { subject } = raftarium.store.getState();
-  if (subject === null || subject.lesson !== undefined) return true;
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription === null || runDescription.lesson !== undefined) return true;
   const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEndTime(raftarium)];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
@@ -161,11 +162,11 @@ function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean 
 
 /** The time by which the current scenario has shown everything, in ms. */
 function scenarioEndTime({ store }: Raftarium): number {
-  return store.getState().subject?.outline?.stops.at(-1)?.at ?? 0;
+  return store.getState().runDescription?.outline?.stops.at(-1)?.at ?? 0;
 }
 
 /** The number of events after which the current scenario opens. */
 function scenarioStartEvent(raftarium: Raftarium): number {
-  const start = raftarium.store.getState().subject?.outline?.stops[0];
+  const start = raftarium.store.getState().runDescription?.outline?.stops[0];
   return start === undefined ? 0 : raftarium.run().atTime(0, start.at).world.events;
 }

@@ -11,8 +11,8 @@ import { lessonProgressOf } from '../../store/app-state.js';
 /** Notes on the current scenario or lesson step, and on what follows in the lecture. */
 export function PresenterNotes() {
   const { presenterWindow } = useCatalogWords(presenterWords);
-  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
-  const isUsersRun = useAppState((state) => state.subject === null);
+  const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
+  const isUsersRun = useAppState((state) => state.runDescription === null);
   const isDetour = useAppState(isOnDetour);
   return (
     <section className="notes" aria-label={presenterWindow.notes}>
@@ -29,7 +29,7 @@ export function PresenterNotes() {
 function StepNotes() {
   const { presenterWindow } = useCatalogWords(presenterWords);
   const localize = useLocalizer();
-  const lesson = useAppState((state) => state.subject?.lesson);
+  const lesson = useAppState((state) => state.runDescription?.lesson);
   const stepIndex = useAppState((state) => lessonProgressOf(state.tool)?.step ?? 0);
   const isInLecture = useAppState((state) => state.lecture !== null);
   if (lesson === undefined) return null;

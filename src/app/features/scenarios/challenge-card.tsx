@@ -2,7 +2,10 @@ import { Check } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type {
+  CustomChallenge,
+  RunDescription,
+} from '../../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
@@ -42,7 +45,7 @@ interface ChallengeDetails {
 export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName }) {
   const { raftarium } = useApp();
   const { challengeDescriptions } = useScenarioWords();
-  const goals = useMemo(() => loadScenario(name).subject?.expect ?? [], [name]);
+  const goals = useMemo(() => loadScenario(name).runDescription?.expect ?? [], [name]);
   const begin = () => openScenario(raftarium, name);
   const task = {
     ...challengeDescriptions[name],
@@ -67,10 +70,10 @@ function MembershipChallengeCard({ task }: { readonly task: ChallengeDetails }) 
 
 /** A challenge from a user's file or link. */
 export function CustomChallengeCard({
-  subject,
+  runDescription,
   challenge: { goal, hint, fewest, from },
 }: {
-  readonly subject: RunSubject;
+  readonly runDescription: RunDescription;
   readonly challenge: CustomChallenge;
 }) {
   const { raftarium } = useApp();
@@ -79,16 +82,16 @@ export function CustomChallengeCard({
     const { origin } = raftarium.run();
     const run = { origin, branches: [{ ...RUN_FILE_DEFAULTS.branch, actions: [] }] };
     raftarium.showProblems(
-      openRunDocument(raftarium, { run, view: RUN_FILE_DEFAULTS.view, from, subject }),
+      openRunDocument(raftarium, { run, view: RUN_FILE_DEFAULTS.view, from, runDescription }),
     );
     raftarium.selectTab('story');
   };
   const task = {
-    name: textInFirstLanguage(subject.title ?? ''),
+    name: textInFirstLanguage(runDescription.title ?? ''),
     goal: localizeText(goal, language),
     hint: hint && localizeText(hint, language),
     fewest,
-    goals: subject.expect ?? [],
+    goals: runDescription.expect ?? [],
     begin,
   };
   return (

@@ -72,7 +72,7 @@ function ScenarioCard({
 }) {
   const { raftarium } = useApp();
   const { title } = useScenarioWords().descriptions[name];
-  const isCurrent = useAppState(({ subject }) => subject?.name === name);
+  const isCurrent = useAppState(({ runDescription }) => runDescription?.name === name);
   return (
     <Card title={title} isCurrent={isCurrent} onClick={() => openScenario(raftarium, name)}>
       {children}

@@ -50,7 +50,8 @@ async function createGallerySearch(): Promise<GallerySearch> {
   );
   return (query) => {
     const matches = search(query).filter(
-      (match, _, all) => match === all.find(({ item }) => item.subject === match.item.subject),
+      (match, _, all) =>
+        match === all.find(({ item }) => item.runDescription === match.item.runDescription),
     );
     const isAnswered = matches.slice(0, FIRST_RESULTS).some(({ isGood }) => isGood);
     const shown = matches.slice(0, isAnswered ? MAX_RESULTS : FIRST_RESULTS);

@@ -46,7 +46,7 @@ export function showRecordingDescription(raftarium: Raftarium, name: BuiltInTrac
   const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);
   const { from, stops, end } = RECORDING_STOPS[name];
   const outline = { script: [], stops: numberStops(from, stops, end) };
-  raftarium.setSubject({ name: null, recording: name, title, watch, expect: null, outline });
+  raftarium.setRunDescription({ name: null, recording: name, title, watch, expect: null, outline });
   // Seek to the same time, so that the store finds the current stop in the new outline.
   raftarium.seekTime(raftarium.playhead().time);
   // Play in real time, because the recording's messages take 300 ms.

@@ -3,7 +3,7 @@ import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { QUESTION_NAMES } from '../../../teaching/scenarios/learner-questions.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
-import { subjectWithOutline } from '../../../teaching/story/scenario-outline.js';
+import { descriptionWithOutline } from '../../../teaching/story/scenario-outline.js';
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import { openRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
@@ -14,8 +14,10 @@ export const SEARCH_DRAFT = textDraftKey('scenarios.search');
 /** Opens a scenario from the library, paused. */
 export function openScenario(raftarium: Raftarium, name: ScenarioName): void {
   const scenario = loadScenario(name);
-  const subject = { name, title: null, watch: null, expect: null };
-  raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }, subjectWithOutline));
+  const runDescription = { name, title: null, watch: null, expect: null };
+  raftarium.showProblems(
+    openRunDocument(raftarium, { ...scenario, runDescription }, descriptionWithOutline),
+  );
   raftarium.showDescription();
   raftarium.selectTab('story');
 }

@@ -1,6 +1,6 @@
 import type { ScenarioDescription } from '../../../i18n/comparison-descriptions.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
@@ -13,18 +13,18 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 /** The description of the run: what to watch for, or the goal. */
 export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boolean }) {
   const words = useScenarioWords();
-  const subject = useAppState((state) => state.subject);
-  const title = useRunTitle(subject);
+  const runDescription = useAppState((state) => state.runDescription);
+  const title = useRunTitle(runDescription);
   const predicting = useActiveToolTab() === 'predict';
-  if (subject === null) return null;
-  const { name, challenge } = subject;
+  if (runDescription === null) return null;
+  const { name, challenge } = runDescription;
   const content = () => {
     if (isBuiltInChallenge(name)) return <BuiltInChallengeCard name={name} />;
     if (challenge !== undefined)
-      return <CustomChallengeCard subject={subject} challenge={challenge} />;
+      return <CustomChallengeCard runDescription={runDescription} challenge={challenge} />;
     // Hide the scenario's text while Predict is on, because the text would reveal the answers.
     if (predicting) return <p className="note">{words.card.notesHidden}</p>;
-    return <ScenarioCard subject={subject} isNotes={isNotes} />;
+    return <ScenarioCard runDescription={runDescription} isNotes={isNotes} />;
   };
   return (
     <section className="subject" aria-label={title}>
@@ -38,18 +38,18 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
  * notes.
  */
 function ScenarioCard({
-  subject,
+  runDescription,
   isNotes,
 }: {
-  readonly subject: RunSubject;
+  readonly runDescription: RunDescription;
   readonly isNotes: boolean;
 }) {
   const { descriptions } = useScenarioWords();
-  const { name, watch } = subject;
+  const { name, watch } = runDescription;
   const description: ScenarioDescription | null =
     name === null || isBuiltInChallenge(name) ? null : descriptions[name];
   const whatToWatch = useLocalizedText(watch) ?? description?.watch;
-  const isWritten = subject.outline?.stops.some(({ title }) => title !== undefined) === true;
+  const isWritten = runDescription.outline?.stops.some(({ title }) => title !== undefined) === true;
   return (
     <>
       {whatToWatch !== undefined && (isNotes || !isWritten) && (
@@ -63,7 +63,7 @@ function ScenarioCard({
 }
 
 /** A button that opens the comparison of which this scenario is one half. */
-function CompareButton({ name }: Pick<RunSubject, 'name'>) {
+function CompareButton({ name }: Pick<RunDescription, 'name'>) {
   const { raftarium } = useApp();
   const { buttons } = useScenarioWords();
   const capability = comparedCapabilityOf(name);
@@ -78,7 +78,7 @@ function CompareButton({ name }: Pick<RunSubject, 'name'>) {
 }
 
 /** Shown if the user acted before the script ended, since the description may no longer apply. */
-function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
+function ScriptInterruptedNote({ name }: Pick<RunDescription, 'name'>) {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
   const firstActionTime = useAppState(({ branch }) => branch.actions[0]?.timed.at ?? Infinity);

@@ -6,12 +6,16 @@ import { useLocalizedText, useRunTitle, useScenarioWords } from './words.js';
 /** Introduces a scenario, a challenge or a recording until it is played or stepped. */
 export function RunIntroHeadline() {
   const { descriptions, challengeDescriptions, recorded } = useScenarioWords();
-  const subject = useAppState((state) => state.subject);
-  const ownTitle = useRunTitle(subject);
-  const ownText = useLocalizedText(subject?.challenge?.goal ?? subject?.watch ?? null);
-  if (subject?.recording !== undefined)
-    return <HeadlineText title={recorded.descriptions[subject.recording].about} isAnnounced />;
-  const name = subject?.name ?? null;
+  const runDescription = useAppState((state) => state.runDescription);
+  const ownTitle = useRunTitle(runDescription);
+  const ownText = useLocalizedText(
+    runDescription?.challenge?.goal ?? runDescription?.watch ?? null,
+  );
+  if (runDescription?.recording !== undefined)
+    return (
+      <HeadlineText title={recorded.descriptions[runDescription.recording].about} isAnnounced />
+    );
+  const name = runDescription?.name ?? null;
   if (name === null) return <HeadlineText title={ownTitle} why={ownText} isAnnounced />;
   if (isBuiltInChallenge(name)) {
     const { title, goal } = challengeDescriptions[name];

@@ -40,8 +40,12 @@ export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNex
  * Returns what to watch after the open scenario. In a lecture, no next scenario is suggested, because the lecture has
  * its own order.
  */
-export function sequelOf({ subject, presenting, lecture }: AppState): WatchNextSuggestion | null {
-  const name = subject?.name ?? null;
+export function sequelOf({
+  runDescription,
+  presenting,
+  lecture,
+}: AppState): WatchNextSuggestion | null {
+  const name = runDescription?.name ?? null;
   if (name === null || isBuiltInChallenge(name)) return null;
   const sequel = watchNextSuggestionFor(name);
   const isInLecture = presenting && lecture !== null;
@@ -52,10 +56,10 @@ export function sequelOf({ subject, presenting, lecture }: AppState): WatchNextS
 export function openSequel(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const sequel = sequelOf(state);
-  if (sequel === null || state.subject?.name == null) return;
+  if (sequel === null || state.runDescription?.name == null) return;
   if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
   openRelatedScenario(raftarium, sequel.name);
-  raftarium.setEarlierScenarios([...state.earlierScenarios, state.subject.name]);
+  raftarium.setEarlierScenarios([...state.earlierScenarios, state.runDescription.name]);
   if (sequel.kind === 'next') return;
   // Skip to the fourth stop, Figure 8 (c), because the figure's two endings are identical until then.
   const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 4);

@@ -16,7 +16,7 @@ import {
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { bugSearchTexts } from './bug-search-texts.js';
@@ -30,7 +30,7 @@ export interface SearchEntry {
    * The key that groups results, such as `question/paxos`. A scenario, its stops and its comparison all have the same
    * key. Only the best match of each group is shown.
    */
-  readonly subject: string;
+  readonly runDescription: string;
   /** Where the result leads, or null if its text is the whole answer. */
   readonly place: Place | null;
   readonly textsIn: (language: Language) => EntryTexts;
@@ -40,7 +40,7 @@ export interface SearchEntry {
  * Lists everything that the search can find. `lessons` must be in the order of `LESSON_NAMES`, and all languages must
  * be loaded.
  */
-export const searchEntriesOf = (lessons: readonly RunSubject[]): readonly SearchEntry[] => [
+export const searchEntriesOf = (lessons: readonly RunDescription[]): readonly SearchEntry[] => [
   ...questionEntries(),
   ...Object.values(SCENARIOS_BY_TOPIC).flat().flatMap(scenarioEntries),
   recordingEntry(),
@@ -56,7 +56,7 @@ const joinIn = (language: Language, texts: readonly (LocalizedText | null | unde
 function questionEntries(): readonly SearchEntry[] {
   return QUESTION_NAMES.map((name) => ({
     kind: 'question',
-    subject: `question/${name}`,
+    runDescription: `question/${name}`,
     place: PLACE_BY_QUESTION[name] && { question: name },
     textsIn(language) {
       const { question, answer, keywords } = questionWords[language].questions[name];
@@ -67,12 +67,12 @@ function questionEntries(): readonly SearchEntry[] {
 
 function scenarioEntries(scenario: NonChallengeScenarioName): readonly SearchEntry[] {
   const capability = comparedCapabilityOf(scenario);
-  const subject = capability === null ? `scenario/${scenario}` : `comparison/${capability}`;
-  const { stops = [], end } = loadScenario(scenario).subject ?? {};
+  const runDescription = capability === null ? `scenario/${scenario}` : `comparison/${capability}`;
+  const { stops = [], end } = loadScenario(scenario).runDescription ?? {};
   const descriptionIn = (language: Language) => scenarioWords[language].descriptions[scenario];
   const start: SearchEntry = {
     kind: 'scenario',
-    subject,
+    runDescription,
     place: { scenario, stop: 0 },
     textsIn(language) {
       const { title, about, watch } = descriptionIn(language);
@@ -82,7 +82,7 @@ function scenarioEntries(scenario: NonChallengeScenarioName): readonly SearchEnt
   const stopEntries = [...stops, ...(end === undefined ? [] : [end])].map(
     ({ title, why }, i): SearchEntry => ({
       kind: 'stop',
-      subject,
+      runDescription,
       place: { scenario, stop: i + 1 },
       textsIn: (language) => ({
         title: joinIn(language, [title]),
@@ -98,7 +98,7 @@ function recordingEntry(): SearchEntry {
   const recording = 'real-etcd';
   return {
     kind: 'scenario',
-    subject: `scenario/${recording}`,
+    runDescription: `scenario/${recording}`,
     place: { recording },
     textsIn(language) {
       const { title, about } = scenarioWords[language].recorded.descriptions[recording];
@@ -110,7 +110,7 @@ function recordingEntry(): SearchEntry {
 function comparisonEntries(): readonly SearchEntry[] {
   return CAPABILITY_NAMES.map((comparison) => ({
     kind: 'comparison',
-    subject: `comparison/${comparison}`,
+    runDescription: `comparison/${comparison}`,
     place: { comparison },
     textsIn(language) {
       const { names, does } = capabilityWords[language];
@@ -123,13 +123,13 @@ function comparisonEntries(): readonly SearchEntry[] {
  * Returns the search entries for lessons. A lesson is found by its title, and by the free-text question that sums it
  * up.
  */
-function lessonEntries(lessons: readonly RunSubject[]): readonly SearchEntry[] {
+function lessonEntries(lessons: readonly RunDescription[]): readonly SearchEntry[] {
   return LESSON_NAMES.flatMap((name, i) => {
     const { title, watch, lesson } = lessons[i] ?? {};
     const steps = lesson?.parts.flatMap((part) => part.steps) ?? [];
     const entry = (textsIn: SearchEntry['textsIn']): SearchEntry => ({
       kind: 'lesson',
-      subject: `lesson/${name}`,
+      runDescription: `lesson/${name}`,
       place: { lesson: name },
       textsIn,
     });
@@ -151,7 +151,7 @@ function lessonEntries(lessons: readonly RunSubject[]): readonly SearchEntry[] {
 function bugEntries(): readonly SearchEntry[] {
   return (Object.keys(BUG_EDITS) as BugName[]).map((bug) => ({
     kind: 'bug',
-    subject: `bug/${bug}`,
+    runDescription: `bug/${bug}`,
     place: { bug },
     textsIn: (language) => bugSearchTexts(bug, language),
   }));
@@ -194,7 +194,7 @@ function definitionEntries(): readonly SearchEntry[] {
   const titled = Object.keys(titlesIn('en')) as GlossaryId[];
   return [...DEFINED_FIELDS, ...titled].map((id) => ({
     kind: 'definition',
-    subject: `definition/${id}`,
+    runDescription: `definition/${id}`,
     place: null,
     textsIn: (language) => ({
       title: titlesIn(language)[id] ?? id,

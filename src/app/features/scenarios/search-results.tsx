@@ -27,7 +27,7 @@ export function SearchResults({
       ) : (
         <ol className="cards search-results" aria-label={words.results}>
           {entries.map((entry) => (
-            <SearchResult key={entry.subject} entry={entry} />
+            <SearchResult key={entry.runDescription} entry={entry} />
           ))}
         </ol>
       )}

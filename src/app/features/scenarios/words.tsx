@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { ScenarioWords } from '../../../i18n/en/scenarios.js';
 import { scenarioWords, scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useWords, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
@@ -18,12 +18,14 @@ export function useLocalizedText(wording: LocalizedText | null): string | undefi
 }
 
 /** Returns a run's title from its file or from the scenario library. An untitled run gets a generic title. */
-export function useRunTitle(subject: RunSubject | null): string {
+export function useRunTitle(runDescription: RunDescription | null): string {
   const words = useScenarioWords();
-  const title = useLocalizedText(subject?.title ?? null);
-  if (subject === null) return '';
-  const general = subject.lesson === undefined ? words.card.own : words.card.untitledLesson;
-  return title ?? (subject.name === null ? general : scenarioTitle(subject.name, words));
+  const title = useLocalizedText(runDescription?.title ?? null);
+  if (runDescription === null) return '';
+  const general = runDescription.lesson === undefined ? words.card.own : words.card.untitledLesson;
+  return (
+    title ?? (runDescription.name === null ? general : scenarioTitle(runDescription.name, words))
+  );
 }
 
 /**
@@ -32,9 +34,9 @@ export function useRunTitle(subject: RunSubject | null): string {
  */
 export function RunTitle() {
   const { title: defaultTitle, modes } = useWords();
-  const subjectTitle = useRunTitle(useAppState((state) => state.subject));
+  const runTitleOf = useRunTitle(useAppState((state) => state.runDescription));
   const since = useSimulatedSince();
-  const title = since === null ? subjectTitle : modes.simulated(formatMs(since));
+  const title = since === null ? runTitleOf : modes.simulated(formatMs(since));
   useEffect(() => {
     document.title = title === '' ? defaultTitle : `${title} · Raftarium`;
     return () => {

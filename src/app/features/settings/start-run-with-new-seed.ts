@@ -5,7 +5,7 @@ export const randomSeed = (): number => Math.floor(Math.random() * 1_000_000);
 
 /** Starts a run with a random seed. It keeps the cluster and its settings, unless they came from a scenario. */
 export function startRunWithNewSeed(raftarium: Raftarium): void {
-  const { moment, subject } = raftarium.store.getState();
-  const keptSetup = subject === null ? setupOf(moment.world) : {};
+  const { moment, runDescription } = raftarium.store.getState();
+  const keptSetup = runDescription === null ? setupOf(moment.world) : {};
   raftarium.startNewRun({ ...keptSetup, seed: randomSeed() });
 }

@@ -44,7 +44,7 @@ export function scenarioOfTrial(trial: CrashTrial): ScenarioDocument {
     run: { origin, branches: [RUN_FILE_DEFAULTS.branch] },
     view: { ...RUN_FILE_DEFAULTS.view, speed },
     from: Math.max(0, crashAt - TIME_BEFORE_CRASH),
-    subject: {
+    runDescription: {
       name: null,
       title: write((words) => words.outcome(trial)),
       watch: write((words) => words.crash(crashed, crashAt)),

@@ -146,8 +146,9 @@ function useExplanations(): ShareWords['lesson'] {
   // A link to a lesson opens at the recipient's own saved step. If the sender has left the lesson's branch, the link
   // contains a plain run instead.
   const isLesson = useAppState(
-    ({ subject, tool, branch }) =>
-      subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
+    ({ runDescription, tool, branch }) =>
+      runDescription?.lesson !== undefined &&
+      (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
   );
   const isRecorded = useIsRecorded();
   if (useAppState(({ sheet }) => sheet === 'logs')) return words.logs;

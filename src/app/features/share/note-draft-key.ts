@@ -14,12 +14,12 @@ import { textDraftKey, type DraftKey } from '../../store/drafts.js';
  */
 export function noteDraftKey(
   origin: Origin,
-  subject: AppState['subject'],
+  runDescription: AppState['runDescription'],
   actions: AppState['branch']['actions'],
 ): DraftKey<string> {
   const content = [
     toRunFileJson({ origin, branches: [] }, RUN_FILE_DEFAULTS.view),
-    subject?.name ?? subject?.title,
+    runDescription?.name ?? runDescription?.title,
     actions.map(({ timed }) => timed),
   ];
   const checksum = resultChecksum(JSON.stringify(content, withSortedFields));

@@ -17,7 +17,7 @@ export function ShareFileTab({ note }: { readonly note: string }) {
   const { raftarium } = useApp();
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();
-  const isBundled = useAppState(({ subject }) => subject?.recording !== undefined);
+  const isBundled = useAppState(({ runDescription }) => runDescription?.recording !== undefined);
   if (isLive) return <SaveRecordingButton />;
   if (isRecorded) return <p className="note">{isBundled ? words.bundled : words.ofFile}</p>;
 

@@ -36,10 +36,10 @@ export function ShareForm() {
   const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
   const [chosenTab, setTab] = useState<ShareTab>('link');
   const [senderNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const actions = useAppState(({ branch }) => branch.actions);
   const [typed = senderNote, setDraft] = useDraft(
-    noteDraftKey(raftarium.run().origin, subject, actions),
+    noteDraftKey(raftarium.run().origin, runDescription, actions),
   );
   const isRecorded = useIsRecorded();
   const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;

@@ -39,13 +39,13 @@ export function useShareLink(note: string): ShareLink {
  * own files.
  */
 export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
-  const { liveSource, subject } = raftarium.store.getState();
+  const { liveSource, runDescription } = raftarium.store.getState();
   const coverHash = coverHashOf(raftarium.store.getState());
   if (coverHash !== null) return `${pageBaseUrl()}${coverHash}`;
   // While the page is attached to real nodes, its URL already lists them.
   if (liveSource !== null) return window.location.href;
   if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));
-  return subject?.recording === undefined ? null : scenarioUrl(subject.recording);
+  return runDescription?.recording === undefined ? null : scenarioUrl(runDescription.recording);
 }
 
 /** The current run with the user's note on this moment. */

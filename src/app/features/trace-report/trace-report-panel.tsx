@@ -84,7 +84,7 @@ function TraceReport({ run }: RunProps) {
 /** The description of a recording that comes with the page. */
 function Introduction() {
   const { watch, ownEntries, verdict } = useCatalogWords(traceReportWords);
-  const name = useAppState(({ subject }) => subject?.recording);
+  const name = useAppState(({ runDescription }) => runDescription?.recording);
   if (name === undefined) return null;
   return (
     <>

@@ -30,7 +30,7 @@ export function HeadlineBar() {
   const { label } = useWords().headline;
   const kind = useAppState(chooseHeadlineKind);
   const followsScenario =
-    useAppState(({ subject }) => subject?.outline !== undefined) &&
+    useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
     ['description', 'stop', 'run'].includes(kind);
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isLive = useIsLive();
@@ -56,4 +56,4 @@ export function HeadlineBar() {
   );
 }
 
-const isLesson = ({ subject }: AppState) => subject?.lesson !== undefined;
+const isLesson = ({ runDescription }: AppState) => runDescription?.lesson !== undefined;

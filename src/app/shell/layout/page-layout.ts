@@ -23,10 +23,11 @@ export type PageLayout =
   | 'lesson-card';
 
 export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
-  const { subject, tab } = state;
+  const { runDescription, tab } = state;
   if (controlsDisplayOf(state, isRecorded) === 'hidden') return 'story';
-  const showsSubject = tab === 'story' && activeToolTab(state) === null && subject !== null;
-  if (showsSubject && subject.lesson !== undefined) return lessonLayoutOf(state);
+  const showsDescription =
+    tab === 'story' && activeToolTab(state) === null && runDescription !== null;
+  if (showsDescription && runDescription.lesson !== undefined) return lessonLayoutOf(state);
   if (state.isPanelExpanded) return 'full';
   const showsPrediction = tab === 'story' && predictionAtPlayhead(state) !== null;
   return showsPrediction || showsCauses(state) ? 'explanation' : 'full';
@@ -38,7 +39,8 @@ export const canMoveActionsToBar = (state: AppState, isRecorded: boolean): boole
 
 function lessonLayoutOf(state: AppState): PageLayout {
   const step = currentLessonStep(state) ?? {};
-  if (state.subject?.lesson?.test === true || step.points !== undefined) return 'lesson-card';
+  if (state.runDescription?.lesson?.test === true || step.points !== undefined)
+    return 'lesson-card';
   // If the step has its own figure of logs, hide the run unless there is something to watch. The run's servers may
   // differ from the figure, or give away the answer.
   const hasNothingToWatch = hasOpenLessonQuestion(state) || (step.do ?? step.until) === undefined;

@@ -54,14 +54,14 @@ function layoutAttributes(
   state: AppState,
   isRecorded: boolean,
 ): Record<`data-${string}`, string | undefined> {
-  const { moment, subject, tab, tool } = state;
+  const { moment, runDescription, tab, tool } = state;
   const layout = pageLayoutOf(state, isRecorded);
   const hasManyServers = moment.world.servers.length >= MANY_SERVERS;
   const isCrowded =
     layout === 'story' || hasManyServers || showsCauses(state) || activeToolTab(state) !== null;
   // The row of log tabs is needed to return from Values, and to report a safety violation.
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
-  const isChallenge = subject !== null && hasChallengeGoal(subject);
+  const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
   return {
     'data-layout': layout,
     'data-view': state.view,
@@ -76,7 +76,7 @@ function layoutAttributes(
     'data-spares-log-tabs': flag(isCrowded && !needsLogTabs),
     'data-unexplained': partsHiddenByLesson(state).join(' '),
     'data-question': questionStateOf(state),
-    'data-lesson-buttons': flag(subject?.lesson !== undefined && !isOnDetour(state)),
+    'data-lesson-buttons': flag(runDescription?.lesson !== undefined && !isOnDetour(state)),
   };
 }
 

@@ -13,9 +13,12 @@ import { useActiveToolTab, useAppState, useIsRecorded } from '../../ui/app-conte
 
 /** True if the Story asks the user to choose or to do something. */
 export function storyNeedsUserInput(state: AppState): boolean {
-  const { subject } = state;
+  const { runDescription } = state;
   if (activeToolTab(state) !== null) return true;
-  return subject !== null && (subject.lesson !== undefined || hasChallengeGoal(subject));
+  return (
+    runDescription !== null &&
+    (runDescription.lesson !== undefined || hasChallengeGoal(runDescription))
+  );
 }
 
 interface Props {
@@ -26,7 +29,7 @@ interface Props {
 
 /** Shows the card of the current tool or run description, above the run's stops or events. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
-  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
+  const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
@@ -46,12 +49,12 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
 
 function StoryCard() {
   const tool = useActiveToolTab();
-  const subject = useAppState((state) => state.subject);
+  const runDescription = useAppState((state) => state.runDescription);
   const isRecorded = useIsRecorded();
   if (tool === 'members') return <MembershipPanel />;
   if (tool === 'predict') return <PredictionPanel />;
   if (tool === 'by-hand') return <ManualModePanel />;
-  if (subject === null) return null;
+  if (runDescription === null) return null;
   if (isRecorded) return <TraceReportPanel />;
-  return subject.lesson === undefined ? <RunDescriptionCard /> : <LessonCard />;
+  return runDescription.lesson === undefined ? <RunDescriptionCard /> : <LessonCard />;
 }

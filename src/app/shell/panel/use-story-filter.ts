@@ -15,12 +15,15 @@ interface StoryFilterState {
  * opens.
  */
 export function useStoryFilter(): StoryFilterState {
-  const subject = useAppState((state) => state.subject);
-  const [choice, setChoice] = useState<{ filter: StoryFilter; subject: AppState['subject'] }>();
-  const picked = choice?.subject === subject ? choice.filter : null;
+  const runDescription = useAppState((state) => state.runDescription);
+  const [choice, setChoice] = useState<{
+    filter: StoryFilter;
+    runDescription: AppState['runDescription'];
+  }>();
+  const picked = choice?.runDescription === runDescription ? choice.filter : null;
   return {
     filter: effectiveStoryFilter(picked, useScenarioStops().length > 0, useNodeIds()),
     isPicked: picked !== null,
-    pick: (filter) => setChoice({ filter, subject }),
+    pick: (filter) => setChoice({ filter, runDescription }),
   };
 }

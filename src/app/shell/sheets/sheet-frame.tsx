@@ -62,18 +62,19 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
  * that the sheet opened.
  */
 function moveFocusIntoSheet(sheet: HTMLElement | null, { store }: Raftarium): () => void {
-  const { subject } = store.getState();
+  const { runDescription } = store.getState();
   const previousFocus = document.activeElement;
   const wasKeyboardFocus = previousFocus?.matches(':focus-visible') === true;
   if (mayTakeFocus()) sheet?.focus({ preventScroll: true });
   return () => {
     if (!wasKeyboardFocus) return;
-    const { subject: newSubject, tool } = store.getState();
+    const { runDescription: newDescription, tool } = store.getState();
     // A lesson that is still being fetched takes the focus when it appears.
     const lessonStart =
       document.querySelector('.lesson-card .primary') ?? document.querySelector('.lesson-card');
     const next = lessonProgressOf(tool) ? lessonStart : document.querySelector('.transport .play');
-    const target = newSubject === null || newSubject === subject ? previousFocus : next;
+    const target =
+      newDescription === null || newDescription === runDescription ? previousFocus : next;
     if (target instanceof HTMLElement) target.focus();
   };
 }

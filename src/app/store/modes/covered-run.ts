@@ -16,9 +16,9 @@ export function simulatedPosition({
   playhead,
   store,
 }: PlayheadController): RunPosition {
-  const { speed, subject, modeStack } = store.getState();
+  const { speed, runDescription, modeStack } = store.getState();
   const covered = findMode(modeStack, 'live')?.returnTo.position;
-  return covered ?? { run, branch: branch.id, playhead, speed, subject };
+  return covered ?? { run, branch: branch.id, playhead, speed, runDescription };
 }
 
 /**
@@ -55,8 +55,8 @@ export function ownRunOf(covered: CoveredRun): CoveredRun {
   if (below !== null) return ownRunOf(below);
   return {
     ...covered,
-    position: { ...position, subject: null },
-    state: { ...state, subject: null, modeStack: [], tool: null, describedMoment: null },
+    position: { ...position, runDescription: null },
+    state: { ...state, runDescription: null, modeStack: [], tool: null, describedMoment: null },
   };
 }
 

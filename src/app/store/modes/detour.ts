@@ -41,8 +41,8 @@ export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boole
 
 /** True where every command starts a detour: in scenarios, lessons, and any presented run except free play. */
 export function isScriptedRun(state: AppState): boolean {
-  const { presenting, subject, liveSource } = state;
-  const hasScript = subject !== null && !hasChallengeGoal(subject);
+  const { presenting, runDescription, liveSource } = state;
+  const hasScript = runDescription !== null && !hasChallengeGoal(runDescription);
   return liveSource === null && !isFreePlay(state) && (presenting || hasScript);
 }
 

@@ -24,7 +24,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     demonstration: () => actions.returnFromDemonstration(),
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
-    subject: () => actions.returnToFreePlay(),
+    content: () => actions.returnToFreePlay(),
   };
 
   /** Leaves the innermost mode. Does nothing in free play. */

@@ -6,18 +6,22 @@ import { lessonProgressOf, type AppState } from '../app-state.js';
 import { isOnDetour } from './detour.js';
 
 /** Returns the current lesson step, or undefined outside a lesson and while the learner is on another branch. */
-export function currentLessonStep({ subject, tool, branch }: AppState): LessonStep | undefined {
+export function currentLessonStep({
+  runDescription,
+  tool,
+  branch,
+}: AppState): LessonStep | undefined {
   const progress = lessonProgressOf(tool);
   if (progress?.path !== branch.id) return undefined;
-  return subject?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
+  return runDescription?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
 }
 
 /**
  * Returns whether the diagram shows Figure 2's variable names. It does in the lesson on Figure 2, unless a sheet such
  * as Help is open.
  */
-export const showsFigure2Names = ({ subject, sheet }: AppState): boolean =>
-  subject?.lesson?.name === 'figure-2' && sheet === null;
+export const showsFigure2Names = ({ runDescription, sheet }: AppState): boolean =>
+  runDescription?.lesson?.name === 'figure-2' && sheet === null;
 
 const firesTimer = ({ command }: TimedCommand) => command.do === 'time-out';
 
@@ -27,7 +31,7 @@ const firesTimer = ({ command }: TimedCommand) => command.do === 'time-out';
  * timeouts, it also applies after a scripted timeout.
  */
 export function areElectionsScripted(state: AppState): boolean {
-  const { lesson } = state.subject ?? {};
+  const { lesson } = state.runDescription ?? {};
   if (lesson === undefined || currentLessonStep(state) === undefined) return false;
   const { agenda, settings } = state.moment.world;
   const areTimeoutsLong = settings.electionTimeout[0] > DEFAULT_SETTINGS.electionTimeout[1];
@@ -39,10 +43,15 @@ export function areElectionsScripted(state: AppState): boolean {
  * Returns the parts of the page that the lesson hides because it has not explained them yet. Nothing is hidden outside
  * the Story tab, or in the lesson editor.
  */
-export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
+export function partsHiddenByLesson({
+  runDescription,
+  tool,
+  tab,
+  sheet,
+}: AppState): readonly PagePart[] {
   const progress = lessonProgressOf(tool);
-  if (subject?.lesson === undefined || progress === undefined) return [];
-  const parts = hiddenPagePartsAt(subject.lesson, progress.step);
+  if (runDescription?.lesson === undefined || progress === undefined) return [];
+  const parts = hiddenPagePartsAt(runDescription.lesson, progress.step);
   return tab !== 'story' || sheet === 'make' ? [] : parts;
 }
 

@@ -1,7 +1,7 @@
 import type { AppState, StackedMode } from '../app-state.js';
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
-import { isSameSubject } from './same-subject.js';
+import { describesSameContent } from './same-content.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;
@@ -22,7 +22,7 @@ const IS_ACTIVE = {
   demonstration: (state) => isOnStack(state, 'demonstration') && !isOnStack(state, 'live'),
   presenting: ({ presenting }) => presenting,
   live: (state) => isOnStack(state, 'live'),
-  subject: (state) => isOnStack(state, 'subject'),
+  content: (state) => isOnStack(state, 'content'),
 } satisfies Record<string, (state: AppState) => boolean>;
 
 /** A state of the page that has a name in the top bar, and that Exit leaves. */
@@ -42,10 +42,10 @@ export const currentPageMode = (state: AppState): PageMode | null =>
  * presenter mode. The items of a planned lecture do not count, because Exit ends the lecture as a whole.
  */
 function wasRunOpenedWhilePresenting(state: AppState): boolean {
-  const { beforePresenting: before, subject, liveSource, lecture } = state;
+  const { beforePresenting: before, runDescription, liveSource, lecture } = state;
   if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
-  if (!IS_ACTIVE.subject(state) || lecture !== null) return false;
-  return before === null || !isSameSubject(subject, before.subject);
+  if (!IS_ACTIVE.content(state) || lecture !== null) return false;
+  return before === null || !describesSameContent(runDescription, before.runDescription);
 }
 
 /** Returns the number of active modes, which is 0 in free play. */

@@ -12,9 +12,11 @@ export type ControlsDisplay = 'fixed' | 'shown' | 'hidden';
  * it holds a lesson, a challenge, a tool's choices or a recording's report.
  */
 export function controlsDisplayOf(state: AppState, isRecorded: boolean): ControlsDisplay {
-  const { subject, tool, presenting, embedding, areControlsRequested, tab } = state;
-  const isStory = presenting || embedding === 'frame' || subject?.outline !== undefined;
-  const hasTask = subject !== null && (subject.lesson !== undefined || hasChallengeGoal(subject));
+  const { runDescription, tool, presenting, embedding, areControlsRequested, tab } = state;
+  const isStory = presenting || embedding === 'frame' || runDescription?.outline !== undefined;
+  const hasTask =
+    runDescription !== null &&
+    (runDescription.lesson !== undefined || hasChallengeGoal(runDescription));
   // The partition tool needs no panel, because it is drawn on the stage and confirmed beside the headline.
   const needsPanel = hasTask || isRecorded || (tool !== null && tool.name !== 'partition');
   if (!isStory || embedding === 'parts' || needsPanel) return 'fixed';

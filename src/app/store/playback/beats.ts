@@ -1,6 +1,6 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
 import {
-  isNamedSubject,
+  isNamedTarget,
   type Beat,
   type MarkedEvent,
   type StrikeMark,
@@ -25,7 +25,7 @@ export const hasBeats = ({ speed, liveSource }: AppState): boolean =>
  * yet.
  */
 const isExplained = (state: AppState, { fact }: MarkedEvent): boolean =>
-  isNamedSubject(fact) ||
+  isNamedTarget(fact) ||
   factTrait(fact, 'topic') !== 'elections' ||
   !partsHiddenByLesson(state).includes('elections');
 

@@ -126,8 +126,8 @@ function withoutRoutine(
  * bug.
  */
 function isEssential({ fact, after }: MarkedEvent, { about }: StoryStop): boolean {
-  const isSubject = about !== undefined && 'event' in about && about.event === after.time;
-  return isSubject || fact.kind === 'entries-deleted' || isBug(fact);
+  const isHighlightTarget = about !== undefined && 'event' in about && about.event === after.time;
+  return isHighlightTarget || fact.kind === 'entries-deleted' || isBug(fact);
 }
 
 /**

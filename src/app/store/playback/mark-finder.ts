@@ -19,7 +19,7 @@ import { markEntry } from '../../../teaching/marks/mark-entry.js';
 import { BEAT_MS, isByUser } from '../../../teaching/marks/mark-event.js';
 import { beatOfServers } from '../../../teaching/marks/mark-servers.js';
 import type { Beat, MarkedEvent } from '../../../teaching/marks/mark-types.js';
-import type { MarkSubject } from '../../../teaching/scenarios/mark-subject.js';
+import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../app-state.js';
 import type { BranchPast, Playhead } from './playhead.js';
 import { canBeStep } from './step-targets.js';
@@ -116,7 +116,11 @@ export class MarkFinder {
    * Returns the highlight and the struck-out entries at a playhead. `about` is the highlight target of the current stop
    * or lesson step. Unchanged values are reused from `shown`, so they keep their identity.
    */
-  marksAt(playhead: Playhead, about: MarkSubject | undefined, shown: Marks & PlaybackState): Marks {
+  marksAt(
+    playhead: Playhead,
+    about: HighlightTarget | undefined,
+    shown: Marks & PlaybackState,
+  ): Marks {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
     const beat = about ? this.#beatAbout(about, moment) : chooseBeat(recent, playhead, shown);
@@ -127,7 +131,7 @@ export class MarkFinder {
     };
   }
 
-  #beatAbout(about: MarkSubject, moment: Moment): Beat | null {
+  #beatAbout(about: HighlightTarget, moment: Moment): Beat | null {
     if ('servers' in about) return beatOfServers(moment.world, about.servers, about.index);
     // Do not highlight a future event, which would give the answer away.
     if ('event' in about && about.event > moment.world.time) return null;

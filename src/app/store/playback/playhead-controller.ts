@@ -131,16 +131,22 @@ export class PlayheadController {
   }
 
   /** Everything in the state that depends on the playhead's time. */
-  #position(subject = this.store.getState().subject) {
-    const position = this.#stopPosition(subject);
+  #position(runDescription = this.store.getState().runDescription) {
+    const position = this.#stopPosition(runDescription);
     const about = position.isAtStop
       ? position.lastStop?.about
-      : this.store.getState().tool?.subjectAt?.(this.playhead.moment);
+      : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
     const marks = this.#marks.marksAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
     });
-    const state = { ...this.store.getState(), subject, branch: this.branch, ...position, ...marks };
+    const state = {
+      ...this.store.getState(),
+      runDescription,
+      branch: this.branch,
+      ...position,
+      ...marks,
+    };
     return {
       ...position,
       ...marks,
@@ -150,10 +156,10 @@ export class PlayheadController {
     };
   }
 
-  #stopPosition(subject = this.store.getState().subject) {
+  #stopPosition(runDescription = this.store.getState().runDescription) {
     const { branch, playhead } = this;
     const { liveSource } = this.store.getState();
-    const position = stopPositionAt({ subject, branch, liveSource }, playhead, () =>
+    const position = stopPositionAt({ runDescription, branch, liveSource }, playhead, () =>
       this.moments.nextAt(playhead.moment),
     );
     return { ...position, isInBeat: playhead.beatProgress !== undefined };
@@ -208,7 +214,7 @@ export class PlayheadController {
     this.store.setState({
       ...createRunState(),
       ...state,
-      ...this.#position(state.subject ?? null),
+      ...this.#position(state.runDescription ?? null),
       moment: playhead.moment,
       branch: this.branch,
       branches: source.branches,

@@ -3,7 +3,7 @@ import type { ScenarioOutline, StoryStop } from '../../../teaching/story/story-i
 import type { AppState } from '../app-state.js';
 import type { Playhead } from './playhead.js';
 
-type OpenRun = Pick<AppState, 'subject' | 'branch' | 'liveSource'>;
+type OpenRun = Pick<AppState, 'runDescription' | 'branch' | 'liveSource'>;
 
 /** The action at which a branch leaves the scenario's script; undefined if it never does. */
 function departureFromScript(
@@ -16,8 +16,8 @@ function departureFromScript(
 }
 
 /** The start, the stops and the end of the open scenario, up to the visitor's first action. */
-export function activeStops({ subject, branch, liveSource }: OpenRun): readonly StoryStop[] {
-  const outline = subject?.outline;
+export function activeStops({ runDescription, branch, liveSource }: OpenRun): readonly StoryStop[] {
+  const outline = runDescription?.outline;
   if (outline === undefined || liveSource !== null) return [];
   const until = departureFromScript(outline, branch)?.timed.at ?? Infinity;
   return outline.stops.filter(({ at }) => at <= until);
@@ -27,8 +27,8 @@ export function activeStops({ subject, branch, liveSource }: OpenRun): readonly 
  * Returns whether playback follows a scenario's stops, which it does unless the user has left the script or activated a
  * tool.
  */
-export function followsStops({ subject, branch, liveSource, tool }: AppState): boolean {
-  const outline = subject?.outline;
+export function followsStops({ runDescription, branch, liveSource, tool }: AppState): boolean {
+  const outline = runDescription?.outline;
   if (outline === undefined || liveSource !== null || tool !== null) return false;
   return departureFromScript(outline, branch) === undefined;
 }
@@ -39,7 +39,7 @@ export function stopPositionAt(
   { moment, time, beatProgress, readingMs }: Playhead,
   nextEventAt: () => number,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
-  const outline = run.subject?.outline;
+  const outline = run.runDescription?.outline;
   const hasActed =
     outline !== undefined &&
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;

@@ -1,5 +1,5 @@
 import { Run } from '../../../core/history/run.js';
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../playback/playhead.js';
@@ -47,9 +47,9 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
    */
   function leaveOpenRun(): void {
     const covered = runToCover(controller);
-    const { run, subject } = covered.position;
+    const { run, runDescription } = covered.position;
     const hasUserActions = run.branches.some(({ actions }) => actions.length > 0);
-    const isChanged = hasUserActions && subject?.lesson === undefined;
+    const isChanged = hasUserActions && runDescription?.lesson === undefined;
     if (runBelow(covered.state) !== null && (run.isRecorded || isChanged))
       set({ previousRun: covered });
     closeLiveSource();
@@ -73,7 +73,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
    * Exit always returns to free play.
    */
   const modesOverOwnRun = (): readonly StackedMode[] => [
-    { mode: 'subject', returnTo: ownRunOf(runToCover(controller)) },
+    { mode: 'content', returnTo: ownRunOf(runToCover(controller)) },
   ];
 
   /**
@@ -127,14 +127,14 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       run: Run,
       branch: number,
       playhead: Playhead,
-      subject: RunSubject | null,
-      isOwn = subject === null,
+      runDescription: RunDescription | null,
+      isOwn = runDescription === null,
     ): void {
       const place = { run, branch, playhead };
       const modeStack = modesOverOwnRun();
       set({ playing: false });
       if (isOwn) replaceRun(place, true);
-      else show(place, { ...PREPARED_VIEW, subject, modeStack });
+      else show(place, { ...PREPARED_VIEW, runDescription, modeStack });
     },
 
     /** Starts an empty cluster with the same setup, seed and speed. Playback stays running or paused, as it was. */
@@ -201,7 +201,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     /** Shows real nodes. The simulated run keeps its position. */
     attachLiveSource(liveSource: LiveClusterSource): void {
       const returnTo = runToCover(controller);
-      const { subject } = get();
+      const { runDescription } = get();
       closeLiveSource();
       const modeStack = withMode(withoutModes(get().modeStack, 'detour'), {
         mode: 'live',
@@ -213,7 +213,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
         liveSource.run,
         0,
         { moment: tip, time: tip.world.time },
-        { subject, modeStack },
+        { runDescription, modeStack },
       );
       this.followLive();
     },

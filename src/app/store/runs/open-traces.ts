@@ -95,8 +95,13 @@ function showRecordedRun(
   if ('kind' in run) return [run];
   const step = chosenStep ?? run.worstFinding?.step;
   const moment = run.at(0, (step && run.eventNumberOf(step)) ?? 0);
-  const subject = { name: null, title: run.report.files.join(', '), watch: null, expect: null };
-  raftarium.openRun(run, 0, { moment, time: moment.world.time }, subject);
+  const runDescription = {
+    name: null,
+    title: run.report.files.join(', '),
+    watch: null,
+    expect: null,
+  };
+  raftarium.openRun(run, 0, { moment, time: moment.world.time }, runDescription);
   raftarium.selectTab('story');
   void replayRest(raftarium, run);
   return [];

@@ -9,7 +9,7 @@ import { Run } from '../../../core/history/run.js';
 import { runGeneratorToEnd } from '../../../core/util/progress-generators.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type {
-  RunSubject,
+  RunDescription,
   ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from '../view-actions.js';
@@ -25,13 +25,13 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const { selection, tool } = state;
   const says = visibleSenderNote(state);
   const position = raftarium.simulatedPosition();
-  const { branch: branchId, subject } = position;
+  const { branch: branchId, runDescription } = position;
   // Omit the lesson if the learner has left its branch, so that the learner's experiment is saved as a plain run.
   const progress = lessonProgressOf(tool);
   const isOffLessonPath = progress !== undefined && progress.path !== branchId;
   return {
     ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
-    ...(subject !== null && !isOffLessonPath && { subject }),
+    ...(runDescription !== null && !isOffLessonPath && { runDescription }),
     ...(says !== null && { says }),
   };
 }
@@ -41,11 +41,11 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
  * files.
  */
 export function coveredRunDocument({ position, branches }: CoveredRun): ScenarioDocument | null {
-  const { run, subject } = position;
+  const { run, runDescription } = position;
   if (run.isRecorded) return null;
   return {
     ...serializePosition({ ...position, run: run.copy(branches) }, null),
-    ...(subject !== null && { subject }),
+    ...(runDescription !== null && { runDescription }),
   };
 }
 
@@ -69,21 +69,21 @@ interface ReplayedRun {
 }
 
 /** Returns a document's run description, given its replayed run. */
-type SubjectReader = (document: ScenarioDocument, run: Run) => RunSubject | null;
+type DescriptionReader = (document: ScenarioDocument, run: Run) => RunDescription | null;
 
-const plainSubject: SubjectReader = ({ subject }) => subject ?? null;
+const plainDescription: DescriptionReader = ({ runDescription }) => runDescription ?? null;
 
 /** Opens a short run, paused. If it has problems, the current run stays. */
 export function openRunDocument(
   raftarium: Raftarium,
   document: ScenarioDocument,
-  subjectOf = plainSubject,
+  descriptionOf = plainDescription,
 ): readonly ValidationProblem[] {
   return showReplayedRun(
     raftarium,
     document,
     runGeneratorToEnd(replayDocument(document)),
-    subjectOf,
+    descriptionOf,
   );
 }
 
@@ -95,36 +95,36 @@ export async function openRunDocumentWithProgress(
   raftarium: Raftarium,
   document: ScenarioDocument,
   maxEvents: number = RUN_FILE_LIMITS.events,
-  isOwn = document.subject === undefined,
+  isOwn = document.runDescription === undefined,
 ): Promise<readonly ValidationProblem[] | null> {
   // Import the outline code on demand. It includes the scenario library, which a plain run should not wait for.
-  const subjectOf =
-    document.subject === undefined
-      ? plainSubject
-      : (await import('../../../teaching/story/scenario-outline.js')).subjectWithOutline;
+  const descriptionOf =
+    document.runDescription === undefined
+      ? plainDescription
+      : (await import('../../../teaching/story/scenario-outline.js')).descriptionWithOutline;
   const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
   return replayed === null
     ? null
-    : showReplayedRun(raftarium, document, replayed, subjectOf, isOwn);
+    : showReplayedRun(raftarium, document, replayed, descriptionOf, isOwn);
 }
 
 function showReplayedRun(
   raftarium: Raftarium,
   document: ScenarioDocument,
   replayed: ReplayedRun | ValidationProblem,
-  subjectOf: SubjectReader,
+  descriptionOf: DescriptionReader,
   isOwn?: boolean,
 ): readonly ValidationProblem[] {
   if ('kind' in replayed) return [replayed];
   const { speed, selected, events } = document.view;
-  const subject = subjectOf(document, replayed.run);
-  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject, isOwn);
+  const runDescription = descriptionOf(document, replayed.run);
+  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, runDescription, isOwn);
   const { difference } = replayed;
   const disks = findDiskProblems(document.run.origin);
   if (difference !== null || disks.length > 0) {
     raftarium.setLoadNotes({ ignored: [], difference, disks });
   }
-  const hasDescription = (subject?.challenge ?? subject?.watch) != null;
+  const hasDescription = (runDescription?.challenge ?? runDescription?.watch) != null;
   if (hasDescription && events === 0) raftarium.showDescription();
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(document.says ?? null);

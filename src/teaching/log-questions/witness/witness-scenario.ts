@@ -3,7 +3,7 @@ import type { InitialDisk, Origin } from '../../../core/simulation/world.js';
 import type { RunClaim } from '../../scenarios/claim.js';
 import type { ScenarioDocument } from '../../scenarios/scenario-document.js';
 import { MAX_STOPS, type ScenarioStop } from '../../scenarios/scenario-stops.js';
-import type { MarkSubject } from '../../scenarios/mark-subject.js';
+import type { HighlightTarget } from '../../scenarios/highlight-target.js';
 import type { EntryId, LogQuestion, Round, TermLog } from '../log-question.js';
 import {
   commonPrefixLength,
@@ -131,7 +131,7 @@ export function scenarioFromRounds(
   return {
     ...documentOf(player.script.origin),
     ...(future && { from: reachedAt }),
-    subject: {
+    runDescription: {
       name: null,
       title: write((words) => titleOf(words, future?.goal)),
       watch: write((words) => words.join(words.watch, words.timers)),
@@ -156,7 +156,7 @@ function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): strin
 }
 
 /** Returns a highlight target for all copies of the entry, or nothing if no log has it. */
-function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: MarkSubject } {
+function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: HighlightTarget } {
   const [holder] = entry === null ? [] : holdersOf(logs, entry);
   if (entry === null || holder === undefined) return {};
   return { about: { entry: entry.index, on: serverName(holder) } };

@@ -12,8 +12,8 @@ const openOwnRun = () => createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPre
 function openScenario(): Raftarium {
   const raftarium = openOwnRun();
   const document = loadScenario('replication');
-  const subject = { name: 'replication', title: null, watch: null, expect: null } as const;
-  openRunDocument(raftarium, { ...document, subject });
+  const runDescription = { name: 'replication', title: null, watch: null, expect: null } as const;
+  openRunDocument(raftarium, { ...document, runDescription });
   return raftarium;
 }
 

@@ -16,8 +16,8 @@ function openFreePlay(): Raftarium {
 }
 
 function openScenario(raftarium: Raftarium, name: ScenarioName = 'replication'): void {
-  const subject = { name, title: null, watch: null, expect: null };
-  openRunDocument(raftarium, { ...loadScenario(name), subject });
+  const runDescription = { name, title: null, watch: null, expect: null };
+  openRunDocument(raftarium, { ...loadScenario(name), runDescription });
 }
 
 /** A sheet over a tool, on a detour, in presenter mode, in a scenario. */
@@ -44,7 +44,7 @@ describe('Exit', () => {
   it('leaves one level at a time', () => {
     const raftarium = openFiveModes();
     const modes = modesAfter(raftarium, () => raftarium.exit());
-    expect(modes).toEqual(['tool', 'detour', 'presenting', 'subject', null, null]);
+    expect(modes).toEqual(['tool', 'detour', 'presenting', 'content', null, null]);
   });
 
   it.each([null, 'replication'] as const)(
@@ -57,9 +57,9 @@ describe('Exit', () => {
       // Opening the lecturer's window does this again.
       raftarium.setPresenting(true);
       handleEscapeKey(raftarium);
-      expect(modeOf(raftarium)).toBe('subject');
+      expect(modeOf(raftarium)).toBe('content');
       raftarium.exit();
-      expect(raftarium.store.getState()).toMatchObject({ presenting: true, subject: null });
+      expect(raftarium.store.getState()).toMatchObject({ presenting: true, runDescription: null });
       expect(raftarium.playhead().time).toBe(500);
       raftarium.exit();
       expect(modeOf(raftarium)).toBeNull();
@@ -131,7 +131,7 @@ describe('Escape', () => {
     raftarium.inspect({ kind: 'node', id: 'S1' });
     handleEscapeKey(raftarium);
     expect(raftarium.store.getState()).toMatchObject({ selection: null, tab: 'story' });
-    expect(modeOf(raftarium)).toBe('subject');
+    expect(modeOf(raftarium)).toBe('content');
     handleEscapeKey(raftarium);
     expect(modeOf(raftarium)).toBeNull();
   });

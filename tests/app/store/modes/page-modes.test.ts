@@ -14,8 +14,8 @@ const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
 
 function openScenario(page: Raftarium): void {
-  const subject = { name: 'replication', title: null, watch: null, expect: null } as const;
-  openRunDocument(page, { ...loadScenario('replication'), subject });
+  const runDescription = { name: 'replication', title: null, watch: null, expect: null } as const;
+  openRunDocument(page, { ...loadScenario('replication'), runDescription });
 }
 
 type Change = (page: Raftarium) => void;
@@ -54,7 +54,7 @@ const ENTER: Readonly<Record<PageMode, Change>> = {
       showUnsupportedNotice() {},
       close() {},
     }),
-  subject: openScenario,
+  content: openScenario,
 };
 
 const CHANGES = {
@@ -78,14 +78,14 @@ const changes = fc.array(fc.constantFrom(...(Object.keys(CHANGES) as (keyof type
   maxLength: 6,
 });
 
-const REPLACING_RUN: readonly PageMode[] = ['subject', 'counterexample', 'demonstration', 'live'];
+const REPLACING_RUN: readonly PageMode[] = ['content', 'counterexample', 'demonstration', 'live'];
 
 /** The modes over which each is entered. A subject takes the place of these, and Exit leaves presenting after a detour. */
 function modesUnder(mode: PageMode): PageMode[] {
-  if (mode === 'subject' || mode === 'presenting' || mode === 'predict') return [];
+  if (mode === 'content' || mode === 'presenting' || mode === 'predict') return [];
   return mode === 'counterexample'
-    ? ['subject', 'demonstration']
-    : ['subject', 'counterexample', 'demonstration'];
+    ? ['content', 'demonstration']
+    : ['content', 'counterexample', 'demonstration'];
 }
 
 /** Presenting and detours put the details away. A detour also pauses, and stays as a branch. */
@@ -114,7 +114,7 @@ describe('Entering and leaving a mode', () => {
         for (const name of under) ENTER[name](page);
         for (const name of outside) CHANGES[name](page);
         if (mode === 'detour')
-          fc.pre(modeOf(page) === 'subject' || modeOf(page) === 'demonstration');
+          fc.pre(modeOf(page) === 'content' || modeOf(page) === 'demonstration');
         const [run, before] = [page.run(), stateOf(page, mode)];
 
         ENTER[mode](page);
@@ -134,7 +134,7 @@ describe('Entering and leaving a mode', () => {
     );
   });
 
-  it.each(['subject', 'counterexample', 'demonstration'] as const)(
+  it.each(['content', 'counterexample', 'demonstration'] as const)(
     'suspends the user’s view and Predict until %s is left',
     (mode) => {
       const page = openFreePlay();
@@ -156,7 +156,7 @@ describe('Entering and leaving a mode', () => {
     const state = page.store.getState();
     expect(pickRunState(state)).toEqual({
       ...createRunState(),
-      subject: state.subject,
+      runDescription: state.runDescription,
       modeStack: state.modeStack,
     });
   });

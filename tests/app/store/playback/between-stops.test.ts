@@ -120,8 +120,8 @@ it('A playing run that is copied for picture export has no animation in progress
   const [page, copy] = [open('replication'), open('replication')];
   page.play();
   play(page, (state) => state.isInBeat);
-  const { run, branch, playhead, subject } = page.simulatedPosition();
-  copy.openRun(run, branch, playhead, subject);
+  const { run, branch, playhead, runDescription } = page.simulatedPosition();
+  copy.openRun(run, branch, playhead, runDescription);
   expect([page, copy].map((one) => 'beatProgress' in one.playhead())).toEqual([true, false]);
 });
 

@@ -43,7 +43,7 @@ const shownStop = ({ store }: Raftarium) => currentStop(store.getState());
 
 /** The times of a library file's stops and end. */
 function writtenTimes(name: ScenarioName): readonly number[] {
-  const { stops = [], end } = loadScenario(name).subject ?? {};
+  const { stops = [], end } = loadScenario(name).runDescription ?? {};
   return [...stops.map(({ at }) => at), end?.at ?? NaN];
 }
 

@@ -39,7 +39,7 @@ it.each(['automatic requests', 'joint change'] as const)(
 async function atQuestionOnOverwrite() {
   const raftarium = scenarioAt('replication');
   await openLessonByName(raftarium, 'own-term');
-  openLessonStep(raftarium, raftarium.store.getState().subject!, 6);
+  openLessonStep(raftarium, raftarium.store.getState().runDescription!, 6);
   return raftarium;
 }
 
@@ -57,7 +57,7 @@ it('An overwrite’s verdict also counts the copies deleted in earlier highlight
   const raftarium = await atQuestionOnOverwrite();
   answerLessonQuestion(raftarium, 0);
   performLessonAction(raftarium);
-  const { lesson } = raftarium.store.getState().subject!;
+  const { lesson } = raftarium.store.getState().runDescription!;
   const { ends } = locateLessonStep(lesson!, 6)!.range;
   for (
     let clock = 0;

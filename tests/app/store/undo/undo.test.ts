@@ -21,8 +21,8 @@ const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
 
 function openScenario(page: Raftarium): void {
-  const subject = { name: 'replication', title: null, watch: null, expect: null } as const;
-  openRunDocument(page, { ...loadScenario('replication'), subject });
+  const runDescription = { name: 'replication', title: null, watch: null, expect: null } as const;
+  openRunDocument(page, { ...loadScenario('replication'), runDescription });
 }
 
 const crash = (node: string): SimulationCommand => ({ do: 'kill', node });
@@ -191,7 +191,7 @@ describe('Start over', () => {
 });
 
 it('Tracked expectations match a fresh computation at any playhead, whenever tracking began', () => {
-  const expectations = loadScenario('lost-write').subject!.expect!;
+  const expectations = loadScenario('lost-write').runDescription!.expect!;
   const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
     const page = openFreePlay();
     page.sendClientRequest('SET x = 2');

@@ -72,7 +72,7 @@ export function useStageLabels(
 }
 
 function omittedCountdowns(state: AppState): readonly NodeId[] {
-  const end = state.subject?.outline?.stops.at(-1)?.at;
+  const end = state.runDescription?.outline?.stops.at(-1)?.at;
   return end !== undefined && followsStops(state)
     ? findTimersOutlastingScenario(state.moment.world, end)
     : [];

@@ -13,7 +13,7 @@ import {
   findExchangeOfEvent,
   findSentExchanges,
 } from '../../../../teaching/explain/find-exchange-of-event.js';
-import { isNamedSubject, type WorldChange } from '../../../../teaching/marks/mark-types.js';
+import { isNamedTarget, type WorldChange } from '../../../../teaching/marks/mark-types.js';
 import type { AppState } from '../../../store/app-state.js';
 import { visibleBeat } from '../../../store/playback/beats.js';
 import type { Playhead } from '../../../store/playback/playhead.js';
@@ -31,7 +31,7 @@ export function findSteppedEvent(state: AppState, { moment, time }: Playhead): S
   const event = visibleBeat(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
   const isAtEvent = event.after.events === moment.world.events && event.after.time === time;
-  return isAtEvent && !isNamedSubject(event.fact) ? event : null;
+  return isAtEvent && !isNamedTarget(event.fact) ? event : null;
 }
 
 /** The message between two servers that caused a step. */

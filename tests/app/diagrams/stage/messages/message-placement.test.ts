@@ -48,7 +48,7 @@ interface Still {
 
 function playToLastStop(name: ScenarioName) {
   const document = loadScenario(name);
-  const stops = document.subject?.stops?.map(({ at }) => at) ?? [];
+  const stops = document.runDescription?.stops?.map(({ at }) => at) ?? [];
   const worlds: World[] = [];
   playScenario(document, [], ({ world }) => worlds.push(world), stops.at(-1) ?? 0);
   return { name, stops, worlds };

@@ -1,17 +1,17 @@
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { holdersOf } from '../../../teaching/explain/entry-status.js';
-import type { MarkSubject } from '../../../teaching/scenarios/mark-subject.js';
+import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { LessonStepPhase, LocatedLessonStep } from './step-lookup.js';
 
 /**
  * Returns what a step highlights before or after it plays. Returns undefined if the run's events should decide the
  * highlight.
  */
-export function subjectOfStep(
+export function highlightTargetOfStep(
   { step: { about, seenAbout }, range }: LocatedLessonStep,
   phase: LessonStepPhase,
   world: World,
-): MarkSubject | undefined {
+): HighlightTarget | undefined {
   if (phase === 'other-branch' || world.events < range.begins) return undefined;
   if (phase === 'complete' && world.events === range.ends && seenAbout) return seenAbout;
   const isBeforePlay = world.events < (range.acts ?? range.begins + 1);
@@ -22,7 +22,7 @@ export function subjectOfStep(
  * If the highlight target is a log entry, returns the servers that have the entry as the target instead. Highlighting
  * the entry would reveal whether it is committed, which is often what the step asks.
  */
-function withoutVerdict(about: MarkSubject, world: World): MarkSubject {
+function withoutVerdict(about: HighlightTarget, world: World): HighlightTarget {
   if (!('entry' in about)) return about;
   const { entry: index, on } = about;
   const log = findServer(world, on)?.node.log;

@@ -13,7 +13,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
 
 /** What to highlight at a scenario stop or lesson step. */
-export type MarkSubject =
+export type HighlightTarget =
   /** The main event at an earlier time, in ms */
   | { readonly event: number }
   /** All copies of the entry at an index of a server's log */
@@ -22,7 +22,7 @@ export type MarkSubject =
   | { readonly servers: readonly NodeId[]; readonly index?: number };
 
 /** Creates a validator for a highlight target. `nodes` is the size of the run's largest cluster. */
-export function markSubjectValidator(nodes: number): Validator<MarkSubject> {
+export function highlightTargetValidator(nodes: number): Validator<HighlightTarget> {
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
   const index = integerRangeValidator(1, SCENARIO_LIMITS.time);
   const event = objectValidator({ event: integerRangeValidator(0, SCENARIO_LIMITS.time) });
