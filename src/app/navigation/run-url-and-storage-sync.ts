@@ -4,7 +4,7 @@ import { visibleExerciseCode } from '../store/modes/log-sheet-actions.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { coverHashOf } from '../urls/cover-hash.js';
+import { overlayHashOf } from '../urls/overlay-hash.js';
 import {
   EXERCISE_HASH_PREFIX,
   LESSON_URL_PARAM,
@@ -91,7 +91,7 @@ const EVENTS_PER_CHECK = 100_000;
 
 function hashOf(state: AppState): string | null {
   const exerciseCode = visibleExerciseCode(state);
-  return exerciseCode === null ? coverHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
+  return exerciseCode === null ? overlayHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
 }
 
 /** Sets the URL to the open sheet or comparison, or else to the run's scenario, or else to the page's base URL. */

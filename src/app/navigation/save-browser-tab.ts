@@ -1,9 +1,9 @@
 import { formatRunFile } from '../../formats/run-file.js';
-import type { CoveredRun } from '../store/app-state.js';
-import { ownRunOf } from '../store/modes/covered-run.js';
+import type { SuspendedRun } from '../store/app-state.js';
+import { ownRunOf } from '../store/modes/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
-import { coveredRunDocument, toRunDocument } from '../store/runs/run-document.js';
+import { suspendedRunDocument, toRunDocument } from '../store/runs/run-document.js';
 import {
   writeSavedBrowserTab,
   type SavedBrowserTab,
@@ -20,7 +20,7 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   raftarium.drafts.write(LESSON_EDITOR_OPEN, sheet === 'make' ? true : undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
-  const open = raftarium.runToCover();
+  const open = raftarium.captureRun();
   const ownRuns = ownRunsToStore(open);
   const tab = {
     playing,
@@ -41,17 +41,17 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   return isSaved ? run : null;
 }
 
-function fileOf(covered: CoveredRun | null | undefined): string | null {
-  const document = covered && coveredRunDocument(covered);
+function fileOf(suspended: SuspendedRun | null | undefined): string | null {
+  const document = suspended && suspendedRunDocument(suspended);
   return document ? formatRunFile(document) : null;
 }
 
 /**
  * Serializes the user's own runs. Each is replayed when the page opens, so only one is kept for Undo, and one for Redo.
  */
-function ownRunsToStore(open: CoveredRun): StoredOwnRuns {
+function ownRunsToStore(open: SuspendedRun): StoredOwnRuns {
   const own = ownRunOf(open);
-  const isWorthKeeping = ({ position, branches }: CoveredRun): boolean =>
+  const isWorthKeeping = ({ position, branches }: SuspendedRun): boolean =>
     position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
   const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
   return {
@@ -65,7 +65,7 @@ function ownRunsToStore(open: CoveredRun): StoredOwnRuns {
  * Returns the user's own run as it was before each action, oldest first. A run that a scenario suspended has its own
  * Undo history, which is included.
  */
-function earlierOwnRuns({ state }: CoveredRun): readonly CoveredRun[] {
+function earlierOwnRuns({ state }: SuspendedRun): readonly SuspendedRun[] {
   const runs = new Set(state.undoHistory.done.map(({ before }) => ownRunOf(before)));
   return [...runs].flatMap((own) => [...earlierOwnRuns(own), own]);
 }

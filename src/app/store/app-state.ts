@@ -204,7 +204,7 @@ export interface RunPosition {
  * A saved state of a run and its view, captured when a mode suspends the run or an action changes it. Exit and Undo
  * restore it.
  */
-export interface CoveredRun {
+export interface SuspendedRun {
   readonly position: RunPosition;
   readonly state: RunState &
     Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'view' | 'logView'>;
@@ -217,13 +217,17 @@ export type StackedMode =
    * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
    * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
    */
-  | { readonly mode: 'content'; readonly returnTo: CoveredRun | null }
+  | { readonly mode: 'content'; readonly returnTo: SuspendedRun | null }
   /** The run shows the effect of changed rules. */
-  | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun }
+  | { readonly mode: 'counterexample'; readonly returnTo: SuspendedRun }
   /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
-  | { readonly mode: 'demonstration'; readonly returnTo: CoveredRun; readonly leftSheet: LeftSheet }
+  | {
+      readonly mode: 'demonstration';
+      readonly returnTo: SuspendedRun;
+      readonly leftSheet: LeftSheet;
+    }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
-  | { readonly mode: 'live'; readonly returnTo: CoveredRun };
+  | { readonly mode: 'live'; readonly returnTo: SuspendedRun };
 
 /** The sheet that started a demonstration run, and that Exit reopens. */
 export interface LeftSheet {
@@ -233,12 +237,12 @@ export interface LeftSheet {
 
 export interface UndoableAction {
   readonly name: UserActionName;
-  readonly before: CoveredRun;
+  readonly before: SuspendedRun;
   /**
    * The state just before the user undid this action, which Redo restores. It is missing if the action was never
    * undone.
    */
-  readonly after?: CoveredRun;
+  readonly after?: SuspendedRun;
   /** Reverses and repeats an action that did not edit the run. The run then stays as it is. */
   readonly change?: { readonly undo: () => void; readonly redo: () => void };
 }
@@ -246,7 +250,7 @@ export interface UndoableAction {
 /** The Undo and Redo stacks. Each of the two commands moves the last action of one stack to the other. */
 export interface UndoHistory {
   readonly done: readonly UndoableAction[];
-  readonly undone: readonly (UndoableAction & { readonly after: CoveredRun })[];
+  readonly undone: readonly (UndoableAction & { readonly after: SuspendedRun })[];
 }
 
 /**
@@ -381,7 +385,7 @@ export interface AppState extends RunState {
    * The last recording or changed scenario that the user has left. The user's own run is never stored here, because
    * Exit and Undo restore that run.
    */
-  readonly previousRun: CoveredRun | null;
+  readonly previousRun: SuspendedRun | null;
   readonly preferences: Preferences;
 }
 

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { splitSentences } from '../../../src/app/diagrams/headline/headline-text.js';
 import { openPlace, showAnswer } from '../../../src/app/features/scenarios/open-place.js';
 import { openQuestionByName } from '../../../src/app/features/scenarios/open-scenario.js';
-import { coverHashOf } from '../../../src/app/urls/cover-hash.js';
+import { overlayHashOf } from '../../../src/app/urls/overlay-hash.js';
 import { demonstratedQuestion } from '../../../src/app/store/modes/mode-stack.js';
 import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
 import { currentStop } from '../../../src/app/store/playback/scenario-stops.js';
@@ -52,7 +52,7 @@ it.each(sampleOf(SHOWN_QUESTIONS))(
     showAnswer(raftarium, name);
     expect([getState().sheet, demonstratedQuestion(getState())]).toEqual([null, name]);
     raftarium.exit();
-    expect(coverHashOf(getState())).toBe(`#question=${name}`);
+    expect(overlayHashOf(getState())).toBe(`#question=${name}`);
     expect(raftarium.run()).toBe(ownRun);
   },
 );
@@ -60,9 +60,9 @@ it.each(sampleOf(SHOWN_QUESTIONS))(
 it('A question has its own URL while its answer is shown', () => {
   const raftarium = newPage();
   expect(openQuestionByName(raftarium, 'paxos')).toBe(true);
-  expect(coverHashOf(raftarium.store.getState())).toBe('#question=paxos');
+  expect(overlayHashOf(raftarium.store.getState())).toBe('#question=paxos');
   raftarium.exit();
-  expect(coverHashOf(raftarium.store.getState())).toBeNull();
+  expect(overlayHashOf(raftarium.store.getState())).toBeNull();
 });
 
 it('An unknown question opens the list, and suggests the nearest name', () => {

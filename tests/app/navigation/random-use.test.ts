@@ -4,8 +4,8 @@ import { currentHeadline } from '../../../src/app/diagrams/headline/current-head
 import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-kind.js';
 import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
-import { lessonProgressOf, type CoveredRun } from '../../../src/app/store/app-state.js';
-import { ownRunOf } from '../../../src/app/store/modes/covered-run.js';
+import { lessonProgressOf, type SuspendedRun } from '../../../src/app/store/app-state.js';
+import { ownRunOf } from '../../../src/app/store/modes/suspended-run.js';
 import { isOnDetour } from '../../../src/app/store/modes/detour.js';
 import { isFreePlay } from '../../../src/app/store/modes/mode-stack.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
@@ -32,7 +32,7 @@ interface TabModel {
   /** The same map in both tabs. */
   readonly progress: Map<string, SavedInput>;
   /** What the user saw at each point to which Undo or Redo leads. */
-  readonly seenAt: Map<CoveredRun, object>;
+  readonly seenAt: Map<SuspendedRun, object>;
 }
 
 type Step = (model: TabModel, tab: BrowserTab, choice: number) => void | Promise<void>;
@@ -44,7 +44,7 @@ function workIn(run: Run): unknown {
   return toRunFileJson({ origin, branches: unplayed }, RUN_FILE_DEFAULTS.view);
 }
 
-const ownRun = (page: Raftarium): Run => ownRunOf(page.runToCover()).position.run;
+const ownRun = (page: Raftarium): Run => ownRunOf(page.captureRun()).position.run;
 
 function seen(page: Raftarium): object {
   const state = page.store.getState();
@@ -61,7 +61,7 @@ function seen(page: Raftarium): object {
 }
 
 /** Undo does not return into a mode that the user has left: after leaving their lesson, an author has no detours. */
-function expectedAt(model: TabModel, page: Raftarium, point: CoveredRun): object | undefined {
+function expectedAt(model: TabModel, page: Raftarium, point: SuspendedRun): object | undefined {
   const then = model.seenAt.get(point);
   return then && isFreePlay(page.store.getState()) ? { ...then, isOnDetour: false } : then;
 }

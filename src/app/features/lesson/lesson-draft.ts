@@ -103,8 +103,8 @@ export function discardLessonDraft(raftarium: Raftarium): void {
 export function tryLesson(raftarium: Raftarium, runDescription: RunDescription): void {
   // Leave any lesson in progress first, or it would continue in the author's run.
   stopTakingLesson(raftarium);
-  const covered = raftarium.runToCover();
+  const suspended = raftarium.captureRun();
   openLessonStep(raftarium, runDescription, 0);
-  if (raftarium.run() !== covered.position.run)
-    raftarium.showDemonstration(covered, { sheet: 'make' });
+  if (raftarium.run() !== suspended.position.run)
+    raftarium.showDemonstration(suspended, { sheet: 'make' });
 }

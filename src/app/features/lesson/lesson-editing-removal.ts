@@ -29,7 +29,7 @@ export function removeStep(raftarium: Raftarium, index: number): EditRefusal | n
       restore = isInPlace ? takeOutStep(raftarium, index) : 'no-start';
     },
   };
-  const before = toUndoPoint(raftarium.runToCover());
+  const before = toUndoPoint(raftarium.captureRun());
   raftarium.store.setState(({ undoHistory }) => ({
     undoHistory: withNewAction(undoHistory, { name: 'remove-step', before, change }),
   }));

@@ -7,7 +7,7 @@ import {
   LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lesson-loaders.js';
-import { coversLesson } from '../../../teaching/scenarios/lesson-versions.js';
+import { includesLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(
@@ -82,5 +82,5 @@ export function unplannedSecondPart(
 ): RunDescription | undefined {
   const next = adjacentLesson(course, runDescription, 1);
   if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
-  return coversLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
+  return includesLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
 }

@@ -1,6 +1,6 @@
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { World } from '../../../core/simulation/world.js';
-import { ownRunOf } from '../../store/modes/covered-run.js';
+import { ownRunOf } from '../../store/modes/suspended-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
@@ -8,7 +8,7 @@ import type { Raftarium } from '../../store/store.js';
  * this world, because a scenario's timing only suits that scenario's script.
  */
 export const ownWorldOf = (raftarium: Raftarium): World =>
-  ownRunOf(raftarium.runToCover()).position.playhead.moment.world;
+  ownRunOf(raftarium.captureRun()).position.playhead.moment.world;
 
 type SetupPart = 'memoryOnly' | 'spareServers' | 'bugs';
 

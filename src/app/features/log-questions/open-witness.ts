@@ -26,12 +26,12 @@ export async function openWitness(
   const { sheet } = raftarium.store.getState();
   const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
   const scenario = scenarioFromRounds(witnessWords, question, answer.rounds, future);
-  const covered = raftarium.runToCover();
+  const suspended = raftarium.captureRun();
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  if (sheet !== null) raftarium.showDemonstration(covered, { sheet });
+  if (sheet !== null) raftarium.showDemonstration(suspended, { sheet });
   raftarium.showDescription();
   raftarium.selectTab('story');
 }

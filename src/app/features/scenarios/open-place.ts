@@ -37,9 +37,9 @@ export function showAnswer(raftarium: Raftarium, question: QuestionName): void {
   // Close any answer that is already being shown.
   if (demonstratedQuestion(raftarium.store.getState()) !== null)
     raftarium.returnFromDemonstration();
-  const covered = raftarium.runToCover();
+  const suspended = raftarium.captureRun();
   openStop(raftarium, place);
-  raftarium.showDemonstration(covered, { sheet: 'scenarios', openQuestion: question });
+  raftarium.showDemonstration(suspended, { sheet: 'scenarios', openQuestion: question });
 }
 
 export async function openPlace(raftarium: Raftarium, place: Place): Promise<void> {

@@ -22,12 +22,12 @@ export async function watchTrial(
 ): Promise<void> {
   const { liveSource } = raftarium.store.getState();
   if (liveSource !== null) return liveSource.showUnsupportedNotice();
-  const covered = raftarium.runToCover();
+  const suspended = raftarium.captureRun();
   const problems = await openRunDocumentWithProgress(raftarium, scenarioOfTrial(trial));
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showDemonstration(covered, { sheet: 'setup' });
+  raftarium.showDemonstration(suspended, { sheet: 'setup' });
   raftarium.drafts.write(WATCHED_TRIAL_DRAFT, position);
   raftarium.selectTab('story');
   raftarium.play();

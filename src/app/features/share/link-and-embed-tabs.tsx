@@ -37,15 +37,15 @@ export function ShareLinkTab({
   const { raftarium } = useApp();
   // The logs sheet, a learner's question or a comparison may be covering the run. The link then opens that screen, so
   // describe the screen instead of the run.
-  const ofCover = useAppState((state) => {
+  const ofOverlay = useAppState((state) => {
     if (state.sheet === 'logs') return words.logs;
     if (visibleQuestion(state) !== null) return words.question;
     return state.comparison && words.comparison;
   });
-  const isLive = useIsLive() && ofCover === null;
+  const isLive = useIsLive() && ofOverlay === null;
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
-  const explanations = ofCover ?? ofRun;
+  const explanations = ofOverlay ?? ofRun;
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
   const copyNote = copied === link ? explanations.copied : explanations.note;
@@ -75,7 +75,7 @@ export function ShareLinkTab({
         />
       )}
       <CopyableTextField
-        label={isLive ? liveWords.link : (ofCover ?? words).link}
+        label={isLive ? liveWords.link : (ofOverlay ?? words).link}
         value={link}
         getLatest={latestLink}
         onCopied={setCopied}

@@ -4,7 +4,7 @@ import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
-import { coverHashOf } from '../../urls/cover-hash.js';
+import { overlayHashOf } from '../../urls/overlay-hash.js';
 import { pageBaseUrl, scenarioUrl } from '../../urls/page-urls.js';
 import { createRunLink } from '../../urls/create-run-link.js';
 
@@ -40,8 +40,8 @@ export function useShareLink(note: string): ShareLink {
  */
 export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
   const { liveSource, runDescription } = raftarium.store.getState();
-  const coverHash = coverHashOf(raftarium.store.getState());
-  if (coverHash !== null) return `${pageBaseUrl()}${coverHash}`;
+  const overlayHash = overlayHashOf(raftarium.store.getState());
+  if (overlayHash !== null) return `${pageBaseUrl()}${overlayHash}`;
   // While the page is attached to real nodes, its URL already lists them.
   if (liveSource !== null) return window.location.href;
   if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));

@@ -10,7 +10,7 @@ import { pausedPlayhead, type BranchPast, type MomentSource, type Playhead } fro
 import { createRunState } from '../run-state.js';
 import { stopPositionAt } from './scenario-stops.js';
 import { StopPolicy, type StopOptions } from './stop-policy.js';
-import type { AppState, CoveredRun } from '../app-state.js';
+import type { AppState, SuspendedRun } from '../app-state.js';
 
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
@@ -204,7 +204,7 @@ export class PlayheadController {
     source: RunSource,
     branchId: number,
     playhead: Playhead,
-    state: Partial<CoveredRun['state']>,
+    state: Partial<SuspendedRun['state']>,
   ): void {
     this.source = source;
     this.branch = source.branch(branchId);

@@ -3,14 +3,14 @@ import type { RunDescription } from '../../../teaching/scenarios/scenario-docume
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../playback/playhead.js';
-import type { CoveredRun, LeftSheet, RunPosition, StackedMode } from '../app-state.js';
+import type { SuspendedRun, LeftSheet, RunPosition, StackedMode } from '../app-state.js';
 import {
   ownRunOf,
-  runBelow,
-  runToCover,
+  runToReturnTo,
+  captureRun,
   simulatedPosition,
-  uncoverRun,
-} from '../modes/covered-run.js';
+  resumeRun,
+} from '../modes/suspended-run.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import { findMode, withMode, withoutModes } from '../modes/mode-stack.js';
 import type { LiveClusterSource } from '../live-cluster-source.js';
@@ -46,22 +46,22 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
    * counterexamples are not kept, because they can be reopened.
    */
   function leaveOpenRun(): void {
-    const covered = runToCover(controller);
-    const { run, runDescription } = covered.position;
+    const suspended = captureRun(controller);
+    const { run, runDescription } = suspended.position;
     const hasUserActions = run.branches.some(({ actions }) => actions.length > 0);
     const isChanged = hasUserActions && runDescription?.lesson === undefined;
-    if (runBelow(covered.state) !== null && (run.isRecorded || isChanged))
-      set({ previousRun: covered });
+    if (runToReturnTo(suspended.state) !== null && (run.isRecorded || isChanged))
+      set({ previousRun: suspended });
     closeLiveSource();
   }
 
-  function uncover(covered: CoveredRun): void {
+  function resume(suspended: SuspendedRun): void {
     leaveOpenRun();
     set({ playing: false, isPanelExpanded: false });
-    uncoverRun(controller, covered);
+    resumeRun(controller, suspended);
   }
 
-  function show({ run, branch, playhead }: RunPlace, state: Partial<CoveredRun['state']>): void {
+  function show({ run, branch, playhead }: RunPlace, state: Partial<SuspendedRun['state']>): void {
     leaveOpenRun();
     recorder.watch(run);
     controller.run = run;
@@ -73,14 +73,14 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
    * Exit always returns to free play.
    */
   const modesOverOwnRun = (): readonly StackedMode[] => [
-    { mode: 'content', returnTo: ownRunOf(runToCover(controller)) },
+    { mode: 'content', returnTo: ownRunOf(captureRun(controller)) },
   ];
 
   /**
    * Replaces the open run, as one undoable action. `isOwn` says whether the new run becomes the user's free-play run.
    * By default, it does if the replaced run was the free-play run.
    */
-  function replaceRun(place: RunPlace, isOwn = runBelow(get()) === null): void {
+  function replaceRun(place: RunPlace, isOwn = runToReturnTo(get()) === null): void {
     const { tool } = get();
     recorder.asOneAction('replace-run', () => {
       recorder.noteEdit();
@@ -100,7 +100,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
 
   return {
     simulatedPosition: (): RunPosition => simulatedPosition(controller),
-    runToCover: (): CoveredRun => runToCover(controller),
+    captureRun: (): SuspendedRun => captureRun(controller),
     replaceRun,
 
     /** Gives the user a new run of their own. */
@@ -115,7 +115,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     showCounterexample(origin: Origin): void {
       if (refuseIfLive()) return;
       const returnTo =
-        findMode(get().modeStack, 'counterexample')?.returnTo ?? runToCover(controller);
+        findMode(get().modeStack, 'counterexample')?.returnTo ?? captureRun(controller);
       show(startOf(origin), {
         ...PREPARED_VIEW,
         modeStack: [{ mode: 'counterexample', returnTo }],
@@ -161,7 +161,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
         undoHistory: EMPTY_UNDO_HISTORY,
         playing: false,
       };
-      uncover({ ...previousRun, state });
+      resume({ ...previousRun, state });
     },
 
     /**
@@ -170,14 +170,14 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
      */
     returnToFreePlay(): void {
       set({ lecture: null, beforePresenting: null });
-      uncover(ownRunOf(runToCover(controller)));
+      resume(ownRunOf(captureRun(controller)));
     },
 
     /** Leaves a counterexample and reopens the Break it sheet. Any lecture stays open. */
     returnToBreakIt(): void {
       const entry = findMode(get().modeStack, 'counterexample');
       if (entry === undefined) return;
-      uncover(entry.returnTo);
+      resume(entry.returnTo);
       set({ sheet: 'break-it' });
     },
 
@@ -185,7 +185,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
      * Closes the sheet, and makes the run that was just opened a demonstration. Exit restores both `returnTo` and the
      * sheet.
      */
-    showDemonstration(returnTo: CoveredRun, leftSheet: LeftSheet): void {
+    showDemonstration(returnTo: SuspendedRun, leftSheet: LeftSheet): void {
       const modeStack = withMode(get().modeStack, { mode: 'demonstration', returnTo, leftSheet });
       set({ modeStack, sheet: null });
     },
@@ -194,13 +194,13 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     returnFromDemonstration(): void {
       const entry = findMode(get().modeStack, 'demonstration');
       if (entry === undefined) return;
-      uncover(entry.returnTo);
+      resume(entry.returnTo);
       set(entry.leftSheet);
     },
 
     /** Shows real nodes. The simulated run keeps its position. */
     attachLiveSource(liveSource: LiveClusterSource): void {
-      const returnTo = runToCover(controller);
+      const returnTo = captureRun(controller);
       const { runDescription } = get();
       closeLiveSource();
       const modeStack = withMode(withoutModes(get().modeStack, 'detour'), {
@@ -220,7 +220,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
 
     /** Returns to the simulated run. */
     detachLiveSource(): void {
-      uncover(runToCover(controller));
+      resume(captureRun(controller));
     },
 
     followLive(): void {

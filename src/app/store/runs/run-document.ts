@@ -16,7 +16,7 @@ import { visibleSenderNote } from '../view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
 import type { Playhead } from '../playback/playhead.js';
 import type { Raftarium } from '../store.js';
-import { lessonProgressOf, type CoveredRun, type RunPosition } from '../app-state.js';
+import { lessonProgressOf, type SuspendedRun, type RunPosition } from '../app-state.js';
 import { findDiskProblems } from '../../../core/safety/disk-problems.js';
 
 /** Serializes the current run with the position in it, or the current lesson. */
@@ -40,7 +40,10 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
  * Serializes a suspended run with the position in it. Returns null for a recording, which can only be read from its own
  * files.
  */
-export function coveredRunDocument({ position, branches }: CoveredRun): ScenarioDocument | null {
+export function suspendedRunDocument({
+  position,
+  branches,
+}: SuspendedRun): ScenarioDocument | null {
   const { run, runDescription } = position;
   if (run.isRecorded) return null;
   return {

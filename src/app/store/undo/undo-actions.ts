@@ -1,5 +1,5 @@
-import type { CoveredRun, UndoHistory } from '../app-state.js';
-import { runBelow, runToCover, uncoverRun } from '../modes/covered-run.js';
+import type { SuspendedRun, UndoHistory } from '../app-state.js';
+import { runToReturnTo, captureRun, resumeRun } from '../modes/suspended-run.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { EMPTY_UNDO_HISTORY, toUndoPoint } from './undo-history.js';
@@ -8,13 +8,14 @@ import type { UndoRecorder } from './undo-recorder.js';
 export function createUndoActions(controller: PlayheadController, recorder: UndoRecorder) {
   const { getState: get, setState: set } = controller.store;
 
-  function revertTo(point: CoveredRun, undoHistory: UndoHistory): void {
+  function revertTo(point: SuspendedRun, undoHistory: UndoHistory): void {
     const { position, state, branches } = point;
     const changes = { undoHistory, playing: false, selection: null, causalChain: null };
     if (position.run !== controller.run) {
       // Keep the current view and tab. Restore the saved ones only if Undo or Redo enters or leaves a scenario.
-      const { view, logView, baseTab } = runBelow(state) === runBelow(get()) ? get() : state;
-      uncoverRun(controller, {
+      const { view, logView, baseTab } =
+        runToReturnTo(state) === runToReturnTo(get()) ? get() : state;
+      resumeRun(controller, {
         ...point,
         state: { ...state, ...changes, view, logView, baseTab, tab: baseTab },
       });
@@ -43,7 +44,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       const { done, undone } = undoHistory;
       const action = done.at(-1);
       if (action === undefined) return;
-      const after = toUndoPoint(runToCover(controller));
+      const after = toUndoPoint(captureRun(controller));
       const history = { done: done.slice(0, -1), undone: [...undone, { ...action, after }] };
       if (action.change === undefined) return revertTo(action.before, history);
       set({ undoHistory: history });

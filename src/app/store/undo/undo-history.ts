@@ -1,4 +1,4 @@
-import type { CoveredRun, UndoableAction, UndoHistory } from '../app-state.js';
+import type { SuspendedRun, UndoableAction, UndoHistory } from '../app-state.js';
 
 export const EMPTY_UNDO_HISTORY: UndoHistory = { done: [], undone: [] };
 
@@ -6,9 +6,9 @@ export const EMPTY_UNDO_HISTORY: UndoHistory = { done: [], undone: [] };
 const MAX_UNDOABLE_ACTIONS = 200;
 
 /** Returns a captured run without its Undo history, which would keep all earlier states in memory. */
-export const toUndoPoint = (covered: CoveredRun): CoveredRun => ({
-  ...covered,
-  state: { ...covered.state, undoHistory: EMPTY_UNDO_HISTORY },
+export const toUndoPoint = (suspended: SuspendedRun): SuspendedRun => ({
+  ...suspended,
+  state: { ...suspended.state, undoHistory: EMPTY_UNDO_HISTORY },
 });
 
 /**

@@ -5,8 +5,8 @@
  */
 import type { Run } from '../../../core/history/run.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
-import type { CoveredRun } from '../app-state.js';
-import { runToCover } from '../modes/covered-run.js';
+import type { SuspendedRun } from '../app-state.js';
+import { captureRun } from '../modes/suspended-run.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { toUndoPoint, withNewAction } from './undo-history.js';
 
@@ -36,7 +36,7 @@ export class UndoRecorder {
 
   /** Records an edit for Undo. Call it before the open run is edited or replaced. */
   noteEdit(): void {
-    if (this.#action === null) this.#record('change-run', runToCover(this.#controller));
+    if (this.#action === null) this.#record('change-run', captureRun(this.#controller));
     else this.#action.hasEdited = true;
   }
 
@@ -46,7 +46,7 @@ export class UndoRecorder {
    */
   asOneAction(name: UserActionName, work: () => undefined): void {
     if (this.#action !== null) return work();
-    const before = runToCover(this.#controller);
+    const before = captureRun(this.#controller);
     const action = { hasEdited: false };
     this.#action = action;
     try {
@@ -57,7 +57,7 @@ export class UndoRecorder {
     }
   }
 
-  #record(name: UserActionName, before: CoveredRun): void {
+  #record(name: UserActionName, before: SuspendedRun): void {
     const action = { name, before: toUndoPoint(before) };
     this.#controller.store.setState({
       undoHistory: withNewAction(before.state.undoHistory, action),

@@ -145,9 +145,9 @@ describe('Escape', () => {
   it('returns from a demonstration to its sheet, also in presenter mode', () => {
     const raftarium = openFreePlay();
     raftarium.setPresenting(true);
-    const covered = raftarium.runToCover();
+    const suspended = raftarium.captureRun();
     openScenario(raftarium);
-    raftarium.showDemonstration(covered, { sheet: 'logs' });
+    raftarium.showDemonstration(suspended, { sheet: 'logs' });
     handleEscapeKey(raftarium);
     expect(raftarium.store.getState()).toMatchObject({ sheet: 'logs', presenting: true });
   });

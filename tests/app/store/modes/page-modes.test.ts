@@ -41,9 +41,9 @@ const ENTER: Readonly<Record<PageMode, Change>> = {
   },
   counterexample: (page) => page.showCounterexample({ seed: 1 }),
   demonstration(page) {
-    const covered = page.runToCover();
+    const suspended = page.captureRun();
     openScenario(page);
-    page.showDemonstration(covered, { sheet: 'logs' });
+    page.showDemonstration(suspended, { sheet: 'logs' });
   },
   presenting: (page) => page.setPresenting(true),
   live: (page) =>

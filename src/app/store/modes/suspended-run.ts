@@ -1,7 +1,7 @@
 import {
   lessonToolOf,
   type AppState,
-  type CoveredRun,
+  type SuspendedRun,
   type RunPosition,
   type Tool,
 } from '../app-state.js';
@@ -17,8 +17,8 @@ export function simulatedPosition({
   store,
 }: PlayheadController): RunPosition {
   const { speed, runDescription, modeStack } = store.getState();
-  const covered = findMode(modeStack, 'live')?.returnTo.position;
-  return covered ?? { run, branch: branch.id, playhead, speed, runDescription };
+  const suspended = findMode(modeStack, 'live')?.returnTo.position;
+  return suspended ?? { run, branch: branch.id, playhead, speed, runDescription };
 }
 
 /**
@@ -29,7 +29,7 @@ const toolToResume = (tool: Tool | null): Tool | null =>
   tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;
 
 /** Captures everything needed to return to the simulated run as it is now. */
-export function runToCover(controller: PlayheadController): CoveredRun {
+export function captureRun(controller: PlayheadController): SuspendedRun {
   const state = controller.store.getState();
   const { modeStack, tool, playing, speed, tab, baseTab, view, logView } = state;
   const runState = { ...pickRunState(state), tool: toolToResume(tool) };
@@ -43,27 +43,27 @@ export function runToCover(controller: PlayheadController): CoveredRun {
 }
 
 /** Returns the run that was suspended to open this one, or null if this is the user's own run. */
-export const runBelow = ({ modeStack }: Pick<AppState, 'modeStack'>): CoveredRun | null =>
+export const runToReturnTo = ({ modeStack }: Pick<AppState, 'modeStack'>): SuspendedRun | null =>
   modeStack.filter((entry) => entry.mode !== 'detour').find(({ returnTo }) => returnTo !== null)
     ?.returnTo ?? null;
 
 /** Returns the user's own run from the bottom of the stack of suspended runs, without any run description. */
-export function ownRunOf(covered: CoveredRun): CoveredRun {
-  const { position, state } = covered;
-  if (isFreePlay(state)) return covered;
-  const below = runBelow(state);
+export function ownRunOf(suspended: SuspendedRun): SuspendedRun {
+  const { position, state } = suspended;
+  if (isFreePlay(state)) return suspended;
+  const below = runToReturnTo(state);
   if (below !== null) return ownRunOf(below);
   return {
-    ...covered,
+    ...suspended,
     position: { ...position, runDescription: null },
     state: { ...state, runDescription: null, modeStack: [], tool: null, describedMoment: null },
   };
 }
 
 /** Resumes a suspended run as it was left. */
-export function uncoverRun(
+export function resumeRun(
   controller: PlayheadController,
-  { position, state, branches }: CoveredRun,
+  { position, state, branches }: SuspendedRun,
 ): void {
   const { getState: get, setState: set } = controller.store;
   const { run, branch, playhead } = position;

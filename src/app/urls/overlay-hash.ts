@@ -8,7 +8,7 @@ import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
  * Returns the URL hash of the open logs sheet, question or comparison, which is shared instead of the run. Returns null
  * if none is open.
  */
-export function coverHashOf(state: AppState): string | null {
+export function overlayHashOf(state: AppState): string | null {
   const [logSheet, question] = [visibleLogSheet(state), visibleQuestion(state)];
   if (logSheet !== null) return formatLogSheetHash(logSheet);
   if (question !== null) return `${QUESTION_HASH_PREFIX}${question}`;
