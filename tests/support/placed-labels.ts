@@ -23,9 +23,9 @@ export function placedLabelsOf(
 ): readonly PlacedLabel<StageLabel>[] {
   const scene: StageScene = {
     world,
-    beat: null,
+    highlight: null,
     groups: groupsOfSides(findNetworkSides(world), words),
-    tallies: visibleTallies(world, changes.beat ?? null),
+    tallies: visibleTallies(world, changes.highlight ?? null),
     serversWithClients: [],
     selected: null,
     hasCaptionNotes: false,

@@ -4,7 +4,7 @@ import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
 import { enVerdicts } from '../../src/i18n/en/verdicts.js';
-import { beatOf } from '../../src/teaching/marks/beat.js';
+import { highlightOf } from '../../src/teaching/marks/highlight.js';
 import { markEvent } from '../../src/teaching/marks/mark-event.js';
 import type { IndexedEntry } from '../../src/teaching/marks/mark-types.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -116,7 +116,7 @@ beforeAll(() => {
         )
           wronglyStruck.push(name);
       }
-      const halves = (event ? verdictsOf(beatOf(event, [], after)) : []).flatMap(
+      const halves = (event ? verdictsOf(highlightOf(event, [], after)) : []).flatMap(
         ({ node, phrase, compared }) =>
           [phrase, compared ?? []]
             .flat()

@@ -41,7 +41,7 @@ async function playSteps(name: LessonName) {
   );
 }
 
-const marksOf = ({ beat }: AppState) => beat?.events.flatMap(({ marks }) => marks) ?? [];
+const marksOf = ({ highlight }: AppState) => highlight?.events.flatMap(({ marks }) => marks) ?? [];
 const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number }) => number);
 
 describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
@@ -63,7 +63,7 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
         ([about, state]) =>
           about &&
           !('servers' in about) &&
-          marksOf(state).length + state.beat!.highlightedServers.length === 0,
+          marksOf(state).length + state.highlight!.highlightedServers.length === 0,
       ),
     );
     expect(numbersOf(missing)).toEqual([]);
@@ -83,7 +83,7 @@ it('The question about three copies of x = 2 highlights those copies, and then t
   expect(marksOf(before)).toEqual(
     ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
   );
-  expect(after.beat!.latest.fact.kind).toBe('entries-deleted');
+  expect(after.highlight!.latest.fact.kind).toBe('entries-deleted');
 });
 
 it.each([

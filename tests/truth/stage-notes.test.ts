@@ -10,8 +10,12 @@ import {
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { rulesOf, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
-import { beatAt, withMarkedEvent, type RecentEvents } from '../../src/teaching/marks/beat.js';
-import type { Beat } from '../../src/teaching/marks/mark-types.js';
+import {
+  highlightAt,
+  withMarkedEvent,
+  type RecentEvents,
+} from '../../src/teaching/marks/highlight.js';
+import type { Highlight } from '../../src/teaching/marks/mark-types.js';
 import { findNetworkSides } from '../../src/teaching/marks/network-sides.js';
 import {
   findServerEvent,
@@ -75,13 +79,13 @@ const votersIn = ({ node }: RaftServer) =>
     .voters.map((set) => set.toSorted().join())
     .join('+');
 
-const winOf = (id: string, beat: Beat | null) =>
-  beat?.events.findLast(({ fact }) => fact.kind === 'became-leader' && fact.node === id);
+const winOf = (id: string, highlight: Highlight | null) =>
+  highlight?.events.findLast(({ fact }) => fact.kind === 'became-leader' && fact.node === id);
 
 /** The servers whose vote a candidate or a new leader has received in its term, with its own. */
-function votesReceived({ id, node }: RaftServer, beat: Beat | null): readonly string[] {
+function votesReceived({ id, node }: RaftServer, highlight: Highlight | null): readonly string[] {
   if (node.candidacy !== null) return node.candidacy.granted;
-  const win = winOf(id, beat);
+  const win = winOf(id, highlight);
   if (win === undefined) return [];
   const { event } = win.after;
   // A server that needs only its own vote wins as its timer runs out.
@@ -91,8 +95,8 @@ function votesReceived({ id, node }: RaftServer, beat: Beat | null): readonly st
   return isByReply ? [...new Set([...earlier, ...replier])] : [id];
 }
 
-function checkTallies(world: World, beat: Beat | null): readonly CheckedText[] {
-  const tallies = visibleTallies(world, beat);
+function checkTallies(world: World, highlight: Highlight | null): readonly CheckedText[] {
+  const tallies = visibleTallies(world, highlight);
   const missing = world.servers.filter(
     ({ id, node }) => node.candidacy !== null && !tallies.some((tally) => tally.node === id),
   );
@@ -104,9 +108,9 @@ function checkTallies(world: World, beat: Beat | null): readonly CheckedText[] {
     const text = tallyInWords(tally, rules, en);
     const isPreVote = node.candidacy !== null && node.candidacy.term > node.currentTerm;
     // A winner can change the voters in the same step.
-    const win = node.leadership === null ? undefined : winOf(server.id, beat);
+    const win = node.leadership === null ? undefined : winOf(server.id, highlight);
     const candidate = win === undefined ? node : serverIn(win.before, server.id).node;
-    const sets = countPerVoterSet(configurationIn(candidate), votesReceived(server, beat));
+    const sets = countPerVoterSet(configurationIn(candidate), votesReceived(server, highlight));
     const bug = world.oddities.mistakes[server.id];
     const edits = { ...world.edits, ...(bug && BUG_EDITS[bug]) };
     const isBelief = ['count-vote', 'vote-reply', 'append-reply', 'pre-vote-answer'].some(
@@ -151,9 +155,9 @@ const IS_TRUE_OF: Record<ServerEventName, (was: RaftServer, is: RaftServer) => b
   panicked: (_, is) => is.panic !== null,
 };
 
-function checkEventWords({ servers }: World, beat: Beat | null): readonly CheckedText[] {
+function checkEventWords({ servers }: World, highlight: Highlight | null): readonly CheckedText[] {
   return servers.flatMap(({ id }) => {
-    const found = findServerEvent(beat, id);
+    const found = findServerEvent(highlight, id);
     if (found === null) return [];
     const { name, event } = found;
     const isTrue = IS_TRUE_OF[name](serverIn(event.before, id), serverIn(event.after, id));
@@ -175,7 +179,7 @@ beforeAll(() => {
       if (world === before) continue;
       moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
       if (before) recent = withMarkedEvent(recent, before, moment);
-      const beat = beatAt(recent, world, world.time);
+      const highlight = highlightAt(recent, world, world.time);
       const record = ({ kinds, untrue }: typeof findings.sides, texts: readonly CheckedText[]) => {
         for (const { kind, text, isTrue } of texts) {
           kinds.add(kind);
@@ -183,8 +187,8 @@ beforeAll(() => {
         }
       };
       record(findings.sides, checkSides(world));
-      record(findings.tallies, checkTallies(world, beat));
-      record(findings.events, checkEventWords(world, beat));
+      record(findings.tallies, checkTallies(world, highlight));
+      record(findings.events, checkEventWords(world, highlight));
     }
   }
 }, 0);

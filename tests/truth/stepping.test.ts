@@ -6,7 +6,7 @@ import {
 import { listDrawnMessages } from '../../src/app/diagrams/stage/messages/drawn-messages.js';
 import { findSteppedEvent } from '../../src/app/diagrams/stage/messages/step-messages.js';
 import { layOutStage } from '../../src/app/diagrams/stage/stage-layout.js';
-import { visibleBeat } from '../../src/app/store/playback/beats.js';
+import { visibleHighlight } from '../../src/app/store/playback/visible-highlight.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
@@ -76,7 +76,12 @@ function drawnCauses(page: Raftarium) {
     16,
   );
   const step = findSteppedEvent(page.store.getState(), page.visiblePlayhead());
-  return listDrawnMessages(geometry, world, { step, ofBeat: [], selected: null, minFlightMs: 0 })
+  return listDrawnMessages(geometry, world, {
+    step,
+    ofHighlight: [],
+    selected: null,
+    minFlightMs: 0,
+  })
     .filter(({ part }) => part === 'cause')
     .map(({ exchange: { id, phase } }) => ({ id, phase }));
 }
@@ -84,13 +89,13 @@ function drawnCauses(page: Raftarium) {
 function shownStep(page: Raftarium) {
   const state = page.store.getState();
   const { title, why = '' } = currentHeadline(state, en);
-  const beat = visibleBeat(state);
+  const highlight = visibleHighlight(state);
   return {
     event: state.moment.world.events,
     text: `${title} ${why}`,
     describedEvent: headlineEventOf(state)?.events,
-    highlightedEvents: beat?.events.map(({ after }) => after.events),
-    highlightedServers: beat?.highlightedServers,
+    highlightedEvents: highlight?.events.map(({ after }) => after.events),
+    highlightedServers: highlight?.highlightedServers,
     drawnCauses: drawnCauses(page),
   };
 }

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
-import { visibleBeat } from '../../src/app/store/playback/beats.js';
+import { visibleHighlight } from '../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { createConsoleApi } from '../../src/app/store/console-api.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import { localizeText } from '../../src/i18n/localized-text.js';
-import type { Beat } from '../../src/teaching/marks/mark-types.js';
+import type { Highlight } from '../../src/teaching/marks/mark-types.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
@@ -16,7 +16,7 @@ import { returningVisitorPreferences } from '../support/preferences.js';
 interface StopPicture {
   readonly place: string;
   readonly text: string;
-  readonly beat: Beat | null;
+  readonly highlight: Highlight | null;
   readonly messages: readonly Exchange[];
 }
 
@@ -31,12 +31,12 @@ beforeAll(async () => {
     for (const { at, title, why = '' } of [...stops, end]) {
       await createConsoleApi(page).seek(at);
       const state = page.store.getState();
-      const beat = visibleBeat(state);
+      const highlight = visibleHighlight(state);
       pictures.push({
         place: `${name} at ${at} ms`,
         text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
-        beat,
-        messages: withLostMessages(state.moment.world.exchanges, beat?.messages ?? []).filter(
+        highlight,
+        messages: withLostMessages(state.moment.world.exchanges, highlight?.messages ?? []).filter(
           isInFlight,
         ),
       });
@@ -44,8 +44,8 @@ beforeAll(async () => {
   }
 });
 
-const hasMark = ({ beat }: StopPicture, kind: string): boolean =>
-  beat?.events.some(({ marks }) => marks.some((mark) => mark.kind === kind)) ?? false;
+const hasMark = ({ highlight }: StopPicture, kind: string): boolean =>
+  highlight?.events.some(({ marks }) => marks.some((mark) => mark.kind === kind)) ?? false;
 
 describe('A stop that is opened directly', () => {
   it.each<[string, RegExp, (picture: StopPicture) => boolean]>([
@@ -67,7 +67,7 @@ describe('A stop that is opened directly', () => {
     [
       'an overwrite',
       /S\d (deletes|overwrites)|(is|has) overwritten|are deleted/,
-      ({ beat }) => beat !== null && beat.strikes.length > 0,
+      ({ highlight }) => highlight !== null && highlight.strikes.length > 0,
     ],
     [
       'a leader that steps down',

@@ -2,7 +2,7 @@ import type { Entry, Log } from '../../src/core/raft/log.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { beatOf } from '../../src/teaching/marks/beat.js';
+import { highlightOf } from '../../src/teaching/marks/highlight.js';
 import { markEntry } from '../../src/teaching/marks/mark-entry.js';
 import { markEvent } from '../../src/teaching/marks/mark-event.js';
 import type { MarkedEvent } from '../../src/teaching/marks/mark-types.js';
@@ -48,7 +48,9 @@ export function verdictsIn({ before, after, moment }: Scene): readonly (readonly
     server && markEntry(moment, server.id, server.node.log.length),
   ];
   return events
-    .flatMap((event) => (event ? verdictsOf(beatOf(withoutContradiction(event), [], after)) : []))
+    .flatMap((event) =>
+      event ? verdictsOf(highlightOf(withoutContradiction(event), [], after)) : [],
+    )
     .map(({ node, event, phrase, compared }) => {
       const reason = VOTES_WITH_REASON.has(phrase.text)
         ? (phrase.values as { reason: Phrase }).reason

@@ -15,7 +15,7 @@ import type { RunDescription } from '../../teaching/scenarios/scenario-document.
 import type { QuestionName } from '../../teaching/scenarios/learner-questions.js';
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { HighlightTarget } from '../../teaching/scenarios/highlight-target.js';
-import type { Beat, StrikeMark } from '../../teaching/marks/mark-types.js';
+import type { Highlight, StrikeMark } from '../../teaching/marks/mark-types.js';
 import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
@@ -309,13 +309,13 @@ export interface AppState extends RunState {
   /** The moment that the panels show. The playhead can be a few events ahead. */
   readonly moment: Moment;
   /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
-  readonly beat: Beat | null;
+  readonly highlight: Highlight | null;
   /** True while playback pauses for the highlight animation. */
-  readonly isInBeat: boolean;
+  readonly isAnimatingHighlight: boolean;
   /** The step that is being animated; null if there is none. */
   readonly stepAnimation: StepAnimation | null;
   /** True if the playing scenario skips the current highlight without showing it. */
-  readonly isBeatSkipped: boolean;
+  readonly isHighlightSkipped: boolean;
   /** True while the playing scenario fast-forwards through routine events. */
   readonly isFastForwarding: boolean;
   /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */

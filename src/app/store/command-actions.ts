@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
-import { hasBeats } from './playback/beats.js';
+import { pausesForAnimations } from './playback/visible-highlight.js';
 import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from './modes/detour.js';
 import type { PlayheadController } from './playback/playhead-controller.js';
 import { setActiveTool } from './modes/active-tool.js';
@@ -66,8 +66,8 @@ export function createCommandActions(
     if (startsDetour || (forked && !isScriptedRun(state)))
       set(withDetourStart(get(), detourStartAt(state, playhead)));
     controller.branch = nextBranch;
-    const startsBeat = get().playing && hasBeats(get());
-    controller.playhead = { moment, time, ...(startsBeat && { beatProgress: 0 }) };
+    const startsHighlight = get().playing && pausesForAnimations(get());
+    controller.playhead = { moment, time, ...(startsHighlight && { highlightProgress: 0 }) };
     set({ showsGreeting: false });
     const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
     if (requestFact !== undefined) {

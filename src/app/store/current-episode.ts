@@ -6,9 +6,13 @@ import type { AppState } from './app-state.js';
  * Returns the episode, such as a write or an election, that the headline describes. If a message decides the episode,
  * the outcome is withheld until that message's animation ends. A command starts the next episode without such a delay.
  */
-export function currentEpisode({ moment, beat, isInBeat }: AppState): EpisodeReport {
-  const isDeciding = isInBeat && moment.world.event.kind === 'message';
-  return reportEpisode(moment, isDeciding ? beat?.latest.before : null);
+export function currentEpisode({
+  moment,
+  highlight,
+  isAnimatingHighlight,
+}: AppState): EpisodeReport {
+  const isDeciding = isAnimatingHighlight && moment.world.event.kind === 'message';
+  return reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
 }
 
 /** Returns the current step of the first-visit introduction, or null if it is not shown. */

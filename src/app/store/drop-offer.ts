@@ -5,7 +5,7 @@ import {
 } from '../../teaching/explain/crashed-sender.js';
 import { isByUser } from '../../teaching/marks/mark-event.js';
 import type { AppState } from './app-state.js';
-import { hasBeats } from './playback/beats.js';
+import { pausesForAnimations } from './playback/visible-highlight.js';
 import { followsStops } from './playback/scenario-stops.js';
 
 /**
@@ -23,6 +23,7 @@ export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId 
   } = state;
   const isScripted = runDescription?.lesson !== undefined || followsStops(state);
   if (isRecorded || liveSource !== null || isScripted || tool?.name === 'by-hand') return null;
-  if (playing) return hasBeats(state) && isByUser(world.event) ? justCrashedSender(world) : null;
+  if (playing)
+    return pausesForAnimations(state) && isByUser(world.event) ? justCrashedSender(world) : null;
   return justCrashedSender(world) ?? crashedSendersOfEntries(world)[0] ?? null;
 }

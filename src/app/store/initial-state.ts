@@ -9,10 +9,10 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
   return {
     ...createRunState(),
     moment: branch.tip,
-    beat: null,
-    isInBeat: false,
+    highlight: null,
+    isAnimatingHighlight: false,
     stepAnimation: null,
-    isBeatSkipped: false,
+    isHighlightSkipped: false,
     isFastForwarding: false,
     strikes: [],
     branch,

@@ -36,15 +36,20 @@ function timersOf(node: RaftNode): ExpirableTimer[] {
     const command = { do: 'time-out', node: id } as const;
     timers.push({ node: id, kind: 'election', timer: electionTimer, command });
   }
-  const beat = { do: 'beat', node: id } as const;
+  const heartbeat = { do: 'beat', node: id } as const;
   if (leadership !== null && followersOf(node).length > 0) {
-    timers.push({ node: id, kind: 'heartbeat', timer: leadership.heartbeatTimer, command: beat });
+    timers.push({
+      node: id,
+      kind: 'heartbeat',
+      timer: leadership.heartbeatTimer,
+      command: heartbeat,
+    });
   }
   const awaitsReplies =
     candidacy !== null &&
     candidacy.granted.length + candidacy.refused.length <= otherVotersOf(node).length;
   if (awaitsReplies) {
-    timers.push({ node: id, kind: 'retry', timer: candidacy.retryTimer, command: beat });
+    timers.push({ node: id, kind: 'retry', timer: candidacy.retryTimer, command: heartbeat });
   }
   return timers;
 }

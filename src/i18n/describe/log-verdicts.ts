@@ -1,5 +1,5 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import type { Beat, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
+import type { Highlight, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 import { mayMiscountCopies } from '../without-broken-rules.js';
 import { comparedTerms } from './election-verdicts.js';
@@ -11,10 +11,14 @@ function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }
   return is && is.deadline !== was?.deadline ? [verdict, phrase('resets-timer', fact)] : [verdict];
 }
 
-function acceptedVerdict(fact: FactOfKind<'append-accepted'>, event: MarkedEvent, beat: Beat) {
+function acceptedVerdict(
+  fact: FactOfKind<'append-accepted'>,
+  event: MarkedEvent,
+  highlight: Highlight,
+) {
   // Label an accepted heartbeat only if it is the latest event. A label for an earlier heartbeat would distract from
   // the highlighted decision.
-  if (fact.entries === 0) return event === beat.latest ? heartbeatVerdict(fact, event) : [];
+  if (fact.entries === 0) return event === highlight.latest ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
   const { marks, exchange } = event;
   const { from, stored, prevLogIndex } = fact;
@@ -59,14 +63,18 @@ function refusedVerdict(fact: FactOfKind<'append-refused'>) {
  * Describes the deletion of an entry and how many copies remain. The count covers all struck-out copies that are
  * displayed.
  */
-function overwriteVerdict(fact: FactOfKind<'entries-deleted'>, event: MarkedEvent, beat: Beat) {
+function overwriteVerdict(
+  fact: FactOfKind<'entries-deleted'>,
+  event: MarkedEvent,
+  highlight: Highlight,
+) {
   const strike = event.marks.find((mark) => mark.kind === 'strike');
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
   const verdict = isConflict
     ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten', fact)
     : phrase('deleted');
   if (strike === undefined) return [verdict];
-  const counts = [strike, ...beat.strikes]
+  const counts = [strike, ...highlight.strikes]
     .filter(({ index, entry }) => index === strike.index && entry.term === strike.entry.term)
     .map(({ copies }) => copies);
   const had = Math.max(...counts.map(({ before }) => before));

@@ -61,9 +61,9 @@ export interface EpisodeReport {
  * the world before that event. The earlier question and side effect are then kept, so that the diagram reveals the
  * result before the text does.
  */
-export function reportEpisode(moment: Moment, beforeBeat: World | null = null): EpisodeReport {
-  const before = beforeBeat === null ? moment : { ...moment, world: beforeBeat };
-  const earlier = beforeBeat && shownOpening(before);
+export function reportEpisode(moment: Moment, beforeHighlight: World | null = null): EpisodeReport {
+  const before = beforeHighlight === null ? moment : { ...moment, world: beforeHighlight };
+  const earlier = beforeHighlight && shownOpening(before);
   const opening = earlier ?? shownOpening(moment);
   const episode: Episode =
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };

@@ -3,8 +3,8 @@ import { checkSafety, type SafetyCheckerState } from '../../core/safety/check-sa
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { replayEvent, withoutEdits } from '../../core/simulation/replay-event.js';
 import type { World } from '../../core/simulation/world.js';
-import { withMarkedEvent, type RecentEvents } from './beat.js';
-import { BEAT_MS } from './mark-event.js';
+import { withMarkedEvent, type RecentEvents } from './highlight.js';
+import { HIGHLIGHT_ANIMATION_MS } from './mark-event.js';
 
 /**
  * How much a deviation from correct Raft matters. Playback pauses at a `decisive` deviation. It does not pause at an
@@ -60,6 +60,6 @@ export function withWeighedEvent(
   const isDecisive = weight === 'decisive';
   return [
     ...events.slice(0, -1),
-    { ...latest, isDecisive, durationMs: isDecisive ? BEAT_MS.long : 0 },
+    { ...latest, isDecisive, durationMs: isDecisive ? HIGHLIGHT_ANIMATION_MS.long : 0 },
   ];
 }

@@ -1,9 +1,13 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
-import type { Beat, MarkedEvent } from './mark-types.js';
+import type { Highlight, MarkedEvent } from './mark-types.js';
 
 /** Builds a highlight that only puts yellow spots on some servers or, given an index, on that slot in their logs. */
-export function beatOfServers(world: World, servers: readonly NodeId[], index?: number): Beat {
+export function highlightOfServers(
+  world: World,
+  servers: readonly NodeId[],
+  index?: number,
+): Highlight {
   const highlightedServers = index === undefined ? servers : [];
   const latest: MarkedEvent = {
     fact: { kind: 'servers-named' },

@@ -197,7 +197,7 @@ export interface MessageId {
 }
 
 /** The annotations currently shown: those of one event and of similar events just before it. */
-export interface Beat {
+export interface Highlight {
   /** The newest event. Only its annotations are animated. */
   readonly latest: MarkedEvent;
   /** All events of the highlight, from the oldest to `latest`. */

@@ -2,7 +2,7 @@ import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fac
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-marks.js';
-import { isNamedTarget, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
+import { isNamedTarget, type Highlight, type MarkedEvent, type TallyMark } from './mark-types.js';
 
 /** The events that are shown as a short label beside a server. */
 export type ServerEventName =
@@ -22,8 +22,8 @@ const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
     : undefined;
 
 /** Returns a server's latest event in a highlight that has a label, or null. */
-export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | null {
-  for (const event of beat?.events.toReversed() ?? []) {
+export function findServerEvent(highlight: Highlight | null, id: NodeId): ServerEvent | null {
+  for (const event of highlight?.events.toReversed() ?? []) {
     const marked = (['crown', 'ring'] as const).find((name) =>
       event.marks.some((mark) => mark.kind === name && mark.node === id),
     );
@@ -35,8 +35,8 @@ export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | nu
 }
 
 /** Returns the tally of each candidate, and of a leader whose election is highlighted. */
-export function visibleTallies(world: World, beat: Beat | null): readonly TallyMark[] {
-  const marks = (beat?.events ?? []).flatMap((event) =>
+export function visibleTallies(world: World, highlight: Highlight | null): readonly TallyMark[] {
+  const marks = (highlight?.events ?? []).flatMap((event) =>
     event.marks.filter((mark) => mark.kind === 'tally'),
   );
   return world.servers.flatMap(({ id, node }): readonly TallyMark[] => {
@@ -53,8 +53,8 @@ export function visibleTallies(world: World, beat: Beat | null): readonly TallyM
  * Returns the voter counted in the highlight's latest event, or the candidate itself if it has just started the
  * election.
  */
-export function findNewestVoter(beat: Beat | null, candidate: NodeId): NodeId | null {
-  for (const fact of beat?.latest.after.event.facts ?? []) {
+export function findNewestVoter(highlight: Highlight | null, candidate: NodeId): NodeId | null {
+  for (const fact of highlight?.latest.after.event.facts ?? []) {
     if (!('node' in fact) || fact.node !== candidate) continue;
     if (fact.kind === 'vote-counted' || fact.kind === 'pre-vote-counted') return fact.voter;
     if (fact.kind === 'election-started' || fact.kind === 'pre-vote-started') return candidate;

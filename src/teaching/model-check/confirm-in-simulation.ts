@@ -88,9 +88,9 @@ function* scriptMove(
     for (const pause of PAUSES_MS) {
       yield;
       for (const isAutomatic of move.action.what === 'beat' ? [false, true] : [false]) {
-        const beat = isAutomatic ? script.nextHeartbeatAt(move.node) : null;
+        const heartbeat = isAutomatic ? script.nextHeartbeatAt(move.node) : null;
         const from =
-          beat ??
+          heartbeat ??
           script.world.time + pause + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : 0);
         const next = script.advanceUntil(from).withCommands(from, links);
         const started = isAutomatic ? next : next.startMove(move, state, from);

@@ -76,9 +76,9 @@ describe('The headline of a playing run', () => {
 
   it('keeps its question until the deciding event’s animation ends', () => {
     const { reader } = startEpisode(EPISODE_RUNS.write, en);
-    reader.watch(10_000, ({ beat }) => beat?.latest.fact.kind === 'committed');
+    reader.watch(10_000, ({ highlight }) => highlight?.latest.fact.kind === 'committed');
     expect(reader.titles).toHaveLength(1);
-    reader.watch(10_000, ({ isInBeat }) => !isInBeat);
+    reader.watch(10_000, ({ isAnimatingHighlight }) => !isAnimatingHighlight);
     expect(reader.titles).toHaveLength(2);
   });
 

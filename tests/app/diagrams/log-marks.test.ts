@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
 import { findLogLandmarks } from '../../../src/app/diagrams/log/log-landmarks.js';
-import { placeBeat } from '../../../src/app/diagrams/log/mark-geometry.js';
+import { placeHighlight } from '../../../src/app/diagrams/log/mark-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
-import type { Beat, CountMark } from '../../../src/teaching/marks/mark-types.js';
+import type { Highlight, CountMark } from '../../../src/teaching/marks/mark-types.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
-const { moment, beat } = scenarioAt('figure-8', 685).store.getState();
+const { moment, highlight } = scenarioAt('figure-8', 685).store.getState();
 const { servers } = moment.world;
 const span = { left: 0, width: 400 };
 const geometry = {
@@ -28,8 +28,8 @@ it.each([
     counted: ['S1', 'S2'],
     isEnough,
   };
-  const latest = { ...beat!.latest, marks: [count] };
-  const counting: Beat = { ...beat!, latest, events: [latest] };
-  const badges = placeBeat(counting, geometry).events.flatMap((event) => event.badges);
+  const latest = { ...highlight!.latest, marks: [count] };
+  const counting: Highlight = { ...highlight!, latest, events: [latest] };
+  const badges = placeHighlight(counting, geometry).events.flatMap((event) => event.badges);
   expect(badges.map((badge) => badge.sign)).toEqual([sign, sign]);
 });

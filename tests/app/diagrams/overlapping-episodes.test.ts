@@ -31,8 +31,8 @@ function parseAction(text: string): TimedCommand {
 function transcript(origin: Origin, actions: string): string {
   let moment = createFirstMoment(origin);
   const texts: string[] = [];
-  function read(beforeBeat: World | null): void {
-    const { title, why = '' } = episodeHeadline(reportEpisode(moment, beforeBeat), en, false);
+  function read(beforeHighlight: World | null): void {
+    const { title, why = '' } = episodeHeadline(reportEpisode(moment, beforeHighlight), en, false);
     texts.push(`${title} / ${why}`);
   }
   function playTo(time: number): void {

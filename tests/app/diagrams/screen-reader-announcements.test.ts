@@ -190,7 +190,7 @@ describe('The screen reader', () => {
 it('A step is announced with its verdict and the compared values', () => {
   const raftarium = scenarioAt('stale-candidate', 70);
   const [now, before] = statesAround(raftarium, () => raftarium.stepOver(1));
-  const [verdict] = verdictsOf(now.beat!);
+  const [verdict] = verdictsOf(now.highlight!);
   const text = describeMomentChange(now, before, en);
   expect(text).toContain(formatPhrase(en.verdicts, verdict!.phrase));
   expect(text).toContain(formatPhrase(en.verdicts, verdict!.compared!));

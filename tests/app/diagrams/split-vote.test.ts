@@ -33,7 +33,7 @@ describe.each([
     page.stepOver(1);
     const state = page.store.getState();
     expect(currentHeadline(state, en).why).toMatch(sentence);
-    expect(state.beat?.latest.marks.filter(({ kind }) => kind === 'tally')).toMatchObject([
+    expect(state.highlight?.latest.marks.filter(({ kind }) => kind === 'tally')).toMatchObject([
       { result: 'split' },
       { result: 'split' },
     ]);

@@ -67,7 +67,7 @@ function stillOf(step: SteppedEvent, screen: (typeof SCREENS)[number]): Still {
     placeMessages(
       listDrawnMessages(geometry, world, {
         step: shown,
-        ofBeat: [],
+        ofHighlight: [],
         selected: null,
         minFlightMs: 0,
       }),

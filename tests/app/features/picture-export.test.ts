@@ -92,10 +92,10 @@ test('A slow clip pauses for the highlight animation of a commit', () => {
     20,
     { subject: 'stage', language: 'en' },
   );
-  const still = frames.filter(({ beatEvent }) => beatEvent !== undefined);
+  const still = frames.filter(({ highlightEvent }) => highlightEvent !== undefined);
   expect(still).toHaveLength(2 * 20);
   expect(new Set(still.map(({ time }) => time))).toEqual(new Set([332]));
-  expect(still.at(-1)?.beatProgress).toBeGreaterThan(0.95);
+  expect(still.at(-1)?.highlightProgress).toBeGreaterThan(0.95);
 });
 
 test('The default clip range is centred on the playhead, stays within the run, and lasts at most ten seconds', () => {

@@ -6,7 +6,10 @@ import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
 } from '../../../src/app/store/playback/redraw-throttle.js';
-import { beatScaleAt, quietPeriodSpeed } from '../../../src/app/store/playback/playback-speeds.js';
+import {
+  animationTimeScaleAt,
+  quietPeriodSpeed,
+} from '../../../src/app/store/playback/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
@@ -121,7 +124,7 @@ function mismatchesAt(
   check('newest event', frame.newest, [newestLine === undefined ? '' : formatMs(newestLine.at)]);
   // The first frames can still be paused.
   const titles = around.flatMap((one) => [
-    episodeHeadline(reportEpisode(one), en, beatScaleAt(speed) === 0).title,
+    episodeHeadline(reportEpisode(one), en, animationTimeScaleAt(speed) === 0).title,
     headlineForMoment(one, en).title,
   ]);
   check('headline', frame.headline, titles);

@@ -305,10 +305,10 @@ describe('a clock', () => {
     expect(run.node(leader).leadership?.heartbeatTimer).toEqual(heartbeatTimer);
     run.until(({ world }) => world.time === heartbeatTimer.deadline);
     run.pass(1000);
-    const beats = run
+    const heartbeats = run
       .factsOfKind('heartbeat-sent')
       .filter(({ at }) => at > heartbeatTimer.deadline);
-    expect(beats).toHaveLength(40);
+    expect(heartbeats).toHaveLength(40);
     expect(run.node(leader).leadership?.heartbeatTimer.duration).toBe(25);
   });
 

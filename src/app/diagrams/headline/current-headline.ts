@@ -16,7 +16,7 @@ import { formatHeadline } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/app-state.js';
-import { hasBeats, waitsForDeviation } from '../../store/playback/beats.js';
+import { pausesForAnimations, waitsForDeviation } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { watchLineOf } from '../../store/playback/watch-line.js';
@@ -33,14 +33,17 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const ofAttempt = leaderAttemptHeadline(state, words);
   if (ofAttempt !== null) return ofAttempt;
-  if (!state.playing || (state.isInBeat && waitsForDeviation(state, state.beat?.latest)))
+  if (
+    !state.playing ||
+    (state.isAnimatingHighlight && waitsForDeviation(state, state.highlight?.latest))
+  )
     return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
   const title = watchLineOf(state, words);
   return title === null
     ? episodeHeadline(
         currentEpisode(state),
         withoutBrokenRules(words, state.moment.deviations.lines),
-        !hasBeats(state),
+        !pausesForAnimations(state),
         state.cellsShowCommands,
       )
     : { title };
@@ -48,7 +51,7 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
 
 function headlineFactsOf(state: AppState): readonly Fact[] {
   const world = headlineEventOf(state);
-  const marked = state.beat?.latest;
+  const marked = state.highlight?.latest;
   const deviation = marked?.after.events === world?.events ? marked?.deviations?.current : null;
   return [...(world?.event.facts ?? []), ...(deviation ? [deviation] : [])];
 }
@@ -68,16 +71,18 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
  * rule at work, the headline describes that event. Otherwise it describes the highlighted event. Returns null if no
  * event is highlighted either.
  */
-export function headlineEventOf({ moment, beat }: AppState): World | null {
+export function headlineEventOf({ moment, highlight }: AppState): World | null {
   if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
-  if (beat === null || isNamedTarget(beat.latest.fact)) return null;
+  if (highlight === null || isNamedTarget(highlight.latest.fact)) return null;
   // After a seek, the highlight holds a replayed copy of the playhead's world, so compare event numbers.
-  return beat.latest.after.events === moment.world.events ? moment.world : beat.latest.after;
+  return highlight.latest.after.events === moment.world.events
+    ? moment.world
+    : highlight.latest.after;
 }
 
 const HEADLINE_FIELDS = [
   'speed',
-  'isInBeat',
+  'isAnimatingHighlight',
   'lastStop',
   'tool',
   'leaderAttempt',

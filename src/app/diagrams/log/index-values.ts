@@ -2,7 +2,7 @@ import type { RaftNode } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { AppState } from '../../store/app-state.js';
-import { visibleBeat } from '../../store/playback/beats.js';
+import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
@@ -20,16 +20,16 @@ const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode 
  * the text of the current scenario stop or lesson step mentions.
  */
 export function namedIndexValues(state: AppState): readonly VerdictText[] {
-  const beat = visibleBeat(state);
-  if (beat?.latest.fact.kind !== 'servers-named' || hasOpenLessonQuestion(state)) return [];
+  const highlight = visibleHighlight(state);
+  if (highlight?.latest.fact.kind !== 'servers-named' || hasOpenLessonQuestion(state)) return [];
   const stop = currentStop(state);
   const headline = [stop?.title, stop?.why, currentLessonStep(state)?.seen]
     .map((text = '') => localizeText(text, state.preferences.language))
     .join();
   const { world } = state.moment;
   const marked = new Set([
-    ...beat.highlightedServers,
-    ...beat.latest.marks.map(({ node }) => node),
+    ...highlight.highlightedServers,
+    ...highlight.latest.marks.map(({ node }) => node),
   ]);
   return world.servers.flatMap(({ id, node }) => {
     const text = Object.entries(indexesOf(node, findLeader(world)?.node))

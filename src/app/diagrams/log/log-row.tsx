@@ -10,7 +10,7 @@ import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { useBeatMotion } from '../../ui/use-beat.js';
+import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
@@ -52,7 +52,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const next = unrecorded.has('nextIndex') ? undefined : leader?.node.leadership?.nextIndex[id];
   const hasMarks = leader && next !== undefined;
   const pointed = usePointedName();
-  const motion = useBeatMotion<HTMLLIElement>(moving !== undefined);
+  const motion = useHighlightAnimation<HTMLLIElement>(moving !== undefined);
   const marks = moving?.marks.filter((mark) => mark.node === id) ?? [];
   const classes = [
     isSelected && 'selected',

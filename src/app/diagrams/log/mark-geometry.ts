@@ -1,7 +1,7 @@
 import { max, min } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import { contradictionOf } from '../../../teaching/marks/contradiction-marks.js';
-import type { Beat, MarkedEvent, RowPlace } from '../../../teaching/marks/mark-types.js';
+import type { Highlight, MarkedEvent, RowPlace } from '../../../teaching/marks/mark-types.js';
 import type { Box, Point } from '../stage/geometry.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 import { placesOfMark, type SignedPlace } from './mark-places.js';
@@ -38,7 +38,7 @@ interface DrawnMarks {
   readonly badges: readonly Badge[];
 }
 
-export interface PlacedBeat {
+export interface PlacedHighlight {
   readonly checkedColumn: Box | null;
   /** The annotations of each event, with its number. Only those of the latest event are animated. */
   readonly events: readonly (DrawnMarks & { readonly event: number; readonly isLatest: boolean })[];
@@ -97,7 +97,7 @@ function lineBetween(from: Box, to: Box): readonly Point[] {
   return [start, { x, y: start.y }, { x, y: end.y }, end];
 }
 
-const comparedIndexesOf = ({ events }: Beat): readonly number[] =>
+const comparedIndexesOf = ({ events }: Highlight): readonly number[] =>
   events.flatMap(({ marks }) =>
     marks.flatMap((mark) =>
       mark.kind === 'compare' && typeof mark.column === 'number' ? [mark.column] : [],
@@ -105,8 +105,8 @@ const comparedIndexesOf = ({ events }: Beat): readonly number[] =>
   );
 
 /** The yellow column that replaces the spots and lines of many checks at one index; null if there are few. */
-function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
-  const indexes = comparedIndexesOf(beat);
+function checkedColumnOf(highlight: Highlight, geometry: LogGeometry): Box | null {
+  const indexes = comparedIndexesOf(highlight);
   if (indexes.length <= MAX_JOINED_CHECKS || min(indexes) !== max(indexes)) return null;
   const { logs, rows } = geometry;
   const box = boxOf({ node: logs[0]?.node ?? '', column: indexes[0] ?? 0 }, geometry);
@@ -148,19 +148,19 @@ function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
   };
 }
 
-export function placeBeat(beat: Beat, geometry: LogGeometry): PlacedBeat {
+export function placeHighlight(highlight: Highlight, geometry: LogGeometry): PlacedHighlight {
   return {
-    checkedColumn: checkedColumnOf(beat, geometry),
-    events: beat.events.map((marked) => ({
+    checkedColumn: checkedColumnOf(highlight, geometry),
+    events: highlight.events.map((marked) => ({
       ...placeMarks(marked, geometry),
       event: marked.after.events,
-      isLatest: marked === beat.latest,
+      isLatest: marked === highlight.latest,
     })),
   };
 }
 
 /** Returns the log indexes that a highlight refers to. They are never collapsed. */
-export function markedIndexesOf({ events }: Beat): readonly number[] {
+export function markedIndexesOf({ events }: Highlight): readonly number[] {
   const columns = events
     .flatMap(({ marks }) => marks)
     .flatMap((mark) => placesOfMark(mark, []).columns);

@@ -1,12 +1,12 @@
 import { useWords } from '../../ui/app-context.js';
-import { useBeatMotion } from '../../ui/use-beat.js';
+import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import type { Badge, PlacedBeat } from './mark-geometry.js';
+import type { Badge, PlacedHighlight } from './mark-geometry.js';
 
-type EventMarks = PlacedBeat['events'][number];
+type EventMarks = PlacedHighlight['events'][number];
 
 /** Draws yellow backgrounds (spots) behind the values that are compared or counted. */
-export function SpotLayer({ checkedColumn, events }: PlacedBeat) {
+export function SpotLayer({ checkedColumn, events }: PlacedHighlight) {
   return (
     <svg className="log-layer" aria-hidden="true">
       {checkedColumn ? (
@@ -22,7 +22,7 @@ export function SpotLayer({ checkedColumn, events }: PlacedBeat) {
 const SPOT_MARGIN_PX = 3;
 
 function EventSpots({ spots, isLatest }: EventMarks) {
-  const ref = useBeatMotion<SVGGElement>(isLatest);
+  const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
     <g className="phase spots" ref={ref}>
       {spots.map(({ x, y, width, height }) => (
@@ -44,7 +44,7 @@ function EventSpots({ spots, isLatest }: EventMarks) {
  * Draws the lines, ticks and crosses of comparisons and counts. They are hidden from screen readers, because the
  * verdict text says the same.
  */
-export function SignLayer({ checkedColumn, events }: PlacedBeat) {
+export function SignLayer({ checkedColumn, events }: PlacedHighlight) {
   return (
     <svg className="log-layer signs" aria-hidden="true">
       {/* All lines come first, so that none crosses a badge. */}
@@ -57,7 +57,7 @@ export function SignLayer({ checkedColumn, events }: PlacedBeat) {
 }
 
 function EventLines({ lines, isLatest }: EventMarks) {
-  const ref = useBeatMotion<SVGGElement>(isLatest);
+  const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
     <g className="phase lines" ref={ref}>
       {lines.map((line) => {
@@ -72,7 +72,7 @@ function EventLines({ lines, isLatest }: EventMarks) {
 const SLOT_WORD_EM = 4;
 
 function EventBadges({ badges, emptySlots, isLatest }: EventMarks) {
-  const ref = useBeatMotion<SVGGElement>(isLatest);
+  const ref = useHighlightAnimation<SVGGElement>(isLatest);
   const { noEntry } = useWords().log;
   const em = useRootFontSizePx();
   return (

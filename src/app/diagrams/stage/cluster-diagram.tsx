@@ -21,9 +21,9 @@ import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
 import { findServerEvent } from '../../../teaching/marks/server-marks.js';
-import { useBeat } from '../../ui/use-beat.js';
+import { useHighlight } from '../../ui/use-highlight.js';
 import { ServerBands } from './server-bands.js';
-import { RaysAndFallingCrowns, ServerSpots } from './server-beat-marks.js';
+import { RaysAndFallingCrowns, ServerSpots } from './server-highlights.js';
 import type { ServerGroup } from './server-groups.js';
 import { StageNote } from './labels/stage-note.js';
 import { useServerGroups } from './use-server-groups.js';
@@ -67,7 +67,7 @@ export function ClusterDiagram({
     () => layOutStage([...ids, ...draftServers.map(({ id }) => id)], size, em, tabs),
     [ids, draftServers, size, em, tabs],
   );
-  const beat = useBeat();
+  const highlight = useHighlight();
   const causalChain = useCausalChain();
   const nodeView = useNodeView();
   const tool = useAppState((state) => state.tool?.name);
@@ -75,7 +75,7 @@ export function ClusterDiagram({
   const { groups, sides } = useServerGroups(world, voterSets);
   const hasCaptionNotes = nodeView !== null || decorationOf !== undefined;
   const { notes, clients, clientBoxes, captions, countdownCaptions, texts } = useStageLabels(
-    { world, beat, groups, selected, hasCaptionNotes },
+    { world, highlight, groups, selected, hasCaptionNotes },
     nodeView,
     geometry,
   );
@@ -110,7 +110,7 @@ export function ClusterDiagram({
               aria-label={words.stage.label}
             >
               <ServerBands groups={groups} geometry={geometry} />
-              <ServerSpots beat={beat} geometry={geometry} />
+              <ServerSpots highlight={highlight} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry, sides }} />}>
                 <layers.ClickableNetworkLinks
                   world={nodeView?.world ?? world}
@@ -136,7 +136,7 @@ export function ClusterDiagram({
                 geometry.spots.map((spot) => {
                   const server =
                     findServer(world, spot.id) ?? draftServers.find(({ id }) => id === spot.id);
-                  const event = findServerEvent(beat, spot.id);
+                  const event = findServerEvent(highlight, spot.id);
                   return (
                     server && (
                       <SelectableNode
@@ -165,7 +165,7 @@ export function ClusterDiagram({
             />
             <svg className="over" role="presentation" width={size.width} height={size.height}>
               {notes.filter(({ owner }) => owner.at === 'ring').map(renderNote)}
-              <RaysAndFallingCrowns beat={beat} geometry={geometry} />
+              <RaysAndFallingCrowns highlight={highlight} geometry={geometry} />
               <Suspense>
                 {causalChain !== null && (
                   <layers.StageCauseNumbers chain={causalChain} geometry={geometry} />

@@ -7,7 +7,7 @@ import { leaderQuorumContact } from '../../../teaching/explain/members/leader-qu
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/marks/server-marks.js';
-import { visibleBeat } from '../../store/playback/beats.js';
+import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { ServerGroup } from './server-groups.js';
 import { tallyInWords } from './labels/tally-forms.js';
 import { visibleClients } from './clients/use-visible-clients.js';
@@ -23,7 +23,7 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
   const appState = useScreenReaderState();
   const { world } = appState.moment;
   const clients = visibleClients(appState);
-  const tallies = visibleTallies(world, visibleBeat(appState));
+  const tallies = visibleTallies(world, visibleHighlight(appState));
   const flying = world.exchanges.filter((one) => isInFlight(one) && !isConnectionError(one));
   return (
     <div className="in-words">

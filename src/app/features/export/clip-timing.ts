@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { AppState } from '../../store/app-state.js';
-import { hasBeats } from '../../store/playback/beats.js';
+import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { MarkFinder } from '../../store/playback/mark-finder.js';
 import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
 import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playback/playhead.js';
@@ -25,7 +25,7 @@ export interface ClipTimeRange {
 export interface ClipFrame extends Omit<Playhead, 'moment'> {
   readonly speed: number;
   /** The number of the event whose highlight is being animated, while playback pauses for it. */
-  readonly beatEvent?: number;
+  readonly highlightEvent?: number;
 }
 
 export const MAX_CLIP_SECONDS = 180;
@@ -54,7 +54,7 @@ export function clipFrames(
     runDescription: hasStops ? page.runDescription : null,
     preferences: { ...page.preferences, language, skipQuiet },
   };
-  if (!hasBeats(state) && !hasStops) {
+  if (!pausesForAnimations(state) && !hasStops) {
     const length = Math.floor((to - from) / (frameMs * speed)) + 1;
     return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
   }
@@ -111,8 +111,12 @@ function* playFrames(
 }
 
 function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
-  const isInBeat = position.beatProgress !== undefined;
-  return { ...position, speed, ...(isInBeat && { beatEvent: moment.world.events }) };
+  const isAnimatingHighlight = position.highlightProgress !== undefined;
+  return {
+    ...position,
+    speed,
+    ...(isAnimatingHighlight && { highlightEvent: moment.world.events }),
+  };
 }
 
 /**

@@ -178,9 +178,9 @@ function shrinkSheetToFit(root: HTMLElement): void {
  * Moves the offscreen copy to a clip's frame. The copy counts as playing, so that its annotations and headline match
  * the clip's speed. It leaves any lesson, because a clip can outlast a lesson's step.
  */
-function showClipFrame(copy: Raftarium, { speed, beatEvent, ...position }: ClipFrame): void {
-  if (beatEvent === undefined) copy.seekBy(position.time - copy.playhead().time);
-  else copy.seekEvent(beatEvent);
+function showClipFrame(copy: Raftarium, { speed, highlightEvent, ...position }: ClipFrame): void {
+  if (highlightEvent === undefined) copy.seekBy(position.time - copy.playhead().time);
+  else copy.seekEvent(highlightEvent);
   copy.store.setState({ speed, tool: null });
   copy.showAsPlaying(position);
 }

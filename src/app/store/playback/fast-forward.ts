@@ -4,7 +4,7 @@
  * long, the highlight animations of routine events are skipped too.
  */
 import { isFaultOrRepair } from '../../../core/history/fault-facts.js';
-import { STAYS_MS } from '../../../teaching/marks/beat.js';
+import { STAYS_MS } from '../../../teaching/marks/highlight.js';
 import { isBug } from '../../../teaching/marks/mark-event.js';
 import type { MarkedEvent } from '../../../teaching/marks/mark-types.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
@@ -17,11 +17,11 @@ export interface FastForward {
   /** Multiplies the speed. */
   readonly factor: number;
   /** The highlight animations that still play, as a map from event number to real ms at the default speed. */
-  readonly beats: ReadonlyMap<number, number>;
+  readonly highlights: ReadonlyMap<number, number>;
 }
 
 /** An event at which the clock normally waits, for `ms` of real time at the default speed. */
-export interface TimedBeat {
+export interface TimedHighlight {
   readonly event: MarkedEvent;
   readonly ms: number;
 }
@@ -64,25 +64,30 @@ const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
 export function planFastForward(
   from: number,
   stop: StoryStop,
-  beats: readonly TimedBeat[],
+  highlights: readonly TimedHighlight[],
   normalMs: number,
 ): FastForward | null {
-  const until = startOfFinalBeats(stop, beats) - ARRIVAL_MS;
+  const until = startOfFinalHighlights(stop, highlights) - ARRIVAL_MS;
   if (normalMs <= TARGET_MS || until <= from) return null;
   const factor = Math.max(MIN_FACTOR, (until - from) / DEFAULT_PLAYBACK_SPEED / MAX_DURATION_MS);
   const movingMs = ((until - from) / factor + stop.at - until) / DEFAULT_PLAYBACK_SPEED;
-  const durationWith = (kept: readonly TimedBeat[]) =>
+  const durationWith = (kept: readonly TimedHighlight[]) =>
     kept.reduce((sum, { ms }) => sum + ms, movingMs);
-  const shown = durationWith(beats) <= TARGET_MS ? beats : withoutRoutine(beats, until, stop);
+  const shown =
+    durationWith(highlights) <= TARGET_MS ? highlights : withoutRoutine(highlights, until, stop);
   if (normalMs - durationWith(shown) < MIN_GAIN_MS) return null;
-  return { until, factor, beats: new Map(shown.map(({ event, ms }) => [event.after.events, ms])) };
+  return {
+    until,
+    factor,
+    highlights: new Map(shown.map(({ event, ms }) => [event.after.events, ms])),
+  };
 }
 
 /** Plans a uniform speed-up of a long stretch, for speeds without highlight animations. Times are in ms. */
 export function evenFastForward(from: number, until: number, speed: number): FastForward | null {
   const normalMs = (until - from) / speed;
   if (normalMs <= TARGET_MS) return null;
-  return { until, factor: normalMs / (TARGET_MS - MIN_GAIN_MS), beats: new Map() };
+  return { until, factor: normalMs / (TARGET_MS - MIN_GAIN_MS), highlights: new Map() };
 }
 
 /**
@@ -90,8 +95,11 @@ export function evenFastForward(from: number, until: number, speed: number): Fas
  * still highlighted at the stop. If that event is a majority decision, such as a commit, it is the time of the last
  * vote or copy counted.
  */
-function startOfFinalBeats(stop: StoryStop, beats: readonly TimedBeat[]): number {
-  const events = beats.map(({ event: { fact, after } }) => ({ kind: fact.kind, at: after.time }));
+function startOfFinalHighlights(stop: StoryStop, highlights: readonly TimedHighlight[]): number {
+  const events = highlights.map(({ event: { fact, after } }) => ({
+    kind: fact.kind,
+    at: after.time,
+  }));
   const last = events.at(-1);
   if (last === undefined || stop.at - last.at >= STAYS_MS.mark) return stop.at;
   const count =
@@ -103,16 +111,18 @@ function startOfFinalBeats(stop: StoryStop, beats: readonly TimedBeat[]): number
 }
 
 function withoutRoutine(
-  beats: readonly TimedBeat[],
+  highlights: readonly TimedHighlight[],
   until: number,
   stop: StoryStop,
-): readonly TimedBeat[] {
+): readonly TimedHighlight[] {
   // Keep the animation of the last commit. Otherwise, followers would be shown learning of a commit that the user never
   // saw.
-  const lastDecision = beats.findLast(({ event }) => event.fact.kind !== 'commit-learned')?.event;
+  const lastDecision = highlights.findLast(
+    ({ event }) => event.fact.kind !== 'commit-learned',
+  )?.event;
   const lastCommit = lastDecision?.fact.kind === 'committed' ? lastDecision : null;
-  const kept: TimedBeat[] = [];
-  for (const { event, ms } of beats) {
+  const kept: TimedHighlight[] = [];
+  for (const { event, ms } of highlights) {
     const { time } = event.after;
     if (time >= until || event === lastCommit || isEssential(event, stop)) kept.push({ event, ms });
     else if (changesCluster(event) && time !== kept.at(-1)?.event.after.time)

@@ -4,21 +4,21 @@ import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import {
-  beatAt,
-  beatDurationMs,
-  beatOf,
-  beatOfEventAt,
-  beatOfSingleEvent,
-  majorBeatAt,
+  highlightAt,
+  highlightDurationMs,
+  highlightOf,
+  highlightOfEventAt,
+  highlightOfSingleEvent,
+  majorHighlightAt,
   STAYS_MS,
   strikesAt,
   type RecentEvents,
-} from '../../../teaching/marks/beat.js';
+} from '../../../teaching/marks/highlight.js';
 import { withWeighedEvent } from '../../../teaching/marks/deviation-weight.js';
 import { markEntry } from '../../../teaching/marks/mark-entry.js';
-import { BEAT_MS, isByUser } from '../../../teaching/marks/mark-event.js';
-import { beatOfServers } from '../../../teaching/marks/mark-servers.js';
-import type { Beat, MarkedEvent } from '../../../teaching/marks/mark-types.js';
+import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/marks/mark-event.js';
+import { highlightOfServers } from '../../../teaching/marks/mark-servers.js';
+import type { Highlight, MarkedEvent } from '../../../teaching/marks/mark-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../app-state.js';
 import type { BranchPast, Playhead } from './playhead.js';
@@ -29,7 +29,7 @@ import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
-type Marks = Pick<AppState, 'beat' | 'strikes'>;
+type Marks = Pick<AppState, 'highlight' | 'strikes'>;
 
 /**
  * The shortest pause, in real ms, for reading a new verdict (a server's decision in a few words, shown beside its log).
@@ -41,30 +41,32 @@ const NEW_VERDICT_MS = 1300;
  * Formats a highlight's verdicts for comparison. English is enough, because verdicts that are equal in English are
  * equal in every language.
  */
-const verdictTextsOf = (beat: Beat | null): readonly string[] =>
-  beat === null ? [] : verdictsOf(beat).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
+const verdictTextsOf = (highlight: Highlight | null): readonly string[] =>
+  highlight === null
+    ? []
+    : verdictsOf(highlight).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
 
 /** Returns whether a moment's event produces a verdict text that was not already displayed beside some server's log. */
 function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   const latest = recent.at(-1);
   if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
-  const shown = verdictTextsOf(beatAt(recent.slice(0, -1), latest.before, world.time));
-  return verdictTextsOf(beatOf(latest, recent, world)).some((text) => !shown.includes(text));
+  const shown = verdictTextsOf(highlightAt(recent.slice(0, -1), latest.before, world.time));
+  return verdictTextsOf(highlightOf(latest, recent, world)).some((text) => !shown.includes(text));
 }
 
 /** Chooses what to highlight. After a step, that is exactly the step's event. */
-function chooseBeat(
+function chooseHighlight(
   recent: RecentEvents,
   { moment, time }: Playhead,
   { playing, isAtStop, preferences }: PlaybackState,
-): Beat | null {
+): Highlight | null {
   const { world } = moment;
-  if (isAtStop) return beatAt(recent, world, time);
+  if (isAtStop) return highlightAt(recent, world, time);
   const last = recent.at(-1);
   const isPausedAtEvent = !playing && time === world.time && last?.after.events === world.events;
   return isPausedAtEvent && (preferences.everyEvent || canBeStep(last.before, moment))
-    ? beatOfSingleEvent(last, recent)
-    : majorBeatAt(recent, world, time);
+    ? highlightOfSingleEvent(last, recent)
+    : majorHighlightAt(recent, world, time);
 }
 
 /**
@@ -75,7 +77,7 @@ export class MarkFinder {
   readonly #past: BranchPast;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
   /** Caches each moment's animation duration, which is needed on every frame. */
-  readonly #beatMsCache = new WeakMap<Moment, number>();
+  readonly #highlightMsCache = new WeakMap<Moment, number>();
 
   constructor(past: BranchPast) {
     this.#past = past;
@@ -94,21 +96,21 @@ export class MarkFinder {
   }
 
   /** Returns the duration of a moment's highlight animation, in real ms at the default speed. */
-  beatMs(moment: Moment): number {
-    const ms = this.#beatMsCache.get(moment) ?? this.#computeBeatMs(moment);
-    this.#beatMsCache.set(moment, ms);
+  highlightMs(moment: Moment): number {
+    const ms = this.#highlightMsCache.get(moment) ?? this.#computeHighlightMs(moment);
+    this.#highlightMsCache.set(moment, ms);
     return ms;
   }
 
-  #computeBeatMs(moment: Moment): number {
+  #computeHighlightMs(moment: Moment): number {
     if (isByUser(moment.world.event) && justCrashedSender(moment.world) !== null)
       return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
-    if (moment.deviations.current && recent.at(-1)?.isDecisive) return BEAT_MS.long;
-    const marksMs = beatDurationMs(recent, moment.world);
+    if (moment.deviations.current && recent.at(-1)?.isDecisive) return HIGHLIGHT_ANIMATION_MS.long;
+    const marksMs = highlightDurationMs(recent, moment.world);
     if (!bringsNewVerdict(recent, moment)) return marksMs;
     // The user's own action also changes the headline, so allow time to read that first.
-    const headlineMs = isByUser(moment.world.event) ? BEAT_MS.medium : 0;
+    const headlineMs = isByUser(moment.world.event) ? HIGHLIGHT_ANIMATION_MS.medium : 0;
     return Math.max(marksMs, headlineMs + NEW_VERDICT_MS);
   }
 
@@ -123,20 +125,22 @@ export class MarkFinder {
   ): Marks {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
-    const beat = about ? this.#beatAbout(about, moment) : chooseBeat(recent, playhead, shown);
+    const highlight = about
+      ? this.#highlightAbout(about, moment)
+      : chooseHighlight(recent, playhead, shown);
     const strikes = about && 'servers' in about ? [] : strikesAt(recent, time);
     return {
-      beat: shallow(beat?.events, shown.beat?.events) ? shown.beat : beat,
+      highlight: shallow(highlight?.events, shown.highlight?.events) ? shown.highlight : highlight,
       strikes: shallow(strikes, shown.strikes) ? shown.strikes : strikes,
     };
   }
 
-  #beatAbout(about: HighlightTarget, moment: Moment): Beat | null {
-    if ('servers' in about) return beatOfServers(moment.world, about.servers, about.index);
+  #highlightAbout(about: HighlightTarget, moment: Moment): Highlight | null {
+    if ('servers' in about) return highlightOfServers(moment.world, about.servers, about.index);
     // Do not highlight a future event, which would give the answer away.
     if ('event' in about && about.event > moment.world.time) return null;
     if ('event' in about)
-      return beatOfEventAt(
+      return highlightOfEventAt(
         this.#recentEvents(
           about.event < moment.world.time ? this.#past.atTime(about.event) : moment,
         ),
@@ -144,7 +148,7 @@ export class MarkFinder {
         moment.world,
       );
     const entry = markEntry(moment, about.on, about.entry);
-    return entry && beatOf(entry, [], moment.world);
+    return entry && highlightOf(entry, [], moment.world);
   }
 
   #recentEvents(moment: Moment): RecentEvents {

@@ -129,8 +129,8 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
         (before) => playEvent(before, stop, isOutOfTime),
       );
       controller.playhead = playhead;
-      const { moment, time, beatProgress } = playhead;
-      if (beatProgress !== undefined) {
+      const { moment, time, highlightProgress } = playhead;
+      if (highlightProgress !== undefined) {
         if (moment !== get().moment) controller.publish();
         return;
       }

@@ -1,16 +1,20 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { STAYS_MS } from '../../../teaching/marks/beat.js';
+import { STAYS_MS } from '../../../teaching/marks/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../app-state.js';
-import { beatMsOnPage, hasBeats } from './beats.js';
+import { animationPauseMs, pausesForAnimations } from './visible-highlight.js';
 import {
   evenFastForward,
   planFastForward,
   type FastForward,
-  type TimedBeat,
+  type TimedHighlight,
 } from './fast-forward.js';
 import type { MarkFinder } from './mark-finder.js';
-import { beatScaleAt, DEFAULT_PLAYBACK_SPEED, quietPeriodSpeed } from './playback-speeds.js';
+import {
+  animationTimeScaleAt,
+  DEFAULT_PLAYBACK_SPEED,
+  quietPeriodSpeed,
+} from './playback-speeds.js';
 import {
   type BranchPast,
   isQuietPeriod,
@@ -30,7 +34,7 @@ interface Stretch {
    * The real ms from the stretch's start to its first highlight animation, at the default speed. Without an animation,
    * it is the duration of the whole stretch.
    */
-  readonly untilFirstBeatMs: number;
+  readonly untilFirstHighlightMs: number;
   readonly fastForward: FastForward | null;
 }
 
@@ -61,17 +65,17 @@ export class PlaybackPacer {
 
   /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
   speedsAt(state: AppState, time: number): PlaybackSpeeds {
-    const { speed, preferences, beat } = state;
-    const beatMs = (moment: Moment) => this.#beatMs(state, moment);
+    const { speed, preferences, highlight } = state;
+    const highlightMs = (moment: Moment) => this.#highlightMs(state, moment);
     const fastForward = this.#fastForwardAt(state, time);
     if (fastForward !== null) {
       const fast = speed * fastForward.factor;
-      return { speed: fast, quietSpeed: fast, beatMs };
+      return { speed: fast, quietSpeed: fast, highlightMs };
     }
     // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
     // highlight would disappear before it has been read.
-    const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(state));
-    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, beatMs };
+    const skipsQuiet = preferences.skipQuiet && (highlight === null || !pausesForAnimations(state));
+    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, highlightMs };
   }
 
   /**
@@ -85,7 +89,7 @@ export class PlaybackPacer {
     const neededMs = NOTICING_MS + readingTimeMs(watchLineBefore(stretch.stop, language), language);
     const freeMs =
       this.#fastForwardAt(state, playhead.time) === null
-        ? (stretch.untilFirstBeatMs * DEFAULT_PLAYBACK_SPEED) / state.speed
+        ? (stretch.untilFirstHighlightMs * DEFAULT_PLAYBACK_SPEED) / state.speed
         : 0;
     return { ...playhead, readingMs: Math.max(0, neededMs - freeMs) };
   }
@@ -98,21 +102,25 @@ export class PlaybackPacer {
    * Returns whether the current highlight is skipped, because it is fast-forwarded or was already shown at the last
    * stop.
    */
-  isBeatSkipped(state: AppState): boolean {
-    const stretch = state.isAtStop || !hasBeats(state) ? null : this.#stretchOf(state);
-    if (stretch === null || state.beat === null) return false;
-    return !state.beat.events.some(
+  isHighlightSkipped(state: AppState): boolean {
+    const stretch = state.isAtStop || !pausesForAnimations(state) ? null : this.#stretchOf(state);
+    if (stretch === null || state.highlight === null) return false;
+    return !state.highlight.events.some(
       ({ after: { time, events } }) =>
-        time > stretch.from && (this.#fastForwardAt(state, time)?.beats.has(events) ?? true),
+        time > stretch.from && (this.#fastForwardAt(state, time)?.highlights.has(events) ?? true),
     );
   }
 
-  #beatMs(state: AppState, moment: Moment): number {
+  #highlightMs(state: AppState, moment: Moment): number {
     const fastForward = this.#fastForwardAt(state, moment.world.time);
     if (fastForward !== null)
-      return (fastForward.beats.get(moment.world.events) ?? 0) * beatScaleAt(state.speed);
-    const event = hasBeats(state) ? this.#marks.lastEvent(moment) : undefined;
-    return event === undefined ? 0 : beatMsOnPage(state, event, this.#marks.beatMs(moment));
+      return (
+        (fastForward.highlights.get(moment.world.events) ?? 0) * animationTimeScaleAt(state.speed)
+      );
+    const event = pausesForAnimations(state) ? this.#marks.lastEvent(moment) : undefined;
+    return event === undefined
+      ? 0
+      : animationPauseMs(state, event, this.#marks.highlightMs(moment));
   }
 
   /**
@@ -124,7 +132,7 @@ export class PlaybackPacer {
     if (speed < DEFAULT_PLAYBACK_SPEED || !preferences.skipQuiet) return null;
     const stretch = this.#stretchOf(state);
     if (stretch === null) return null;
-    const fastForward = hasBeats(state)
+    const fastForward = pausesForAnimations(state)
       ? stretch.fastForward
       : evenFastForward(stretch.from, stretch.stop.at, speed);
     return fastForward !== null && time < fastForward.until ? fastForward : null;
@@ -140,26 +148,26 @@ export class PlaybackPacer {
 
   #planStretch(from: number, stop: StoryStop): Stretch {
     const { atTime, nextAt, peek } = this.#branch;
-    const beats: TimedBeat[] = [];
+    const highlights: TimedHighlight[] = [];
     let moment = atTime(from);
-    let [totalMs, untilFirstBeatMs] = [0, 0];
+    let [totalMs, untilFirstHighlightMs] = [0, 0];
     for (let count = 0; count < MAX_EVENTS_PLANNED; count++) {
       const [start, end] = [Math.max(from, moment.world.time), Math.min(nextAt(moment), stop.at)];
-      const lastBeatAt = beats.at(-1)?.event.after.time ?? -Infinity;
-      totalMs += playingTimeMs(moment, start, end, lastBeatAt);
-      if (beats.length === 0) untilFirstBeatMs = totalMs;
+      const lastHighlightAt = highlights.at(-1)?.event.after.time ?? -Infinity;
+      totalMs += playingTimeMs(moment, start, end, lastHighlightAt);
+      if (highlights.length === 0) untilFirstHighlightMs = totalMs;
       if (nextAt(moment) > stop.at) {
-        const fastForward = planFastForward(from, stop, beats, totalMs);
-        return { from, stop, untilFirstBeatMs, fastForward };
+        const fastForward = planFastForward(from, stop, highlights, totalMs);
+        return { from, stop, untilFirstHighlightMs, fastForward };
       }
       const before = moment;
       moment = peek(before);
       this.#marks.addEvent(before, moment);
-      const [event, ms] = [this.#marks.lastEvent(moment), this.#marks.beatMs(moment)];
-      if (event !== undefined && ms > 0) beats.push({ event, ms });
+      const [event, ms] = [this.#marks.lastEvent(moment), this.#marks.highlightMs(moment)];
+      if (event !== undefined && ms > 0) highlights.push({ event, ms });
       totalMs += ms;
     }
-    return { from, stop, untilFirstBeatMs, fastForward: null };
+    return { from, stop, untilFirstHighlightMs, fastForward: null };
   }
 }
 
@@ -167,8 +175,13 @@ export class PlaybackPacer {
  * Estimates how many real ms playback takes from `from` to `to` at the default speed, if no event lies in between. The
  * arguments are simulated times in ms.
  */
-function playingTimeMs({ world }: Moment, from: number, to: number, lastBeatAt: number): number {
-  const quietFrom = isQuietPeriod(world) ? Math.max(from, lastBeatAt + STAYS_MS.mark) : to;
+function playingTimeMs(
+  { world }: Moment,
+  from: number,
+  to: number,
+  lastHighlightAt: number,
+): number {
+  const quietFrom = isQuietPeriod(world) ? Math.max(from, lastHighlightAt + STAYS_MS.mark) : to;
   const quiet = Math.max(0, to - quietFrom);
   const speed = DEFAULT_PLAYBACK_SPEED;
   return (to - from - quiet) / speed + quiet / quietPeriodSpeed(speed);

@@ -39,6 +39,6 @@ export function quietPeriodSpeed(speed: number): number {
  * Returns the factor by which highlight animations shorten as the speed rises. It is 0 above a twentieth of real time,
  * where playback never pauses for them.
  */
-export function beatScaleAt(speed: number): number {
+export function animationTimeScaleAt(speed: number): number {
   return speed > 1 / 20 ? 0 : Math.min(1, DEFAULT_PLAYBACK_SPEED / speed);
 }

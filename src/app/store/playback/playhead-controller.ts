@@ -3,7 +3,7 @@ import type { Branch, RunSource } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selection.js';
-import { hasBeats } from './beats.js';
+import { pausesForAnimations } from './visible-highlight.js';
 import { MarkFinder } from './mark-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
 import { pausedPlayhead, type BranchPast, type MomentSource, type Playhead } from './playhead.js';
@@ -87,7 +87,7 @@ export class PlayheadController {
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
   recordMoment(moment: Moment, before: Moment): boolean {
     this.#unpublishedMoments.push(moment);
-    if (hasBeats(this.store.getState())) this.#marks.addEvent(before, moment);
+    if (pausesForAnimations(this.store.getState())) this.#marks.addEvent(before, moment);
     return moment.safety.violations.length <= before.safety.violations.length;
   }
 
@@ -151,7 +151,7 @@ export class PlayheadController {
       ...position,
       ...marks,
       stepAnimation: null,
-      isBeatSkipped: this.pacer.isBeatSkipped(state),
+      isHighlightSkipped: this.pacer.isHighlightSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),
     };
   }
@@ -162,7 +162,7 @@ export class PlayheadController {
     const position = stopPositionAt({ runDescription, branch, liveSource }, playhead, () =>
       this.moments.nextAt(playhead.moment),
     );
-    return { ...position, isInBeat: playhead.beatProgress !== undefined };
+    return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }
 
   publishBranches(): void {

@@ -12,14 +12,14 @@ export interface Playhead {
    * The progress of the highlight animation for the moment's event, from 0 to 1. Simulated time is paused meanwhile.
    * The field is absent once the animation ends.
    */
-  readonly beatProgress?: number;
+  readonly highlightProgress?: number;
   /** The remaining real ms for which playback waits after leaving a stop, so that the headline can be read. */
   readonly readingMs?: number;
 }
 
 /** Returns the playhead for a paused run, with its highlight animation and reading delay finished. */
 export const pausedPlayhead = (playhead: Playhead): Playhead =>
-  (playhead.beatProgress ?? playhead.readingMs) === undefined
+  (playhead.highlightProgress ?? playhead.readingMs) === undefined
     ? playhead
     : { moment: playhead.moment, time: playhead.time };
 
@@ -43,7 +43,7 @@ export interface PlaybackSpeeds {
   readonly speed: number;
   readonly quietSpeed: number;
   /** The real time in ms for which the clock stands still at a moment's event. */
-  readonly beatMs: (moment: Moment) => number;
+  readonly highlightMs: (moment: Moment) => number;
 }
 
 /**
@@ -75,22 +75,22 @@ export interface PlayedEvent {
 export function advancePlayhead(
   from: Playhead,
   realMs: number,
-  { speed, quietSpeed, beatMs }: PlaybackSpeeds,
+  { speed, quietSpeed, highlightMs }: PlaybackSpeeds,
   moments: MomentSource,
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
 ): Playhead & PlayedEvent {
-  let { moment, time, beatProgress } = from;
+  let { moment, time, highlightProgress } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
   if (from.readingMs !== undefined && remainingMs <= 0)
     return { moment, time, readingMs: -remainingMs };
   for (;;) {
-    if (beatProgress !== undefined) {
-      const durationMs = beatMs(moment);
-      const leftMs = (1 - beatProgress) * durationMs;
+    if (highlightProgress !== undefined) {
+      const durationMs = highlightMs(moment);
+      const leftMs = (1 - highlightProgress) * durationMs;
       if (remainingMs < leftMs)
-        return { moment, time, beatProgress: beatProgress + remainingMs / durationMs };
+        return { moment, time, highlightProgress: highlightProgress + remainingMs / durationMs };
       remainingMs -= leftMs;
-      beatProgress = undefined;
+      highlightProgress = undefined;
     }
     if (remainingMs <= 0) return { moment, time };
     const nextEventAt = moments.nextAt(moment);
@@ -107,7 +107,7 @@ export function advancePlayhead(
     const played = playEvent(moment);
     if (played.interruptedBy !== undefined) return { ...played, time };
     ({ moment } = played);
-    beatProgress = 0;
+    highlightProgress = 0;
   }
 }
 

@@ -36,7 +36,7 @@ export function followsStops({ runDescription, branch, liveSource, tool }: AppSt
 /** The playhead's place among the stops. `nextEventAt` is in ms. */
 export function stopPositionAt(
   run: OpenRun,
-  { moment, time, beatProgress, readingMs }: Playhead,
+  { moment, time, highlightProgress, readingMs }: Playhead,
   nextEventAt: () => number,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
   const outline = run.runDescription?.outline;
@@ -44,7 +44,7 @@ export function stopPositionAt(
     outline !== undefined &&
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
   // A stop comes after all events of its millisecond, and after their highlight animations.
-  const isComplete = () => beatProgress === undefined && nextEventAt() > time;
+  const isComplete = () => highlightProgress === undefined && nextEventAt() > time;
   const isReached = ({ at }: StoryStop) => at < time || (at === time && (hasActed || isComplete()));
   const lastStop = activeStops(run).findLast(isReached) ?? null;
   return { lastStop, isAtStop: lastStop?.at === time && !hasActed && readingMs === undefined };

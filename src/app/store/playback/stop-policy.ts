@@ -1,6 +1,6 @@
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../app-state.js';
-import { hasBeats } from './beats.js';
+import { pausesForAnimations } from './visible-highlight.js';
 import { nextStop } from './scenario-stops.js';
 
 /** What Play does with a scenario's stops. */
@@ -31,7 +31,7 @@ export class StopPolicy {
    * keep an even pace.
    */
   comingStop(state: AppState): StoryStop | null {
-    const waits = this.endsAtStop || (this.#options.lingersAtStops && hasBeats(state));
+    const waits = this.endsAtStop || (this.#options.lingersAtStops && pausesForAnimations(state));
     return waits ? nextStop(state) : null;
   }
 

@@ -1,9 +1,9 @@
 import { verdictsOf, type Verdict } from '../../../i18n/describe/verdicts.js';
 import type { AppState } from '../app-state.js';
-import { hasBeats, visibleBeat } from './beats.js';
+import { pausesForAnimations, visibleHighlight } from './visible-highlight.js';
 import { hasOpenLessonQuestion, isAwaitingQuizAnswer } from '../modes/is-awaiting-quiz-answer.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
-import { beatScaleAt } from './playback-speeds.js';
+import { animationTimeScaleAt } from './playback-speeds.js';
 
 /**
  * Returns whether to hide the servers' verdicts beside the logs. They are hidden while they could reveal a question's
@@ -20,9 +20,14 @@ const hidesVerdicts = (state: AppState): boolean =>
  * if the animations are too short for reading.
  */
 export function visibleVerdicts(state: AppState): readonly Verdict[] {
-  const beat = visibleBeat(state);
-  if (beat === null || hidesVerdicts(state)) return [];
-  if (!state.playing || state.isAtStop) return verdictsOf(beat);
-  if (!hasBeats(state) || beatScaleAt(state.speed) < 1) return [];
-  return verdictsOf(beat).map(({ node, event, phrase, tone }) => ({ node, event, phrase, tone }));
+  const highlight = visibleHighlight(state);
+  if (highlight === null || hidesVerdicts(state)) return [];
+  if (!state.playing || state.isAtStop) return verdictsOf(highlight);
+  if (!pausesForAnimations(state) || animationTimeScaleAt(state.speed) < 1) return [];
+  return verdictsOf(highlight).map(({ node, event, phrase, tone }) => ({
+    node,
+    event,
+    phrase,
+    tone,
+  }));
 }

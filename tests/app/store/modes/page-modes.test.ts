@@ -96,7 +96,14 @@ const LASTING_FIELDS: Partial<Record<PageMode, readonly string[]>> = {
 };
 
 /** Marks are finished and branches are listed again. Setup offers a run that the user changed and left. */
-const IGNORED_FIELDS = ['beat', 'isInBeat', 'strikes', 'branch', 'branches', 'previousRun'];
+const IGNORED_FIELDS = [
+  'highlight',
+  'isAnimatingHighlight',
+  'strikes',
+  'branch',
+  'branches',
+  'previousRun',
+];
 
 function stateOf(page: Raftarium, mode: PageMode) {
   const ignored = new Set([...IGNORED_FIELDS, ...(LASTING_FIELDS[mode] ?? [])]);

@@ -3,7 +3,7 @@ import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
 import { STARTER_SCENARIOS } from '../../../../src/app/features/scenarios/gallery-sections.js';
 import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
 import type { AppState } from '../../../../src/app/store/app-state.js';
-import { visibleBeat } from '../../../../src/app/store/playback/beats.js';
+import { visibleHighlight } from '../../../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import { activeStops, nextStop } from '../../../../src/app/store/playback/scenario-stops.js';
 import { readingTimeMs } from '../../../../src/app/store/playback/stop-reading-time.js';
@@ -51,7 +51,7 @@ function playStretches(page: Raftarium) {
 }
 
 const shownKinds = (frames: readonly AppState[]) => [
-  ...new Set(frames.flatMap((state) => visibleBeat(state)?.latest.fact.kind ?? [])),
+  ...new Set(frames.flatMap((state) => visibleHighlight(state)?.latest.fact.kind ?? [])),
 ];
 
 it.each(['en', 'zh'] as const)(
@@ -108,10 +108,10 @@ describe('Fast-forward', () => {
   it('ends when the user pauses, and shows the skipped highlight', () => {
     const page = open('figure-8');
     page.playToNextStop();
-    play(page, (state) => state.isFastForwarding && state.isBeatSkipped);
-    expect(visibleBeat(page.store.getState())).toBeNull();
+    play(page, (state) => state.isFastForwarding && state.isHighlightSkipped);
+    expect(visibleHighlight(page.store.getState())).toBeNull();
     page.pause();
-    expect(visibleBeat(page.store.getState())).not.toBeNull();
+    expect(visibleHighlight(page.store.getState())).not.toBeNull();
     expect(page.store.getState().isFastForwarding).toBe(false);
   });
 });
@@ -119,10 +119,10 @@ describe('Fast-forward', () => {
 it('A playing run that is copied for picture export has no animation in progress', () => {
   const [page, copy] = [open('replication'), open('replication')];
   page.play();
-  play(page, (state) => state.isInBeat);
+  play(page, (state) => state.isAnimatingHighlight);
   const { run, branch, playhead, runDescription } = page.simulatedPosition();
   copy.openRun(run, branch, playhead, runDescription);
-  expect([page, copy].map((one) => 'beatProgress' in one.playhead())).toEqual([true, false]);
+  expect([page, copy].map((one) => 'highlightProgress' in one.playhead())).toEqual([true, false]);
 });
 
 it('An embed with a headline pauses briefly at each stop, and keeps playing after the end', () => {
@@ -143,7 +143,7 @@ it('A scenario’s clip reaches each stop when the page does, and pauses briefly
   const clip = clipFrames(page, range, 1000 / FRAME_MS, { subject: 'all', language: 'en' });
   for (const stop of activeStops(page.store.getState()).slice(1)) {
     const inClip = clip.findIndex(
-      ({ time, beatEvent }) => time === stop.at && beatEvent === undefined,
+      ({ time, highlightEvent }) => time === stop.at && highlightEvent === undefined,
     );
     const onPage = played.findIndex(({ lastStop }) => lastStop === stop);
     expect(Math.abs(inClip - onPage) * FRAME_MS).toBeLessThan(500);

@@ -23,7 +23,11 @@ const observing = (onMoment: (moment: Moment) => void) => (before: Moment) => {
   onMoment(moment);
   return { moment };
 };
-const pace = (speed: number) => ({ speed, quietSpeed: quietPeriodSpeed(speed), beatMs: () => 0 });
+const pace = (speed: number) => ({
+  speed,
+  quietSpeed: quietPeriodSpeed(speed),
+  highlightMs: () => 0,
+});
 const moments: MomentSource = { nextAt: ({ world }) => nextEventAt(world), next: nextMoment };
 
 describe('The playhead', () => {

@@ -46,8 +46,8 @@ async function atQuestionOnOverwrite() {
 it.each([false, true])(
   'A lesson’s question hides verdicts if presenting is %s',
   async (presenting) => {
-    const { beat } = scenarioAt('replication', 332).store.getState();
-    const state = { ...(await atQuestionOnOverwrite()).store.getState(), beat, presenting };
+    const { highlight } = scenarioAt('replication', 332).store.getState();
+    const state = { ...(await atQuestionOnOverwrite()).store.getState(), highlight, presenting };
     expect(keysIn(state)).toEqual([]);
     expect(keysIn({ ...state, tool: null })).toContain('committed');
   },

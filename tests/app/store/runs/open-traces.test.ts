@@ -50,7 +50,7 @@ describe('A trace of another Raft implementation', () => {
       const { raftarium, run } = await openTexts(sample(name));
       for (const { event } of run.branch(0).tip.safety.violations) {
         raftarium.seekEvent(event);
-        const { latest } = raftarium.store.getState().beat!;
+        const { latest } = raftarium.store.getState().highlight!;
         halves.add(
           `${contradictionOf(latest)
             ?.acts.map(({ did }) => did)

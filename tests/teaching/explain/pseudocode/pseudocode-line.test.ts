@@ -115,8 +115,8 @@ describe('the pseudocode', () => {
       'if log[prevLogIndex].term ≠ prevLogTerm: 5 > 3',
       'return (currentTerm, false)',
     ]);
-    const beat = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 2 });
-    expect(markedLines(stepNode(follower, beat).facts)).toEqual([
+    const heartbeat = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 2 });
+    expect(markedLines(stepNode(follower, heartbeat).facts)).toEqual([
       'if log[prevLogIndex].term ≠ prevLogTerm: false',
       'if leaderCommit > commitIndex: 2 > 0',
       'raise commitIndex to min(leaderCommit, last new index) commitIndex = 2',

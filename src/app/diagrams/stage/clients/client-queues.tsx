@@ -3,7 +3,7 @@ import type { TrackedClientRequest } from '../../../../core/history/tracked-clie
 import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
 import { useCatalogWords } from '../../../ui/app-context.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
-import { useBeat, useBeatMotion } from '../../../ui/use-beat.js';
+import { useHighlight, useHighlightAnimation } from '../../../ui/use-highlight.js';
 import {
   clientBubbleTexts,
   clientLetter,
@@ -69,10 +69,10 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const words = useCatalogWords(clientStatusWords);
   const [first] = clients;
   const isJustAnswered =
-    useBeat()?.latest.after.event.facts.some(
+    useHighlight()?.latest.after.event.facts.some(
       (fact) => fact.kind === 'client-answered' && fact.call === first?.call,
     ) === true;
-  const motion = useBeatMotion<SVGGElement>(isJustAnswered);
+  const motion = useHighlightAnimation<SVGGElement>(isJustAnswered);
   const { em } = geometry;
   if (first === undefined) return null;
   const status = clientDisplayStatus(first);

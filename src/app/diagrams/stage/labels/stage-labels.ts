@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import type { Beat, TallyMark } from '../../../../teaching/marks/mark-types.js';
+import type { Highlight, TallyMark } from '../../../../teaching/marks/mark-types.js';
 import { findNewestVoter, findServerEvent } from '../../../../teaching/marks/server-marks.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { CAPTION_SIZES_EM } from '../caption-layout.js';
@@ -16,7 +16,7 @@ import { tallyForms } from './tally-forms.js';
 /** The state from which the stage's labels are derived. */
 export interface StageScene {
   readonly world: World;
-  readonly beat: Beat | null;
+  readonly highlight: Highlight | null;
   readonly groups: readonly ServerGroup[];
   readonly tallies: readonly TallyMark[];
   readonly serversWithClients: readonly NodeId[];
@@ -52,7 +52,7 @@ export function stageLabelsOf(
 
 function captionLabel(
   id: NodeId,
-  { world, beat, selected, hasCaptionNotes }: StageScene,
+  { world, highlight, selected, hasCaptionNotes }: StageScene,
   { spots, captionSize }: StageGeometry,
 ): StageLabel {
   const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
@@ -67,7 +67,7 @@ function captionLabel(
   return {
     ...label,
     forms: [role],
-    isAbsent: !(node?.leadership ?? node?.candidacy ?? findServerEvent(beat, id)),
+    isAbsent: !(node?.leadership ?? node?.candidacy ?? findServerEvent(highlight, id)),
   };
 }
 
@@ -86,7 +86,10 @@ function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup
  * Returns a vote tally label for every server. A server without a tally gets a hidden label that reserves a position,
  * because the server may still become a candidate.
  */
-function tallyLabels({ world, beat, tallies }: StageScene, words: Words): readonly NoteLabel[] {
+function tallyLabels(
+  { world, highlight, tallies }: StageScene,
+  words: Words,
+): readonly NoteLabel[] {
   const hasPreVote = world.capabilities.includes('pre-vote');
   const forms = tallies.map((tally) =>
     tallyForms(tally, rulesOf(world, tally.node), hasPreVote, words),
@@ -99,7 +102,7 @@ function tallyLabels({ world, beat, tallies }: StageScene, words: Words): readon
       forms: forms[index] ?? forms[0] ?? [],
       isAbsent: index < 0,
       className: `tally ${termColorClass(node.currentTerm)} ${tallies[index]?.isPreVote ? 'pre-vote' : ''}`,
-      newestVoter: findNewestVoter(beat, id),
+      newestVoter: findNewestVoter(highlight, id),
     };
   });
 }

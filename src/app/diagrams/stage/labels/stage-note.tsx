@@ -1,7 +1,7 @@
 import { sum } from 'd3';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { BallotIcon } from '../../../ui/icons.js';
-import { useBeatMotion } from '../../../ui/use-beat.js';
+import { useHighlightAnimation } from '../../../ui/use-highlight.js';
 import type { PlacedLabel } from './label-placement.js';
 import { textPositionInBox } from '../caption-layout.js';
 import {
@@ -35,7 +35,7 @@ export function StageNote({
         anchor: 'middle' as const,
       }
     : note.box;
-  const motion = useBeatMotion<SVGGElement>(newestVoter !== null);
+  const motion = useHighlightAnimation<SVGGElement>(newestVoter !== null);
   return (
     <g className={`stage-note ${className}`} ref={motion} aria-hidden={description === undefined}>
       {description && <title>{description}</title>}

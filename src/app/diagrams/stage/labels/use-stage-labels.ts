@@ -34,10 +34,10 @@ export function useStageLabels(
   const words = useWords();
   const allClients = useVisibleClients();
   const omitted = useDeepEqualSlice(omittedCountdowns);
-  const { world, beat } = scene;
+  const { world, highlight } = scene;
   const { tabs, em, captionSize } = geometry;
   const clients = nodeView === null ? allClients : [];
-  const tallies = visibleTallies(world, beat).filter(
+  const tallies = visibleTallies(world, highlight).filter(
     ({ node }) => nodeView === null || node === nodeView.knowledge.node,
   );
   const visible = {
@@ -56,7 +56,7 @@ export function useStageLabels(
       captionSize !== 'role' &&
       layOutCaption(box, em).hasStatus &&
       !omitted.includes(id) &&
-      findServerEvent(beat, id) === null,
+      findServerEvent(highlight, id) === null,
   );
   return {
     notes: labels.filter((label) => 'className' in label),

@@ -13,7 +13,7 @@ import {
 /** The parts of the page's state that decide which messages are drawn. */
 export interface MessageFilter {
   readonly step: SteppedEvent | null;
-  readonly ofBeat: readonly MessageId[];
+  readonly ofHighlight: readonly MessageId[];
   readonly selected: number | null;
   /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
   readonly minFlightMs: number;
@@ -23,10 +23,10 @@ export interface MessageFilter {
 export function listDrawnMessages(
   geometry: StageGeometry,
   world: World,
-  { step, ofBeat, selected, minFlightMs }: MessageFilter,
+  { step, ofHighlight, selected, minFlightMs }: MessageFilter,
 ): readonly StageMessage[] {
   const cause = step && findStepCause(step);
-  const current = withLostMessages(world.exchanges, ofBeat);
+  const current = withLostMessages(world.exchanges, ofHighlight);
   const exchanges =
     cause === null
       ? current

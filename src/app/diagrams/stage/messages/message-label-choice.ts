@@ -28,7 +28,7 @@ const MAX_CANDIDATES = 4;
 export function labelCandidates(
   messages: readonly StageMessage[],
   world: World,
-  ofBeat: readonly MessageId[],
+  ofHighlight: readonly MessageId[],
   reach: LabelReach,
 ): readonly LabelCandidate[] {
   if (reach === 'none') return [];
@@ -36,7 +36,7 @@ export function labelCandidates(
     const phrase = messageLabelPhrase(message.exchange, world);
     return { message, phrase, rank: rankOf({ message, phrase }, world) };
   };
-  const named = ofBeat.flatMap(({ exchange: id, leg }) =>
+  const named = ofHighlight.flatMap(({ exchange: id, leg }) =>
     messages.filter(({ exchange }) => exchange.id === id && exchange.phase === leg),
   );
   const candidates =

@@ -112,9 +112,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofBeat, labelReach, namesRpcs }: MessageView,
+    { ofHighlight, labelReach, namesRpcs }: MessageView,
   ): readonly MessageText[] {
-    return labelCandidates(messages, world, ofBeat, labelReach).map(({ message }) => ({
+    return labelCandidates(messages, world, ofHighlight, labelReach).map(({ message }) => ({
       message,
       text: formatMessageLabel(message.exchange, world, words, namesRpcs),
     }));
@@ -167,7 +167,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   }
 
   return (playhead) => {
-    const { moment, time, beatProgress = 1 } = playhead;
+    const { moment, time, highlightProgress = 1 } = playhead;
     const { world } = moment;
     const view = options.view(playhead);
     const obstacles = { geometry, texts: view.texts };
@@ -190,7 +190,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     if (label === null || placedLabel === null) return;
     const { box, opacity } = placedLabel;
     const { from, to } = LABEL_FADE;
-    const fade = label.message.sentAt < time ? 1 : (beatProgress - from) / (to - from);
+    const fade = label.message.sentAt < time ? 1 : (highlightProgress - from) / (to - from);
     label.move({ box, opacity: Math.max(0, Math.min(opacity, fade)) });
   };
 }

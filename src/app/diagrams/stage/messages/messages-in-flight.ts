@@ -57,13 +57,15 @@ export function isConnectionError({ phase, reply }: Exchange): boolean {
 /** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is highlighted. */
 export function withLostMessages(
   exchanges: readonly Exchange[],
-  ofBeat: readonly MessageId[],
+  ofHighlight: readonly MessageId[],
 ): readonly Exchange[] {
   return exchanges.map((exchange) => {
     if (exchange.phase !== 'silent' || exchange.lost === null) return exchange;
     const lostLeg = exchange.reply === null ? 'request' : 'reply';
-    const isOfBeat = ofBeat.some(({ exchange: id, leg }) => id === exchange.id && leg === lostLeg);
-    return isOfBeat ? { ...exchange, phase: lostLeg } : exchange;
+    const isOfHighlight = ofHighlight.some(
+      ({ exchange: id, leg }) => id === exchange.id && leg === lostLeg,
+    );
+    return isOfHighlight ? { ...exchange, phase: lostLeg } : exchange;
   });
 }
 

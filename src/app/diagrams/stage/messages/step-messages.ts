@@ -15,7 +15,7 @@ import {
 } from '../../../../teaching/explain/find-exchange-of-event.js';
 import { isNamedTarget, type WorldChange } from '../../../../teaching/marks/mark-types.js';
 import type { AppState } from '../../../store/app-state.js';
-import { visibleBeat } from '../../../store/playback/beats.js';
+import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/playback/playhead.js';
 import { senderAndReceiver } from './message-labels.js';
 import { isConnectionError, type PartInStep } from './messages-in-flight.js';
@@ -28,7 +28,7 @@ export type SteppedEvent = Pick<WorldChange, 'before' | 'after'>;
  * messages by hand, because the stage must then show only messages that can still be delivered.
  */
 export function findSteppedEvent(state: AppState, { moment, time }: Playhead): SteppedEvent | null {
-  const event = visibleBeat(state)?.latest;
+  const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
   const isAtEvent = event.after.events === moment.world.events && event.after.time === time;
   return isAtEvent && !isNamedTarget(event.fact) ? event : null;

@@ -28,10 +28,10 @@ import { createWorld, type World } from '../../../../../src/core/simulation/worl
 import { en } from '../../../../../src/i18n/en/words.js';
 import { zh } from '../../../../../src/i18n/zh/words.js';
 import {
-  beatAt,
+  highlightAt,
   withMarkedEvent,
   type RecentEvents,
-} from '../../../../../src/teaching/marks/beat.js';
+} from '../../../../../src/teaching/marks/highlight.js';
 import { findNetworkSides } from '../../../../../src/teaching/marks/network-sides.js';
 import { placedLabelsOf } from '../../../../support/placed-labels.js';
 import { SEED } from '../../../../support/seed.js';
@@ -168,7 +168,7 @@ describe.each([
         moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
         if (before) recent = withMarkedEvent(recent, before, moment);
         const scene = {
-          beat: beatAt(recent, world, world.time),
+          highlight: highlightAt(recent, world, world.time),
           serversWithClients: visibleClientRequests(moment).map(({ node }) => node),
         };
         const { length } = world.servers;

@@ -4,13 +4,14 @@ import {
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { beatOfEventAt } from '../../../src/teaching/marks/beat.js';
+import { highlightOfEventAt } from '../../../src/teaching/marks/highlight.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { sampleOf } from '../../support/sample.js';
 
-const beatAt = (name: ScenarioName, time: number) => scenarioAt(name, time).store.getState().beat;
+const highlightAt = (name: ScenarioName, time: number) =>
+  scenarioAt(name, time).store.getState().highlight;
 const marksAt = (name: ScenarioName, time: number) =>
-  beatAt(name, time)?.events.flatMap(({ marks }) => marks) ?? [];
+  highlightAt(name, time)?.events.flatMap(({ marks }) => marks) ?? [];
 
 const strikesAt = (time: number) => scenarioAt('conflicting-tail', time).store.getState().strikes;
 
@@ -95,29 +96,31 @@ describe('An event’s annotations', () => {
 
 describe('A highlight', () => {
   it('expires after 40 ms of simulated time', () => {
-    expect(beatAt('leader-crash', 499)?.latest.fact.kind).toBe('killed');
-    expect(beatAt('leader-crash', 500)).toBeNull();
+    expect(highlightAt('leader-crash', 499)?.latest.fact.kind).toBe('killed');
+    expect(highlightAt('leader-crash', 500)).toBeNull();
   });
 
   it('merges equal annotations for one index, and counts copies from before the first event', () => {
-    const beat = beatAt('figure-8', 684);
-    expect(beat?.highlightedServers).toEqual(['S2', 'S3']);
-    expect(beat && verdictsOf(beat)[0]?.compared).toEqual({
+    const highlight = highlightAt('figure-8', 684);
+    expect(highlight?.highlightedServers).toEqual(['S2', 'S3']);
+    expect(highlight && verdictsOf(highlight)[0]?.compared).toEqual({
       text: 'copies-left',
       values: { had: 3, left: 1 },
     });
   });
 
   it('highlights no server if more than three act, and gives each rejecting server its own verdict', () => {
-    const beat = beatAt('figure-7', 105);
-    expect(beat?.events).toHaveLength(6);
-    expect(beat?.highlightedServers).toEqual([]);
-    expect(beat && verdictsOf(beat).filter(({ tone }) => tone === 'refusal')).toHaveLength(4);
+    const highlight = highlightAt('figure-7', 105);
+    expect(highlight?.events).toHaveLength(6);
+    expect(highlight?.highlightedServers).toEqual([]);
+    expect(
+      highlight && verdictsOf(highlight).filter(({ tone }) => tone === 'refusal'),
+    ).toHaveLength(4);
   });
 
   it('has a red verdict when a bug caused the decision', () => {
-    const beat = beatAt('figure-8-mistake', 463);
-    expect(beat && verdictsOf(beat)[0]?.tone).toBe('bug');
+    const highlight = highlightAt('figure-8-mistake', 463);
+    expect(highlight && verdictsOf(highlight)[0]?.tone).toBe('bug');
   });
 
   it('keeps a struck-out entry visible for 200 ms, even during later highlights', () => {
@@ -133,9 +136,10 @@ it.each(sampleOf(Object.values(SCENARIOS_BY_TOPIC).flat()))(
     const stops = raftarium.store.getState().runDescription?.outline?.stops.slice(1) ?? [];
     const unmarked = stops.filter((stop) => {
       raftarium.goToStop(stop);
-      const { beat } = raftarium.store.getState();
-      const time = stop.about && 'event' in stop.about ? stop.about.event : beat?.latest.after.time;
-      return beat === null || beat.latest.after.time !== time;
+      const { highlight } = raftarium.store.getState();
+      const time =
+        stop.about && 'event' in stop.about ? stop.about.event : highlight?.latest.after.time;
+      return highlight === null || highlight.latest.after.time !== time;
     });
     expect(stops.length).toBeGreaterThan(0);
     expect(unmarked.map(({ at }) => at)).toEqual([]);
@@ -152,15 +156,15 @@ it.each([
 ] as const)('The end of %s shows both conflicting actions of its violation', (name) => {
   const raftarium = scenarioAt(name);
   raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);
-  const { beat, moment } = raftarium.store.getState();
-  expect(verdictsOf(beat!)).toMatchObject(
+  const { highlight, moment } = raftarium.store.getState();
+  expect(verdictsOf(highlight!)).toMatchObject(
     moment.safety.violations.at(-1)!.nodes.map((node) => ({ node, tone: 'violation' })),
   );
 });
 
 it('A stop that refers to a time without an event highlights nothing', () => {
   const { world } = scenarioAt('leader-crash', 470).playhead().moment;
-  const recent = beatAt('leader-crash', 470)?.events ?? [];
-  expect(beatOfEventAt(recent, 460, world)?.latest.fact.kind).toBe('killed');
-  expect(beatOfEventAt(recent, 461, world)).toBeNull();
+  const recent = highlightAt('leader-crash', 470)?.events ?? [];
+  expect(highlightOfEventAt(recent, 460, world)?.latest.fact.kind).toBe('killed');
+  expect(highlightOfEventAt(recent, 461, world)).toBeNull();
 });

@@ -1,13 +1,13 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
 import {
   isNamedTarget,
-  type Beat,
+  type Highlight,
   type MarkedEvent,
   type StrikeMark,
 } from '../../../teaching/marks/mark-types.js';
 import type { AppState } from '../app-state.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
-import { beatScaleAt } from './playback-speeds.js';
+import { animationTimeScaleAt } from './playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
 /**
@@ -17,8 +17,8 @@ import { nextStop } from './scenario-stops.js';
 const DEVIATION_MS = 10_000;
 
 /** Returns whether playback pauses for highlight animations. It does not at high speeds, or for real servers. */
-export const hasBeats = ({ speed, liveSource }: AppState): boolean =>
-  liveSource === null && beatScaleAt(speed) > 0;
+export const pausesForAnimations = ({ speed, liveSource }: AppState): boolean =>
+  liveSource === null && animationTimeScaleAt(speed) > 0;
 
 /**
  * Returns whether an event may be highlighted. Elections are not highlighted in a lesson that has not introduced them
@@ -40,26 +40,28 @@ export const waitsForDeviation = (state: AppState, event: MarkedEvent | undefine
  * Returns the real duration in ms of a highlight animation that takes `fullMs` at the default speed. It is halved if a
  * lesson hides the logs, as there is less to draw.
  */
-export function beatMsOnPage(state: AppState, event: MarkedEvent, fullMs: number): number {
+export function animationPauseMs(state: AppState, event: MarkedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
-  if (fullMs > 0 && waitsForDeviation(state, event)) return DEVIATION_MS * beatScaleAt(state.speed);
+  if (fullMs > 0 && waitsForDeviation(state, event))
+    return DEVIATION_MS * animationTimeScaleAt(state.speed);
   const hidesLogs = partsHiddenByLesson(state).includes('log');
-  return (hidesLogs ? fullMs / 2 : fullMs) * beatScaleAt(state.speed);
+  return (hidesLogs ? fullMs / 2 : fullMs) * animationTimeScaleAt(state.speed);
 }
 
 /**
  * Returns the highlight to draw, or null. Nothing is highlighted while the cluster is shown from one server's
  * viewpoint. If playback does not pause for animations, only won elections and deleted entries are highlighted.
  */
-export function visibleBeat(state: AppState): Beat | null {
-  const { beat, playing, viewpoint } = state;
-  if (beat === null || viewpoint !== null || !isExplained(state, beat.latest)) return null;
-  if (playing && state.isBeatSkipped) return null;
-  if (!playing || hasBeats(state)) return beat;
-  const staysAtSpeed = beat.latest.marks.some(
+export function visibleHighlight(state: AppState): Highlight | null {
+  const { highlight, playing, viewpoint } = state;
+  if (highlight === null || viewpoint !== null || !isExplained(state, highlight.latest))
+    return null;
+  if (playing && state.isHighlightSkipped) return null;
+  if (!playing || pausesForAnimations(state)) return highlight;
+  const staysAtSpeed = highlight.latest.marks.some(
     (mark) => mark.kind === 'strike' || (mark.kind === 'tally' && mark.result === 'elected'),
   );
-  return staysAtSpeed ? beat : null;
+  return staysAtSpeed ? highlight : null;
 }
 
 export const visibleStrikes = ({ strikes, viewpoint }: AppState): readonly StrikeMark[] =>

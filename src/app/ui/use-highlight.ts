@@ -1,16 +1,16 @@
 import { useCallback, useLayoutEffect, useRef, useSyncExternalStore, type RefObject } from 'react';
-import type { Beat } from '../../teaching/marks/mark-types.js';
-import { visibleBeat } from '../store/playback/beats.js';
+import type { Highlight } from '../../teaching/marks/mark-types.js';
+import { visibleHighlight } from '../store/playback/visible-highlight.js';
 import { useApp, useAppState } from './app-context.js';
 import { skipUnchanged } from './frame-loop.js';
 
-export const useBeat = (): Beat | null => useAppState(visibleBeat);
+export const useHighlight = (): Highlight | null => useAppState(visibleHighlight);
 
 /**
  * Returns a ref for an element that the highlight animation moves while `isMoving`, along with its descendants of class
  * `phase`. Each element is updated only during its own part of the animation.
  */
-export function useBeatMotion<E extends HTMLElement | SVGElement>(
+export function useHighlightAnimation<E extends HTMLElement | SVGElement>(
   isMoving: boolean,
 ): RefObject<E | null> {
   const { frames, raftarium } = useApp();
@@ -18,14 +18,14 @@ export function useBeatMotion<E extends HTMLElement | SVGElement>(
   // Runs after every render, because an element can appear later than its component.
   useLayoutEffect(() => {
     const root = ref.current;
-    const hasFinished = raftarium.visiblePlayhead().beatProgress === undefined;
+    const hasFinished = raftarium.visiblePlayhead().highlightProgress === undefined;
     if (!isMoving || root === null || hasFinished) return undefined;
     const elements = [root, ...root.querySelectorAll<E>('.phase')].filter((one) =>
       one.matches('.phase'),
     );
     const writers = elements.map(createPhaseWriter);
-    const stop = frames.add(({ beatProgress = 1 }) => {
-      for (const write of writers) write(beatProgress);
+    const stop = frames.add(({ highlightProgress = 1 }) => {
+      for (const write of writers) write(highlightProgress);
     });
     return () => {
       stop();
@@ -35,7 +35,7 @@ export function useBeatMotion<E extends HTMLElement | SVGElement>(
   return ref;
 }
 
-function createPhaseWriter(element: HTMLElement | SVGElement): (beatProgress: number) => void {
+function createPhaseWriter(element: HTMLElement | SVGElement): (highlightProgress: number) => void {
   const style = getComputedStyle(element);
   const from = Number(style.getPropertyValue('--from') || 0);
   const to = Number(style.getPropertyValue('--to') || 1);
@@ -44,11 +44,11 @@ function createPhaseWriter(element: HTMLElement | SVGElement): (beatProgress: nu
 }
 
 /** Returns true while the highlight animation is running. */
-export function useIsBeatRunning(): boolean {
+export function useIsPausedForAnimation(): boolean {
   const { frames, raftarium } = useApp();
   const subscribe = useCallback((onChange: () => void) => frames.add(onChange), [frames]);
-  const isRunning = () => raftarium.visiblePlayhead().beatProgress !== undefined;
+  const isRunning = () => raftarium.visiblePlayhead().highlightProgress !== undefined;
   // Render again when the store's highlight changes, so that a new animation is not first drawn as finished.
-  useAppState(({ beat }) => beat);
+  useAppState(({ highlight }) => highlight);
   return useSyncExternalStore(subscribe, isRunning, isRunning);
 }

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
 import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
-import { visibleBeat, visibleStrikes } from '../../../../src/app/store/playback/beats.js';
+import {
+  visibleHighlight,
+  visibleStrikes,
+} from '../../../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
@@ -23,13 +26,14 @@ function playUntil(raftarium: Raftarium, isDone: () => boolean): number {
   return clock - start;
 }
 
-const isInBeat = (raftarium: Raftarium) => raftarium.playhead().beatProgress !== undefined;
+const isAnimatingHighlight = (raftarium: Raftarium) =>
+  raftarium.playhead().highlightProgress !== undefined;
 
 /** The real time in ms for which the clock stands still in a stretch of the run. */
 function waitingMs(raftarium: Raftarium, until: number): number {
   let frames = 0;
   playUntil(raftarium, () => {
-    if (isInBeat(raftarium)) frames++;
+    if (isAnimatingHighlight(raftarium)) frames++;
     return raftarium.playhead().time >= until;
   });
   return frames * FRAME_MS;
@@ -42,8 +46,8 @@ function freePlayAt(time: number): Raftarium {
 }
 
 const marksOf = ({ store }: Raftarium) => {
-  const { beat, strikes } = store.getState();
-  return { strikes, events: beat?.events.map(({ fact, marks }) => ({ fact, marks })) };
+  const { highlight, strikes } = store.getState();
+  return { strikes, events: highlight?.events.map(({ fact, marks }) => ({ fact, marks })) };
 };
 
 describe('Playback', () => {
@@ -71,8 +75,8 @@ describe('Playback', () => {
       const start = clock;
       const waits = new Map<number, string | undefined>();
       playUntil(raftarium, () => {
-        const { latest } = raftarium.store.getState().beat ?? {};
-        if (isInBeat(raftarium))
+        const { latest } = raftarium.store.getState().highlight ?? {};
+        if (isAnimatingHighlight(raftarium))
           waits.set(raftarium.playhead().moment.world.events, latest?.fact.kind);
         return latest?.fact.kind === 'committed';
       });
@@ -124,15 +128,15 @@ describe('Playback', () => {
   });
 });
 
-function inCommitBeat(): Raftarium {
+function inCommitHighlight(): Raftarium {
   const raftarium = scenarioAt('replication', 330);
-  playUntil(raftarium, () => (raftarium.playhead().beatProgress ?? 0) > 0.3);
+  playUntil(raftarium, () => (raftarium.playhead().highlightProgress ?? 0) > 0.3);
   return raftarium;
 }
 
 describe('A running highlight animation', () => {
   it('is finished when the run is paused', () => {
-    const raftarium = inCommitBeat();
+    const raftarium = inCommitHighlight();
     const { moment, time } = raftarium.playhead();
     raftarium.pause();
     raftarium.tick(500, (clock += 500));
@@ -144,23 +148,23 @@ describe('A running highlight animation', () => {
     ['a step back', (raftarium: Raftarium) => raftarium.stepOver(-1)],
     ['seeking', (raftarium: Raftarium) => raftarium.advanceTowards(332)],
   ])('ends at once with %s', (_, act) => {
-    const raftarium = inCommitBeat();
+    const raftarium = inCommitHighlight();
     act(raftarium);
-    expect(isInBeat(raftarium)).toBe(false);
+    expect(isAnimatingHighlight(raftarium)).toBe(false);
   });
 
   it('is replaced by the animation of the user’s action', () => {
-    const raftarium = inCommitBeat();
+    const raftarium = inCommitHighlight();
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    expect(raftarium.playhead().beatProgress).toBe(0);
-    expect(raftarium.store.getState().beat?.latest.fact.kind).toBe('killed');
+    expect(raftarium.playhead().highlightProgress).toBe(0);
+    expect(raftarium.store.getState().highlight?.latest.fact.kind).toBe('killed');
   });
 
   it('finishes before its stop is reached', () => {
     const raftarium = scenarioAt('replication', 327);
     raftarium.playToNextStop();
     while (raftarium.store.getState().playing) {
-      expect(raftarium.store.getState().isAtStop && isInBeat(raftarium)).toBe(false);
+      expect(raftarium.store.getState().isAtStop && isAnimatingHighlight(raftarium)).toBe(false);
       raftarium.tick(FRAME_MS, (clock += FRAME_MS));
     }
     expect(raftarium.playhead()).toEqual({ moment: raftarium.playhead().moment, time: 332 });
@@ -171,7 +175,7 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
   'The annotations of %s are the same after playing as after seeking',
   (name) => {
     const [played, sought] = [scenarioAt(name), scenarioAt(name)];
-    let beats = 0;
+    let highlights = 0;
     for (let time = played.playhead().time + 7; time < 1200; time += 7) {
       playUntil(played, () => played.playhead().time >= time);
       played.pause();
@@ -179,20 +183,20 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
       if (played.runSource().nextAt(0, moment) <= reached) continue;
       sought.seekStart();
       sought.seekBy(reached);
-      if (isInBeat(played) && sought.store.getState().isAtStop) continue;
+      if (isAnimatingHighlight(played) && sought.store.getState().isAtStop) continue;
       expect(marksOf(played)).toEqual(marksOf(sought));
-      if (marksOf(played).events !== undefined) beats++;
+      if (marksOf(played).events !== undefined) highlights++;
     }
-    expect(beats).toBeGreaterThan(20);
+    expect(highlights).toBeGreaterThan(20);
   },
 );
 
 const isDrawnAt = (time: number) => {
   const raftarium = scenarioAt('figure-8', time);
   raftarium.setSpeed(1);
-  const paused = visibleBeat(raftarium.store.getState()) !== null;
+  const paused = visibleHighlight(raftarium.store.getState()) !== null;
   raftarium.play();
-  return [paused, visibleBeat(raftarium.store.getState()) !== null];
+  return [paused, visibleHighlight(raftarium.store.getState()) !== null];
 };
 
 it('At high speed, only winning tallies and struck-out entries are drawn until the run is paused', () => {
@@ -216,8 +220,8 @@ it('A lesson that has not introduced elections highlights them only while anothe
   await openLessonByName(raftarium, 'one-two');
   raftarium.seekEvent(1);
   const state = raftarium.store.getState();
-  expect(state.beat?.latest.fact.kind).toBe('became-leader');
-  expect(visibleBeat(state)).toBeNull();
+  expect(state.highlight?.latest.fact.kind).toBe('became-leader');
+  expect(visibleHighlight(state)).toBeNull();
   raftarium.selectTab('votes');
-  expect(visibleBeat(raftarium.store.getState())).toBe(state.beat);
+  expect(visibleHighlight(raftarium.store.getState())).toBe(state.highlight);
 });

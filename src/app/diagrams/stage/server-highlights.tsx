@@ -1,9 +1,9 @@
-import type { Beat } from '../../../teaching/marks/mark-types.js';
+import type { Highlight } from '../../../teaching/marks/mark-types.js';
 import { findServerEvent } from '../../../teaching/marks/server-marks.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useAppState } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
-import { useBeatMotion } from '../../ui/use-beat.js';
+import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import type { NodePlacement, StageGeometry } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
@@ -11,19 +11,20 @@ import { crownPlacementOn } from './node-disc.js';
 import { RAYS_EM } from './labels/label-candidates.js';
 
 interface Props {
-  readonly beat: Beat | null;
+  readonly highlight: Highlight | null;
   readonly geometry: StageGeometry;
 }
 
 const SPOT_MARGIN_EM = 0.15;
 
 /** Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. */
-export function ServerSpots({ beat, geometry: { spots, outerRadius, em } }: Props) {
+export function ServerSpots({ highlight, geometry: { spots, outerRadius, em } }: Props) {
   const pointed = usePointedName();
   return spots
     .filter(
       ({ id }) =>
-        beat?.highlightedServers.includes(id) || (pointed?.kind === 'server' && pointed.id === id),
+        highlight?.highlightedServers.includes(id) ||
+        (pointed?.kind === 'server' && pointed.id === id),
     )
     .map(({ id, x, y }) => (
       <circle
@@ -37,13 +38,15 @@ export function ServerSpots({ beat, geometry: { spots, outerRadius, em } }: Prop
 }
 
 /** The rays of a timer that has run out, and the falling crown of a leader that steps down. */
-export function RaysAndFallingCrowns({ beat, geometry }: Props) {
+export function RaysAndFallingCrowns({ highlight, geometry }: Props) {
   if (useAppState((state) => partsHiddenByLesson(state).includes('elections'))) return null;
   return geometry.spots.map((spot) => {
-    const found = findServerEvent(beat, spot.id);
+    const found = findServerEvent(highlight, spot.id);
     if (found?.name !== 'ring' && found?.name !== 'crown') return null;
     const Mark = found.name === 'ring' ? Rays : FallingCrown;
-    return <Mark key={spot.id} {...{ spot, geometry }} isMoving={found.event === beat?.latest} />;
+    return (
+      <Mark key={spot.id} {...{ spot, geometry }} isMoving={found.event === highlight?.latest} />
+    );
   });
 }
 
@@ -61,7 +64,7 @@ function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: MarkProps
   // Shorten the rays if they would cross the top of the stage.
   const length = Math.min(outerRadius + RAYS_EM.height * em, spot.y - 1) - ring;
   return (
-    <g ref={useBeatMotion(isMoving)} transform={`translate(${spot.x},${spot.y - ring})`}>
+    <g ref={useHighlightAnimation(isMoving)} transform={`translate(${spot.x},${spot.y - ring})`}>
       <g className="rays phase">
         {RAY_DEGREES.map((degrees) => (
           <path
@@ -84,7 +87,7 @@ function FallingCrown({ spot, geometry: { disc, outerRadius, em, centre }, isMov
   const { y, scale } = crownPlacementOn(disc);
   const rest = pointOnCircle(outerRadius + 0.4 * em, degrees);
   return (
-    <g ref={useBeatMotion(isMoving)} transform={`translate(${spot.x},${spot.y + y})`}>
+    <g ref={useHighlightAnimation(isMoving)} transform={`translate(${spot.x},${spot.y + y})`}>
       <g
         className="falling-crown phase"
         style={{ '--dx': `${rest.x}px`, '--dy': `${rest.y - y}px`, '--tilt': `${degrees}deg` }}

@@ -11,8 +11,8 @@ import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
 import { findSentExchanges } from '../explain/find-exchange-of-event.js';
 import { contradictionOf } from './contradiction-marks.js';
-import { BEAT_MS, isHeartbeat, markEvent } from './mark-event.js';
-import type { Beat, MarkedEvent, MessageId, StrikeMark } from './mark-types.js';
+import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, markEvent } from './mark-event.js';
+import type { Highlight, MarkedEvent, MessageId, StrikeMark } from './mark-types.js';
 
 /** How long annotations and struck-out entries stay visible, in simulated ms. */
 export const STAYS_MS = { mark: 40, strike: 200 } as const;
@@ -75,44 +75,52 @@ function isOvertaken(event: MarkedEvent, earlier: RecentEvents): boolean {
 }
 
 /** Returns the highlight of the last event that paused playback, or null if it has expired by `time` (in ms). */
-export function majorBeatAt(recent: RecentEvents, world: World, time: number): Beat | null {
+export function majorHighlightAt(
+  recent: RecentEvents,
+  world: World,
+  time: number,
+): Highlight | null {
   const major = recent.findLast(({ durationMs }) => durationMs > 0);
   const isShown =
     major !== undefined && time - major.after.time < STAYS_MS.mark && isStillShown(major, world);
-  return isShown ? beatOf(major, recent, world) : null;
+  return isShown ? highlightOf(major, recent, world) : null;
 }
 
 /**
  * Returns the highlight at a scenario stop. This can also highlight a minor event that happens exactly at `time`. A
  * heartbeat is highlighted only if no major event is still shown.
  */
-export function beatAt(recent: RecentEvents, world: World, time: number): Beat | null {
-  const major = majorBeatAt(recent, world, time);
+export function highlightAt(recent: RecentEvents, world: World, time: number): Highlight | null {
+  const major = majorHighlightAt(recent, world, time);
   const last = recent.at(-1);
   const isAtLast = last?.after.events === world.events && last.after.time === time;
   if (!isAtLast || last.isBackground) return major;
   const prefersMajor =
     major !== null && (major.latest.after.time === time || isHeartbeat(last.fact));
-  return prefersMajor ? major : beatOf(last, recent, world);
+  return prefersMajor ? major : highlightOf(last, recent, world);
 }
 
 /** Returns a highlight of a single event, for stepping. */
-export const beatOfSingleEvent = (event: MarkedEvent, recent: RecentEvents): Beat => ({
-  ...beatOf(event, [], event.after),
+export const highlightOfSingleEvent = (event: MarkedEvent, recent: RecentEvents): Highlight => ({
+  ...highlightOf(event, [], event.after),
   strikes: strikesAt(recent, event.after.time),
 });
 
 const rank = ({ after }: MarkedEvent) => Math.max(...after.event.facts.map(factPriority));
 
 /** Returns the highlight of the most important event at a time in ms, or null if there is none. */
-export function beatOfEventAt(recent: RecentEvents, time: number, world: World): Beat | null {
+export function highlightOfEventAt(
+  recent: RecentEvents,
+  time: number,
+  world: World,
+): Highlight | null {
   const events = recent.filter(({ after, isBackground }) => after.time === time && !isBackground);
   const latest = events.toSorted((a, b) => rank(a) - rank(b)).at(-1);
-  return latest === undefined ? null : beatOf(latest, recent, world);
+  return latest === undefined ? null : highlightOf(latest, recent, world);
 }
 
 /** Builds the highlight for an event, including recent events with the same topic. */
-export function beatOf(latest: MarkedEvent, recent: RecentEvents, world: World): Beat {
+export function highlightOf(latest: MarkedEvent, recent: RecentEvents, world: World): Highlight {
   let events = [latest];
   for (const event of recent.toReversed()) {
     const first = events[0] ?? latest;
@@ -212,20 +220,21 @@ export function strikesAt(recent: RecentEvents, time: number): readonly StrikeMa
 }
 
 /** Returns how long playback pauses to animate a world's event, in real ms at the default speed. */
-export function beatDurationMs(recent: RecentEvents, world: World): number {
+export function highlightDurationMs(recent: RecentEvents, world: World): number {
   const latest = recent.at(-1);
   if (latest?.after.events !== world.events) return 0;
   const { durationMs, fact } = latest;
   if (durationMs === 0) return 0;
   const isSameDecision = repeatsDecision(latest, recent.slice(0, -1));
-  if (fact.kind === 'entries-deleted') return isSameDecision ? BEAT_MS.short : durationMs;
+  if (fact.kind === 'entries-deleted')
+    return isSameDecision ? HIGHLIGHT_ANIMATION_MS.short : durationMs;
   if (isSameDecision) return 0;
-  const { events } = beatAt(recent, world, world.time) ?? { events: [latest] };
+  const { events } = highlightAt(recent, world, world.time) ?? { events: [latest] };
   const earlier = recent.filter((event) => event !== latest && event.durationMs > 0);
   const isJoined = earlier.some((event) => events.includes(event));
   const isRepeated = earlier.some(
     (event) => event.fact.kind === fact.kind && !events.includes(event),
   );
-  const fullMs = isJoined ? Math.min(durationMs, BEAT_MS.short) : durationMs;
-  return isRepeated ? Math.max(BEAT_MS.glance, fullMs / 2) : fullMs;
+  const fullMs = isJoined ? Math.min(durationMs, HIGHLIGHT_ANIMATION_MS.short) : durationMs;
+  return isRepeated ? Math.max(HIGHLIGHT_ANIMATION_MS.glance, fullMs / 2) : fullMs;
 }
