@@ -168,7 +168,7 @@ it('the initial bundle has only these catalogs, each with both languages', () =>
     'src/i18n/zh/message-descriptions.ts',
     'src/i18n/zh/screen-reader-announcements.ts',
     'src/i18n/zh/story.ts',
-    'src/i18n/zh/votes-and-log-marks.ts',
+    'src/i18n/zh/votes-and-log-annotations.ts',
   ]);
 });
 

@@ -10,7 +10,7 @@ import {
 import type { LessonResult } from './lesson-result.js';
 
 /** Adds scores to an exercise result, computed from its logs: 1 for a solved task, and 0 otherwise. */
-export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>(
+export function withExerciseScores<Result extends Pick<LessonResult, 'exercise'>>(
   result: Result,
 ): Result & Pick<LessonResult, 'firstAnswers' | 'correctAnswers'> {
   const tasks = result.exercise?.tasks ?? [];

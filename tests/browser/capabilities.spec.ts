@@ -1,5 +1,5 @@
 import { enCapabilityComparisons } from '../../src/i18n/en/capability-comparisons.js';
-import { enVotesAndLogMarks as log } from '../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations as log } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { enCapabilities as which } from '../../src/i18n/en/capabilities.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';

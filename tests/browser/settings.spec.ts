@@ -1,6 +1,6 @@
 import { boundingBoxOf } from './support/bounding-box.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
-import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
@@ -174,11 +174,15 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   );
   await app.openTab('votes');
   const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
-  await expect(ballots).toContainText(enVotesAndLogMarks.votes.won(leader));
+  await expect(ballots).toContainText(enVotesAndLogAnnotations.votes.won(leader));
   await expect(
     ballots.getByRole('img', {
       name: textPattern(
-        enVotesAndLogMarks.votes.cell(ANY_VALUE, leader, enVotesAndLogMarks.votes.states.counted),
+        enVotesAndLogAnnotations.votes.cell(
+          ANY_VALUE,
+          leader,
+          enVotesAndLogAnnotations.votes.states.counted,
+        ),
       ),
     }),
   ).toHaveCount(needed);

@@ -55,10 +55,10 @@ test.describe('Time travel', () => {
     await app.panel.getByRole('button', { name: /leader of term 1|leads term 1/ }).click();
     await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
     await app.seek(0);
-    const mark = page.locator('.timeline-marks g', {
-      hasText: words.page.playback.marks.elected(leader),
+    const marker = page.locator('.timeline-marks g', {
+      hasText: words.page.playback.markers.elected(leader),
     });
-    await mark.locator('circle').click();
+    await marker.locator('circle').click();
     expect(await app.time()).toBe(wonAt);
   });
 

@@ -1,4 +1,4 @@
-import { enVotesAndLogMarks as log } from '../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations as log } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { enStateMachine as values } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLogsOwnership, withExerciseMarks } from '../../src/formats/exercise-result.js';
+import { checkLogsOwnership, withExerciseScores } from '../../src/formats/exercise-result.js';
 import {
   EXERCISE_RESULT_NAME,
   formatResultLine,
@@ -46,8 +46,8 @@ describe('the result of an exercise', () => {
       { ...task, ticked: ['S1', 'S2'] },
       { ...task, ticked: ['S1'] },
     ];
-    const marked = withExerciseMarks(resultWith(tasks, LATEST_GENERATOR + 1));
-    expect(scoreLessonResult(marked)).toEqual({ right: 1, questions: 2 });
+    const scored = withExerciseScores(resultWith(tasks, LATEST_GENERATOR + 1));
+    expect(scoreLessonResult(scored)).toEqual({ right: 1, questions: 2 });
   });
 
   it.each([

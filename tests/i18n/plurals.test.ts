@@ -22,7 +22,7 @@ const NEVER_SINGULAR = [
   /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+|entries-left-behind)$/,
   /\btop\.bugCount$/,
   /\blogSheet\.(?:task|votes)$/,
-  /\bplayback\.marks\.(?:requests|elections)$/,
+  /\bplayback\.markers\.(?:requests|elections)$/,
   /\blesson\.check\.attempts$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,
 ];

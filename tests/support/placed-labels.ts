@@ -11,8 +11,8 @@ import {
 } from '../../src/app/diagrams/stage/labels/stage-labels.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
-import { findNetworkSides } from '../../src/teaching/marks/network-sides.js';
-import { visibleTallies } from '../../src/teaching/marks/server-marks.js';
+import { findNetworkSides } from '../../src/teaching/annotations/network-sides.js';
+import { visibleTallies } from '../../src/teaching/annotations/server-annotations.js';
 
 /** The labels that the stage shows for a world. */
 export function placedLabelsOf(

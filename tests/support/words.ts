@@ -1,7 +1,7 @@
 import { enStory } from '../../src/i18n/en/story.js';
 import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
 import { enMembershipChange } from '../../src/i18n/en/membership-change.js';
-import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { enNodeInspector } from '../../src/i18n/en/node-inspector.js';
 import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { readFileSync } from 'node:fs';
@@ -64,7 +64,7 @@ export const words = {
   capabilityLabels: enCapabilityLabels,
   members: enMembershipChange,
   logSheet: enLogSheet,
-  log: enVotesAndLogMarks,
+  log: enVotesAndLogAnnotations,
   inspector: enNodeInspector,
   feed: enStory,
   clients: enClientStatus,

@@ -4,9 +4,9 @@ import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
 import { enVerdicts } from '../../src/i18n/en/verdicts.js';
-import { highlightOf } from '../../src/teaching/marks/highlight.js';
-import { markEvent } from '../../src/teaching/marks/mark-event.js';
-import type { IndexedEntry } from '../../src/teaching/marks/mark-types.js';
+import { highlightOf } from '../../src/teaching/annotations/highlight.js';
+import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
+import type { IndexedEntry } from '../../src/teaching/annotations/annotation-types.js';
 import { ClaimChecker } from './claim-checker.js';
 import { entryIn, isSameEntry, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
@@ -105,9 +105,9 @@ beforeAll(() => {
       const violation = moment?.safety.violations.findLast(({ event }) => event === after.events);
       const property = PAPER_SAFETY_PROPERTIES.find((one) => one === violation?.property);
       if (moment === null || property === undefined) continue;
-      const event = markEvent(before, moment);
-      for (const { node, index, following } of event?.marks.filter(
-        (mark) => mark.kind === 'strike',
+      const event = annotateEvent(before, moment);
+      for (const { node, index, following } of event?.annotations.filter(
+        (annotation) => annotation.kind === 'strike',
       ) ?? []) {
         if (
           following.some((entry, i) =>

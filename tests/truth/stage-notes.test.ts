@@ -12,16 +12,16 @@ import { rulesOf, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import {
   highlightAt,
-  withMarkedEvent,
+  withAnnotatedEvent,
   type RecentEvents,
-} from '../../src/teaching/marks/highlight.js';
-import type { Highlight } from '../../src/teaching/marks/mark-types.js';
-import { findNetworkSides } from '../../src/teaching/marks/network-sides.js';
+} from '../../src/teaching/annotations/highlight.js';
+import type { Highlight } from '../../src/teaching/annotations/annotation-types.js';
+import { findNetworkSides } from '../../src/teaching/annotations/network-sides.js';
 import {
   findServerEvent,
   visibleTallies,
   type ServerEventName,
-} from '../../src/teaching/marks/server-marks.js';
+} from '../../src/teaching/annotations/server-annotations.js';
 import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { configurationIn, countPerVoterSet, isQuorum } from './paper-rules.js';
@@ -178,7 +178,7 @@ beforeAll(() => {
       // The world stays the same if nothing will ever happen.
       if (world === before) continue;
       moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
-      if (before) recent = withMarkedEvent(recent, before, moment);
+      if (before) recent = withAnnotatedEvent(recent, before, moment);
       const highlight = highlightAt(recent, world, world.time);
       const record = ({ kinds, untrue }: typeof findings.sides, texts: readonly CheckedText[]) => {
         for (const { kind, text, isTrue } of texts) {

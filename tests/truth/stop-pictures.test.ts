@@ -7,7 +7,7 @@ import { createRaftarium } from '../../src/app/store/store.js';
 import { createConsoleApi } from '../../src/app/store/console-api.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import { localizeText } from '../../src/i18n/localized-text.js';
-import type { Highlight } from '../../src/teaching/marks/mark-types.js';
+import type { Highlight } from '../../src/teaching/annotations/annotation-types.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
@@ -44,8 +44,10 @@ beforeAll(async () => {
   }
 });
 
-const hasMark = ({ highlight }: StopPicture, kind: string): boolean =>
-  highlight?.events.some(({ marks }) => marks.some((mark) => mark.kind === kind)) ?? false;
+const hasAnnotation = ({ highlight }: StopPicture, kind: string): boolean =>
+  highlight?.events.some(({ annotations }) =>
+    annotations.some((annotation) => annotation.kind === kind),
+  ) ?? false;
 
 describe('A stop that is opened directly', () => {
   it.each<[string, RegExp, (picture: StopPicture) => boolean]>([
@@ -67,12 +69,12 @@ describe('A stop that is opened directly', () => {
     [
       'an overwrite',
       /S\d (deletes|overwrites)|(is|has) overwritten|are deleted/,
-      ({ highlight }) => highlight !== null && highlight.strikes.length > 0,
+      ({ highlight }) => highlight !== null && highlight.struckOutEntries.length > 0,
     ],
     [
       'a leader that steps down',
       /S\d[^.]* steps down|makes S\d step down/,
-      (picture) => hasMark(picture, 'crown'),
+      (picture) => hasAnnotation(picture, 'crown'),
     ],
   ])('shows %s if its text mentions one', (_, pattern, isShown) => {
     const telling = pictures.filter(({ text }) => pattern.test(text));

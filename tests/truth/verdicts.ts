@@ -2,10 +2,10 @@ import type { Entry, Log } from '../../src/core/raft/log.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { highlightOf } from '../../src/teaching/marks/highlight.js';
-import { markEntry } from '../../src/teaching/marks/mark-entry.js';
-import { markEvent } from '../../src/teaching/marks/mark-event.js';
-import type { MarkedEvent } from '../../src/teaching/marks/mark-types.js';
+import { highlightOf } from '../../src/teaching/annotations/highlight.js';
+import { annotateEntry } from '../../src/teaching/annotations/annotate-entry.js';
+import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
+import type { AnnotatedEvent } from '../../src/teaching/annotations/annotation-types.js';
 import type { Claim } from './claims.js';
 import {
   configurationIn,
@@ -34,9 +34,9 @@ function endsAbandonedRead({ before, input, was, is }: Scene, id: NodeId): boole
 const VOTES_WITH_REASON = new Set(['vote', 'no-vote', 'would-vote', 'would-not-vote']);
 
 /** The verdicts on violations are checked in `contradictions.test.ts`. */
-const withoutContradiction = (event: MarkedEvent): MarkedEvent => ({
+const withoutContradiction = (event: AnnotatedEvent): AnnotatedEvent => ({
   ...event,
-  marks: event.marks.filter(({ kind }) => kind !== 'contradiction'),
+  annotations: event.annotations.filter(({ kind }) => kind !== 'contradiction'),
 });
 
 /** The event's verdict, and that of a stop about one server's last entry. The servers take turns. */
@@ -44,8 +44,8 @@ export function verdictsIn({ before, after, moment }: Scene): readonly (readonly
   if (moment === null) return [];
   const server = after.servers[after.events % after.servers.length];
   const events = [
-    markEvent(before, moment),
-    server && markEntry(moment, server.id, server.node.log.length),
+    annotateEvent(before, moment),
+    server && annotateEntry(moment, server.id, server.node.log.length),
   ];
   return events
     .flatMap((event) =>

@@ -25,7 +25,7 @@ type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
 export interface DiagramLayers {
   readonly CapabilityStage: () => Markup;
   readonly ClickableNetworkLinks: Layer<NetworkLinksProps>;
-  readonly FrozenNodeMarks: StageLayer<{ world: World }>;
+  readonly FrozenNodeMarkers: StageLayer<{ world: World }>;
   readonly PartitionGroupNumbers: StageLayer<{ groups: readonly (readonly NodeId[])[] }>;
   readonly StageCauseHighlights: StageLayer<{ chain: CausalChain }>;
   readonly StageCauseNumbers: StageLayer<{ chain: CausalChain }>;

@@ -9,7 +9,7 @@ import { SafetyPropertyList } from '../features/safety/lazy.js';
 export const FEATURE_LAYERS: DiagramLayers = {
   CapabilityStage,
   ClickableNetworkLinks: faults.ClickableNetworkLinks,
-  FrozenNodeMarks: faults.FrozenNodeMarks,
+  FrozenNodeMarkers: faults.FrozenNodeMarkers,
   PartitionGroupNumbers: faults.PartitionGroupNumbers,
   StageCauseHighlights: causes.StageCauseHighlights,
   StageCauseNumbers: causes.StageCauseNumbers,

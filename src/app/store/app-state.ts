@@ -15,7 +15,7 @@ import type { RunDescription } from '../../teaching/scenarios/scenario-document.
 import type { QuestionName } from '../../teaching/scenarios/learner-questions.js';
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { HighlightTarget } from '../../teaching/scenarios/highlight-target.js';
-import type { Highlight, StrikeMark } from '../../teaching/marks/mark-types.js';
+import type { Highlight, DeletionAnnotation } from '../../teaching/annotations/annotation-types.js';
 import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
@@ -319,7 +319,7 @@ export interface AppState extends RunState {
   /** True while the playing scenario fast-forwards through routine events. */
   readonly isFastForwarding: boolean;
   /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
-  readonly strikes: readonly StrikeMark[];
+  readonly struckOutEntries: readonly DeletionAnnotation[];
   /** The current branch, including its events after `moment`. */
   readonly branch: Branch;
   /** All branches, as of the last change to their list or names. */

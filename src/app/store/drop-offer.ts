@@ -3,7 +3,7 @@ import {
   crashedSendersOfEntries,
   justCrashedSender,
 } from '../../teaching/explain/crashed-sender.js';
-import { isByUser } from '../../teaching/marks/mark-event.js';
+import { isByUser } from '../../teaching/annotations/annotate-event.js';
 import type { AppState } from './app-state.js';
 import { pausesForAnimations } from './playback/visible-highlight.js';
 import { followsStops } from './playback/scenario-stops.js';

@@ -14,7 +14,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     stepAnimation: null,
     isHighlightSkipped: false,
     isFastForwarding: false,
-    strikes: [],
+    struckOutEntries: [],
     branch,
     branches: run.branches,
     view: 'cluster',

@@ -1,5 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, useSyncExternalStore, type RefObject } from 'react';
-import type { Highlight } from '../../teaching/marks/mark-types.js';
+import type { Highlight } from '../../teaching/annotations/annotation-types.js';
 import { visibleHighlight } from '../store/playback/visible-highlight.js';
 import { useApp, useAppState } from './app-context.js';
 import { skipUnchanged } from './frame-loop.js';

@@ -1,6 +1,6 @@
 import { mainEventsOf, type MainEvents } from '../../teaching/story/main-events.js';
 import {
-  stopsFromMarks,
+  toLetteredStops,
   type StoryEvent,
   type StoryItem,
   type StoryStop,
@@ -46,7 +46,7 @@ function visibleStops(state: AppState): readonly StoryStop[] {
   if (runDescription === null || liveSource !== null) return [];
   const stops =
     runDescription.outline === undefined
-      ? stopsFromMarks(runDescription.marks ?? {})
+      ? toLetteredStops(runDescription.marks ?? {})
       : activeStops(state);
   return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
 }

@@ -1,5 +1,5 @@
 import type { Entry } from '../../core/raft/node.js';
-import type { ServerAct } from '../../teaching/marks/mark-types.js';
+import type { ServerAct } from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import type { VoteDecision } from '../../teaching/marks/election-marks.js';
-import type { LogEnd, MarkedEvent } from '../../teaching/marks/mark-types.js';
+import type { VoteDecision } from '../../teaching/annotations/election-annotations.js';
+import type { LogEnd, AnnotatedEvent } from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 
 const VOTE_KEYS = {
@@ -30,20 +30,21 @@ function comparedLogEnds(fact: VoteDecision, own: LogEnd, sent: LogEnd) {
   return own.index === 0 ? phrase('both-empty') : phrase('same-end', own);
 }
 
-function verdictOnLogs(fact: VoteDecision, { marks }: MarkedEvent) {
+function verdictOnLogs(fact: VoteDecision, { annotations }: AnnotatedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
-  const mark = marks.find((one) => one.kind === 'compare');
-  if (mark?.logEnds === undefined) return [phrase(alone)];
-  const { own, candidate } = mark.logEnds;
+  const annotation = annotations.find((one) => one.kind === 'compare');
+  if (annotation?.logEnds === undefined) return [phrase(alone)];
+  const { own, candidate } = annotation.logEnds;
   const compared = comparedLogEnds(fact, own, candidate);
   const isBehind = (candidate.term - own.term || candidate.index - own.index) < 0;
   // Do not give the log comparison as the reason if both logs are empty, or if a buggy server voted contrary to it.
-  if (compared.text === 'both-empty' || isBehind === mark.passes) return [phrase(alone), compared];
+  if (compared.text === 'both-empty' || isBehind === annotation.passes)
+    return [phrase(alone), compared];
   const behind = candidate.index === 0 ? 'log-empty' : 'log-behind';
   return [phrase(withReason, { reason: phrase(isBehind ? behind : 'not-behind', fact) }), compared];
 }
 
-function voteVerdict(fact: VoteDecision, event: MarkedEvent) {
+function voteVerdict(fact: VoteDecision, event: AnnotatedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
   // For a second vote in one term, cite the earlier vote. Comparing the logs would not show what is wrong.
   if (fact.kind === 'vote-granted' && fact.despite === 'already-voted' && fact.votedFor !== null)

@@ -1,11 +1,15 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import type { Highlight, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
+import type {
+  Highlight,
+  AnnotatedEvent,
+  NamedEntry,
+} from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 import { mayMiscountCopies } from '../without-broken-rules.js';
 import { comparedTerms } from './election-verdicts.js';
 import { nodeIn } from './phrase-parts.js';
 
-function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }: MarkedEvent) {
+function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }: AnnotatedEvent) {
   const [was, is] = [before, after].map((world) => nodeIn(world, fact.node)?.electionTimer);
   const verdict = phrase('accepts-heartbeat', fact);
   return is && is.deadline !== was?.deadline ? [verdict, phrase('resets-timer', fact)] : [verdict];
@@ -13,28 +17,29 @@ function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }
 
 function acceptedVerdict(
   fact: FactOfKind<'append-accepted'>,
-  event: MarkedEvent,
+  event: AnnotatedEvent,
   highlight: Highlight,
 ) {
   // Label an accepted heartbeat only if it is the latest event. A label for an earlier heartbeat would distract from
   // the highlighted decision.
   if (fact.entries === 0) return event === highlight.latest ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
-  const { marks, exchange } = event;
+  const { annotations, exchange } = event;
   const { from, stored, prevLogIndex } = fact;
   const verdict = phrase(stored === 1 ? 'stored' : 'stored-several', {
     from,
     to: from + stored - 1,
   });
-  const isChecked = marks.some(({ kind }) => kind === 'compare') && fact.despite !== 'no-match';
+  const isChecked =
+    annotations.some(({ kind }) => kind === 'compare') && fact.despite !== 'no-match';
   if (!isChecked || exchange?.path !== '/append_entries') return [verdict];
   return [verdict, phrase('entry-matches', { prevLogIndex, term: exchange.request.prevLogTerm })];
 }
 
-const isCountDoubtful = ({ deviations }: MarkedEvent): boolean =>
+const isCountDoubtful = ({ deviations }: AnnotatedEvent): boolean =>
   mayMiscountCopies(deviations?.lines ?? []);
 
-function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: MarkedEvent) {
+function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: AnnotatedEvent) {
   const { node, follower, matchIndex: index } = fact;
   if (index <= fact.before) return [];
   const verdict = phrase(isCountDoubtful(event) ? 'assumes-copy' : 'notes-copy', {
@@ -42,7 +47,7 @@ function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: Mar
     follower,
     index,
   });
-  const count = event.marks.find((mark) => mark.kind === 'count')?.counted.length;
+  const count = event.annotations.find((annotation) => annotation.kind === 'count')?.counted.length;
   return count === undefined
     ? [verdict]
     : [verdict, phrase('counted-copies', { node, index, count })];
@@ -65,16 +70,16 @@ function refusedVerdict(fact: FactOfKind<'append-refused'>) {
  */
 function overwriteVerdict(
   fact: FactOfKind<'entries-deleted'>,
-  event: MarkedEvent,
+  event: AnnotatedEvent,
   highlight: Highlight,
 ) {
-  const strike = event.marks.find((mark) => mark.kind === 'strike');
+  const strike = event.annotations.find((annotation) => annotation.kind === 'strike');
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
   const verdict = isConflict
     ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten', fact)
     : phrase('deleted');
   if (strike === undefined) return [verdict];
-  const counts = [strike, ...highlight.strikes]
+  const counts = [strike, ...highlight.struckOutEntries]
     .filter(({ index, entry }) => index === strike.index && entry.term === strike.entry.term)
     .map(({ copies }) => copies);
   const had = Math.max(...counts.map(({ before }) => before));
@@ -82,7 +87,7 @@ function overwriteVerdict(
   return [verdict, phrase('copies-left', { had, left })];
 }
 
-function committedVerdict(fact: FactOfKind<'committed'>, event: MarkedEvent) {
+function committedVerdict(fact: FactOfKind<'committed'>, event: AnnotatedEvent) {
   const { node, to: index, old, despite } = fact;
   if (despite === undefined && isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];
   const counts = { node, index, count: fact.copies, size: fact.clusterSize };
@@ -103,7 +108,7 @@ function committedVerdict(fact: FactOfKind<'committed'>, event: MarkedEvent) {
   ];
 }
 
-function learnedVerdict(fact: FactOfKind<'commit-learned'>, event: MarkedEvent) {
+function learnedVerdict(fact: FactOfKind<'commit-learned'>, event: AnnotatedEvent) {
   const { node, from, to, leaderCommit } = fact;
   if (to <= from || to > leaderCommit) return [];
   if (isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];

@@ -44,7 +44,7 @@ export const enCapabilities = {
     with: (headline: string) => `With it: ${headline}`,
   },
   open: (title: string) => `Open this run: ${title}`,
-  marks: {
+  markers: {
     election: 'hatched: candidate',
     leader: 'thick bar: leader',
     rejection: 'rejection',

@@ -85,7 +85,7 @@ export const enHelp = {
       majorities:
         'Joint consensus needs a majority of the old voters and a majority of the new. §6',
     },
-    marks: {
+    annotations: {
       title: 'What just happened, and why',
       note: 'The clock stands still while a mark is drawn. The cluster shows who acts: rays for a timeout, a tally for an election, a falling crown for a leader that steps down. The logs show why, with a verdict in the row of the server that decided. Pause to see the values that it compared. Point at a name in the headline to find it in the picture.',
       items: {

@@ -111,7 +111,7 @@ export const enLessonUi = {
     intro:
       'At the end of a lesson, test, challenge or exercise, each student gets a line of text to send you. Paste those lines here, or the whole e-mails. Nothing leaves this page.',
     lines: 'Paste all submitted lines here.',
-    marking: 'Marking the results…',
+    scoring: 'Marking the results…',
     none: 'There are no results in this text. Each result begins with “R1.”',
     /** Reports a damaged line among the submitted results. `start` is the beginning of that line. */
     damaged: (at: number, who: string | null, start: string) =>
@@ -148,7 +148,7 @@ export const enLessonUi = {
     answers: (who: string) => `${who}’s answers`,
     correctAnswer: (answer: string) => `Correct answer: ${answer}`,
     correctAnswerTo: (question: string) => `Correct answer to ${question}`,
-    markFor: (question: string) => `Mark for ${question}`,
+    scoreFor: (question: string) => `Mark for ${question}`,
     wrong: 'wrong',
     notDone: 'not done',
     steps: (count: number) => (count === 1 ? 'done in 1 step' : `done in ${count} steps`),

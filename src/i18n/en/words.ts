@@ -308,7 +308,7 @@ export const en = {
     withAction: (button: string, action: string) => `${button}: ${action}`,
     wholeRun: 'Whole run',
     /** Labels under the timeline. */
-    marks: {
+    markers: {
       start: 'Start',
       end: 'End',
       sent: (request: string) => `${request} sent`,

@@ -44,7 +44,7 @@ export const zhCapabilities: CapabilityWords = {
     with: (headline) => `开启时：${headline}`,
   },
   open: (title) => `打开这次运行：${title}`,
-  marks: {
+  markers: {
     election: '斜纹：候选人',
     leader: '粗条：领导者',
     rejection: '拒绝',

@@ -96,7 +96,7 @@ export const zhLessonUi: LessonWords = {
     intro:
       '做完课程、测验、挑战或练习后，每位学生会得到一行文字发给你。把这些文字或整封邮件粘贴到这里即可，内容不会离开这个页面。',
     lines: '把学生交来的结果都粘贴到这里，每人一行。',
-    marking: '正在批改…',
+    scoring: '正在批改…',
     none: '这段文字里没有结果。每份结果都以“R1.”开头。',
     damaged: (at, who, start) =>
       `第 ${at} 行${who === null ? '' : `（${who}）`}已损坏或不完整（${start}…），请让学生重新发送。`,
@@ -132,7 +132,7 @@ export const zhLessonUi: LessonWords = {
     wrong: '错误',
     correctAnswer: (answer) => `正确答案：${answer}`,
     correctAnswerTo: (question) => `正确答案（${question}）`,
-    markFor: (question) => `得分（${question}）`,
+    scoreFor: (question) => `得分（${question}）`,
     notDone: '未完成',
     steps: (count) => `${count} 步完成`,
     copied: (who) => `与 ${who} 的运行相同`,

@@ -291,7 +291,7 @@ export const zh: Words = {
     redo: '重做',
     withAction: (button, action) => `${button}：${action}`,
     wholeRun: '整个运行',
-    marks: {
+    markers: {
       start: '开始',
       end: '结束',
       sent: (request) => `发送 ${request}`,

@@ -56,7 +56,7 @@ export interface RunDescription extends WrittenStops {
   /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
   readonly outline?: ScenarioOutline;
   /** Stops that have only a letter. */
-  readonly marks?: MarkTimes;
+  readonly marks?: LetteredStopTimes;
   /** The lesson that uses this run. */
   readonly lesson?: Lesson;
   /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
@@ -76,7 +76,7 @@ export interface CustomChallenge {
 }
 
 /** Times of a run in ms, each with a letter as in the paper's figures. */
-export type MarkTimes = Readonly<Record<string, number>>;
+export type LetteredStopTimes = Readonly<Record<string, number>>;
 
 /** One or more runs with steps. */
 export interface Lesson {
@@ -94,7 +94,7 @@ export interface LessonPart extends RunWithSavedView {
   readonly from: number;
   readonly steps: readonly LessonStep[];
   readonly expect: readonly Expectation[];
-  readonly marks: MarkTimes | undefined;
+  readonly marks: LetteredStopTimes | undefined;
 }
 
 /** A run with its optional description. */
@@ -164,7 +164,7 @@ export function documentForLesson(description: RunDescription, lesson: Lesson): 
   };
 }
 
-export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
+export const STOP_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
 export const MAX_LATER_PARTS = 9;
 
@@ -174,9 +174,9 @@ const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 const orNull = <T>(validator: Validator<T>) =>
   validatorWithDefault(null, nullableValidator(validator));
 
-const marksValidator = optionalFieldsValidator(
-  Object.fromEntries(MARK_LETTERS.map((one) => [one, time])),
-) as Validator<MarkTimes>;
+const letteredStopsValidator = optionalFieldsValidator(
+  Object.fromEntries(STOP_LETTERS.map((one) => [one, time])),
+) as Validator<LetteredStopTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
 const runFieldsValidator = (nodes: number) =>
@@ -184,7 +184,7 @@ const runFieldsValidator = (nodes: number) =>
     from: validatorWithDefault(0, time),
     expect: orNull(expectationsValidator(nodes)),
     steps: validatorWithDefault([], lessonStepsValidator(nodes)),
-    marks: validatorWithDefault(undefined, marksValidator),
+    marks: validatorWithDefault(undefined, letteredStopsValidator),
   });
 
 type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expectation[] | null };

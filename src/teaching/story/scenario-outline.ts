@@ -6,7 +6,7 @@ import type { RunDescription, ScenarioDocument } from '../scenarios/scenario-doc
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
 import { mainEventsOf } from './main-events.js';
 import {
-  stopsFromMarks,
+  toLetteredStops,
   type ScenarioOutline,
   type StoryEvent,
   type StoryStop,
@@ -62,7 +62,7 @@ function outlineOf(
   const isFirstBranch = isFromLibrary || (written ?? end) !== undefined;
   const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
   const script = isFromLibrary ? [] : actions;
-  const named = written ?? (marks && stopsFromMarks(marks).filter(({ at }) => at >= from));
+  const named = written ?? (marks && toLetteredStops(marks).filter(({ at }) => at >= from));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
   const endAt = end?.at ?? defaultEndTime(scenario, run, lastAt);

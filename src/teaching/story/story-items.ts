@@ -63,7 +63,7 @@ export interface ScenarioOutline {
 }
 
 /** Converts a file's `marks` to lettered stops such as (a), in time order and with at most one stop per time. */
-export function stopsFromMarks(marks: Readonly<Record<string, number>>): readonly StoryStop[] {
+export function toLetteredStops(marks: Readonly<Record<string, number>>): readonly StoryStop[] {
   return Object.entries(marks)
     .toSorted(([, a], [, b]) => a - b)
     .filter(([, at], i, all) => at !== all[i - 1]?.[1])

@@ -33,10 +33,9 @@ describe.each([
     page.stepOver(1);
     const state = page.store.getState();
     expect(currentHeadline(state, en).why).toMatch(sentence);
-    expect(state.highlight?.latest.marks.filter(({ kind }) => kind === 'tally')).toMatchObject([
-      { result: 'split' },
-      { result: 'split' },
-    ]);
+    expect(
+      state.highlight?.latest.annotations.filter(({ kind }) => kind === 'tally'),
+    ).toMatchObject([{ result: 'split' }, { result: 'split' }]);
   });
 
   it('is shown as split in the headline during playback', () => {

@@ -4,7 +4,7 @@ import { layOutStruckEntries } from '../../../src/app/diagrams/log/struck-layout
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 const EM = 14;
-const [strike] = scenarioAt('conflicting-tail', 200).store.getState().strikes;
+const [strike] = scenarioAt('conflicting-tail', 200).store.getState().struckOutEntries;
 
 it.each([
   [5, true, 'hanging x=2 t2,in-slot y=2 t2'],

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { spreadWithoutOverlap } from '../../../src/app/diagrams/timeline/mark-placement.js';
+import { spreadWithoutOverlap } from '../../../src/app/diagrams/timeline/marker-placement.js';
 
 it('Stops keep their positions when they have room', () => {
   expect(spreadWithoutOverlap([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);

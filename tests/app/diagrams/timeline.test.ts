@@ -10,13 +10,13 @@ import {
   placeTicks,
   stopWidth,
   type PlacedText,
-} from '../../../src/app/diagrams/timeline/mark-placement.js';
+} from '../../../src/app/diagrams/timeline/marker-placement.js';
 import {
   createTimeScale,
   layOutTimeline,
 } from '../../../src/app/diagrams/timeline/timeline-layout.js';
 import { visiblePixelSpans } from '../../../src/app/diagrams/timeline/visible-spans.js';
-import { eventMarkLabel } from '../../../src/app/features/playback/timeline-mark-labels.js';
+import { eventMarkerLabel } from '../../../src/app/features/playback/timeline-marker-labels.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { RolePeriod } from '../../../src/core/history/timeline.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
@@ -301,7 +301,7 @@ describe('The timeline’s markers', () => {
     const leader = findAllLeaders(run.atTime(0, 500).world)[0]?.id;
     const labels = mainEventsOf(run.branch(0).tip.feed)
       .items.filter(({ kind }) => kind !== 'store')
-      .map((event) => eventMarkLabel(event, en.playback.marks));
+      .map((event) => eventMarkerLabel(event, en.playback.markers));
     expect(labels.slice(0, 6)).toEqual([
       `${leader} asks for votes`,
       `${leader} elected`,

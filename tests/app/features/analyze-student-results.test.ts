@@ -112,7 +112,7 @@ it('The spreadsheet has all answers, and then the correct answer and the score f
     [a2, a3, 'Because', null, a2, 1, a1, 0, null, null],
     [null, null, null, a1, null, null, null, null, a1, 1],
   ]);
-  expect(columns[5]?.heading).toBe(check.markFor(columns[0]!.heading));
+  expect(columns[5]?.heading).toBe(check.scoreFor(columns[0]!.heading));
 });
 
 it('A run is flagged when its task differs from the original or from the most common one', () => {

@@ -24,7 +24,7 @@ import {
   setLessonSteps,
   currentPartSteps,
   updateRunDescription,
-  withMark,
+  withLetteredStop,
 } from '../../../src/app/features/lesson/lesson-editing.js';
 import { ignoreDoubleClick } from '../../../src/app/features/lesson/ignore-double-click.js';
 import {
@@ -295,7 +295,7 @@ describe('A lesson made from a run', () => {
     raftarium.seekBy(150);
     raftarium.dispatch({ do: 'kill', node: 'S3' });
     raftarium.seekBy(400);
-    updateRunDescription(raftarium, { title: 'Mine', marks: withMark(undefined, 449) });
+    updateRunDescription(raftarium, { title: 'Mine', marks: withLetteredStop(undefined, 449) });
     setLessonSteps(
       raftarium,
       stepsFromUserActions(raftarium, (command) => command.do),

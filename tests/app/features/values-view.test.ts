@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { enVotesAndLogMarks } from '../../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations } from '../../../src/i18n/en/votes-and-log-annotations.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,
@@ -34,7 +34,7 @@ const server = ({ world }: Pick<Moment, 'world'>, id: string) =>
   findServer(world, id) as RaftServer;
 const cellLooks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) =>
-    entryAppearancesOf(server(moment, id), moment, enVotesAndLogMarks)(i + 1),
+    entryAppearancesOf(server(moment, id), moment, enVotesAndLogAnnotations)(i + 1),
   );
 
 it.each(['DEL p/ and more', 'transaction', 'lease ends'])(

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { enClientStatus } from '../../../src/i18n/en/client-status.js';
 import { enFaultControls } from '../../../src/i18n/en/fault-controls.js';
-import { enVotesAndLogMarks } from '../../../src/i18n/en/votes-and-log-marks.js';
+import { enVotesAndLogAnnotations } from '../../../src/i18n/en/votes-and-log-annotations.js';
 import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
 import { factPattern, words } from '../../support/words.js';
@@ -65,7 +65,7 @@ export class RaftariumPage {
     this.cluster = page.getByRole('region', { name: stage.label });
     this.panel = page.getByRole('tabpanel');
     this.log = page.getByRole('region', { name: log.title });
-    this.votes = page.getByRole('region', { name: enVotesAndLogMarks.votes.title });
+    this.votes = page.getByRole('region', { name: enVotesAndLogAnnotations.votes.title });
     this.feed = page.getByRole('log', { name: words.feed.title });
     this.actions = page.getByRole('region', { name: actions.title });
     this.commandField = this.actions.getByRole('textbox', { name: client.command });

@@ -9,7 +9,7 @@ import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { mainEventsOf, NO_MAIN_EVENTS } from '../../../src/teaching/story/main-events.js';
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
-import { stopsFromMarks } from '../../../src/teaching/story/story-items.js';
+import { toLetteredStops } from '../../../src/teaching/story/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
 import { sampleSize } from '../../support/sample.js';
 
@@ -193,7 +193,7 @@ describe('The main events', () => {
 });
 
 it('Stops are numbered in the order of their times', () => {
-  const stops = stopsFromMarks({ b: 20, a: 10 });
+  const stops = toLetteredStops({ b: 20, a: 10 });
   expect(stops.map(({ number, name }) => [number, name])).toEqual([
     [1, '(a)'],
     [2, '(b)'],

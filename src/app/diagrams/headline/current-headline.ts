@@ -7,7 +7,7 @@
  * 4. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
-import { isNamedTarget } from '../../../teaching/marks/mark-types.js';
+import { isNamedTarget } from '../../../teaching/annotations/annotation-types.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
@@ -51,8 +51,9 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
 
 function headlineFactsOf(state: AppState): readonly Fact[] {
   const world = headlineEventOf(state);
-  const marked = state.highlight?.latest;
-  const deviation = marked?.after.events === world?.events ? marked?.deviations?.current : null;
+  const annotated = state.highlight?.latest;
+  const deviation =
+    annotated?.after.events === world?.events ? annotated?.deviations?.current : null;
   return [...(world?.event.facts ?? []), ...(deviation ? [deviation] : [])];
 }
 

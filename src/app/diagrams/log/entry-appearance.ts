@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import type { VotesAndLogMarksWords } from '../../../i18n/en/votes-and-log-marks.js';
+import type { VotesAndLogAnnotationsWords } from '../../../i18n/en/votes-and-log-annotations.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
@@ -26,7 +26,7 @@ export interface EntryAppearance {
 export function entryAppearancesOf(
   server: RaftServer,
   moment: Moment,
-  words: VotesAndLogMarksWords,
+  words: VotesAndLogAnnotationsWords,
   showsNumbers = false,
 ): (index: number) => EntryAppearance {
   const { node } = server;
@@ -66,7 +66,7 @@ export function entryAppearancesOf(
 function formatMembershipChange(
   before: Configuration,
   after: Configuration,
-  words: VotesAndLogMarksWords,
+  words: VotesAndLogAnnotationsWords,
 ): string {
   if (isJointConfiguration(after)) return words.joint;
   if (isJointConfiguration(before)) return words.sets.new;

@@ -27,16 +27,16 @@ export function namedIndexValues(state: AppState): readonly VerdictText[] {
     .map((text = '') => localizeText(text, state.preferences.language))
     .join();
   const { world } = state.moment;
-  const marked = new Set([
+  const annotated = new Set([
     ...highlight.highlightedServers,
-    ...highlight.latest.marks.map(({ node }) => node),
+    ...highlight.latest.annotations.map(({ node }) => node),
   ]);
   return world.servers.flatMap(({ id, node }) => {
     const text = Object.entries(indexesOf(node, findLeader(world)?.node))
       .filter(([name, value]) => value !== undefined && headline.includes(name))
       .map(([name, value]) => `${name}\u00A0${value}`)
       .join(', ');
-    const isShown = text !== '' && marked.has(id);
+    const isShown = text !== '' && annotated.has(id);
     return isShown ? [{ node: id, tone: 'plain', text, compared: '' }] : [];
   });
 }

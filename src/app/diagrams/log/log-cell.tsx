@@ -11,7 +11,7 @@ import { shortenCommand } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { EntryAppearance } from './entry-appearance.js';
 import { CELL_WIDTH_EM } from './log-columns.js';
-import { WIDE_CELL_EM } from './mark-geometry.js';
+import { WIDE_CELL_EM } from './annotation-geometry.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 
 export type CellState = keyof Words['log']['states'];

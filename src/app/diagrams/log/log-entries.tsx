@@ -1,7 +1,10 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import type { Mark, RangeMark } from '../../../teaching/marks/mark-types.js';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
+import type {
+  Annotation,
+  RangeAnnotation,
+} from '../../../teaching/annotations/annotation-types.js';
+import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
@@ -11,7 +14,7 @@ import { entryAppearancesOf } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangeBounds, type IndexRange, type LogColumns } from './log-columns.js';
 import { LogFold } from './log-fold.js';
-import { WIDE_CELL_EM } from './mark-geometry.js';
+import { WIDE_CELL_EM } from './annotation-geometry.js';
 import { SnapshotBlock } from './snapshot-block.js';
 import type { PlacedStruckEntry } from './struck-layout.js';
 
@@ -29,7 +32,7 @@ interface Props {
   readonly renderMissing?: (column: IndexRange, widthEm: number) => ReactNode;
   readonly onOpenFold?: ((index: number) => void) | undefined;
   /** The annotations that are being animated in this row. */
-  readonly moving?: readonly Mark[];
+  readonly moving?: readonly Annotation[];
   readonly struck?: readonly PlacedStruckEntry[];
 }
 
@@ -41,7 +44,7 @@ export function LogEntries(props: Props) {
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
-  const words = useCatalogWords(votesAndLogMarksWords);
+  const words = useCatalogWords(votesAndLogAnnotationsWords);
   const em = useRootFontSizePx();
   const { id } = server;
   const { moment, runDescription } = raftarium.store.getState();
@@ -87,13 +90,14 @@ export function LogEntries(props: Props) {
           appearance={appearanceOf?.(to)}
         />
       );
-    const markOfKind = (kind: RangeMark['kind']) =>
+    const annotationOfKind = (kind: RangeAnnotation['kind']) =>
       moving.find(
-        (mark): mark is RangeMark => mark.kind === kind && mark.from <= to && to <= mark.to,
+        (annotation): annotation is RangeAnnotation =>
+          annotation.kind === kind && annotation.from <= to && to <= annotation.to,
       );
-    const fill = markOfKind('fill');
+    const fill = annotationOfKind('fill');
     const classes = [
-      markOfKind('land') && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
+      annotationOfKind('land') && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
       widthEm >= WIDE_CELL_EM && 'wide',
       (isPointed || (!isFold && isEntryNamed(log.at(to), pointed))) && 'pointed',
     ];

@@ -5,7 +5,10 @@ import {
   wasNeverReached,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
-import type { MarkedEvent, StrikeMark } from '../../../teaching/marks/mark-types.js';
+import type {
+  AnnotatedEvent,
+  DeletionAnnotation,
+} from '../../../teaching/annotations/annotation-types.js';
 import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -20,8 +23,8 @@ import { LogEntries } from './log-entries.js';
 import {
   MissingEntriesLabel,
   ConflictRangeBracket,
-  MatchAndNextIndexMarks,
-} from './row-annotations.js';
+  MatchAndNextIndexMarkers,
+} from './row-markers.js';
 import { StruckEntry } from './struck-entry.js';
 import { layOutStruckEntries } from './struck-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -31,8 +34,8 @@ interface Props extends LogRowProps {
   readonly behind?: number;
   readonly isSpotted?: boolean;
   /** The event being animated, if it moves something in this row. */
-  readonly moving?: MarkedEvent | undefined;
-  readonly strike?: StrikeMark | undefined;
+  readonly moving?: AnnotatedEvent | undefined;
+  readonly strike?: DeletionAnnotation | undefined;
 }
 
 /** One server's persistent state, as in Figure 2, and its commitIndex. */
@@ -50,10 +53,10 @@ export const LogRow = memo(function LogRow(props: Props) {
     ({ selection }) => selection?.kind === 'node' && selection.id === id,
   );
   const next = unrecorded.has('nextIndex') ? undefined : leader?.node.leadership?.nextIndex[id];
-  const hasMarks = leader && next !== undefined;
+  const hasIndexMarkers = leader && next !== undefined;
   const pointed = usePointedName();
   const motion = useHighlightAnimation<HTMLLIElement>(moving !== undefined);
-  const marks = moving?.marks.filter((mark) => mark.node === id) ?? [];
+  const annotations = moving?.annotations.filter((annotation) => annotation.node === id) ?? [];
   const classes = [
     isSelected && 'selected',
     (isSpotted || (pointed?.kind === 'server' && pointed.id === id)) && 'spotted',
@@ -83,28 +86,28 @@ export const LogRow = memo(function LogRow(props: Props) {
         </Suspense>
         <LogEntries
           {...{ server, columns, isTall, onOpenFold }}
-          moving={marks}
+          moving={annotations}
           struck={struck}
           renderMissing={({ from }) => hasDot(from) && <i className="missing-dot" />}
         />
-        {hasMarks && (
-          <MatchAndNextIndexMarks
+        {hasIndexMarkers && (
+          <MatchAndNextIndexMarkers
             {...{ leader, columns, length, struck }}
             follower={id}
-            slidesFrom={marks.find((mark) => mark.kind === 'next-index')?.before}
+            slidesFrom={annotations.find((annotation) => annotation.kind === 'next-index')?.before}
           />
         )}
         {struck.map((placed) => (
           <StruckEntry
             key={placed.index}
             {...placed}
-            isMoving={marks.some(({ kind }) => kind === 'strike')}
+            isMoving={annotations.some(({ kind }) => kind === 'strike')}
           />
         ))}
         {behind > 0 && !struck.some(({ form }) => form === 'in-slot') && (
           <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />
         )}
-        {hasMarks && <ConflictRangeBracket follower={id} columns={columns} />}
+        {hasIndexMarkers && <ConflictRangeBracket follower={id} columns={columns} />}
       </div>
       <div className="log-ends">
         {isServerRunning(server) ? knownCommitIndex : <small>–</small>}

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
+import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import { tallyVoterSet, type VoterSets } from '../../../core/raft/quorum.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './majority-tallies.css';
@@ -15,7 +15,7 @@ interface Props {
 
 /** Renders a tally for each set of voters, with one box per server and a divider at the majority. */
 export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
-  const names = useCatalogWords(votesAndLogMarksWords).sets;
+  const names = useCatalogWords(votesAndLogAnnotationsWords).sets;
   return voters.map((set, i) => {
     const { count, needed } = tallyVoterSet(set, counted);
     const jointName = i === 0 ? 'old' : 'new';

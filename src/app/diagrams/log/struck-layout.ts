@@ -1,6 +1,6 @@
 import type { Entry } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import type { StrikeMark } from '../../../teaching/marks/mark-types.js';
+import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
@@ -42,7 +42,7 @@ interface StruckRow {
  * server's log.
  */
 export function layOutStruckEntries(
-  strike: StrikeMark,
+  strike: DeletionAnnotation,
   length: number,
   { columns, isTall, em, next }: StruckRow,
 ): readonly PlacedStruckEntry[] {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { ColumnSpan, LogGeometry } from './mark-geometry.js';
+import type { ColumnSpan, LogGeometry } from './annotation-geometry.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 
 const NO_SPAN: ColumnSpan = { left: 0, width: 0 };

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Verdict } from '../../../i18n/describe/verdicts.js';
 import { textWidth, type Font } from '../../ui/text-width.js';
-import type { LogGeometry } from './mark-geometry.js';
+import type { LogGeometry } from './annotation-geometry.js';
 
 /** A verdict in the page's language. A text that is not shown is empty. */
 export interface VerdictText extends Pick<Verdict, 'node' | 'tone'> {
@@ -75,11 +75,11 @@ function chooseBelow(
 export function layOutVerdicts(
   all: readonly VerdictText[],
   geometry: LogGeometry,
-  marked: readonly number[],
+  annotated: readonly number[],
 ): VerdictLayout {
   const { logs, rows, columns, spans, em } = geometry;
   const used =
-    columns.x(Math.max(1, ...marked, ...logs.map(({ length }) => length))) + ROOM_EM.gap * em;
+    columns.x(Math.max(1, ...annotated, ...logs.map(({ length }) => length))) + ROOM_EM.gap * em;
   const [width, height] = [spans.cells.width + ROOM_EM.commit * em - used, rows.row];
   const fits = ({ text, compared }: VerdictText, size: number) =>
     heightOf(text, size * em, 'serif', width) +

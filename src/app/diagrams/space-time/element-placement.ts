@@ -144,8 +144,8 @@ export function placeSpaceTimeElements(
     if (part !== 'unrelated') collisions.addLine(drawn.line);
     return [{ flight, part, ...drawn }];
   });
-  const marks = placeEventMarks(traffic.events, layout, x);
-  for (const { box } of marks) collisions.addBox(box);
+  const markers = placeEventMarkers(traffic.events, layout, x);
+  for (const { box } of markers) collisions.addBox(box);
   const glyphs: (Point | null)[] = [];
   // A message that waited at a frozen server has two lines, and needs only one label.
   const cause = lines.find(({ part }) => part === 'cause')?.flight;
@@ -154,15 +154,15 @@ export function placeSpaceTimeElements(
     const glyph = endsAtBand ? null : placeGlyph(flight, line, layout, collisions);
     glyphs.push(glyph);
     if (flight !== cause) continue;
-    const keepClear = marks.map(({ box }) => box);
+    const keepClear = markers.map(({ box }) => box);
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
-  const events = marks.map(({ event, point }, i) => ({
+  const events = markers.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
-    label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
+    label: placeEventLabel(markers, i, laneEventLabel(event, words), layout, collisions),
   }));
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
@@ -240,38 +240,38 @@ function lineOf(
   };
 }
 
-interface Mark {
+interface Marker {
   readonly event: SpaceTimeNodeEvent;
   readonly point: Point;
   readonly box: Box;
 }
 
 /** Places the event markers. If two share a time and lane, the later marker moves beside the earlier one. */
-function placeEventMarks(
+function placeEventMarkers(
   events: readonly SpaceTimeNodeEvent[],
   layout: SpaceTimeLayout,
   x: (time: number) => number,
-): readonly Mark[] {
-  const last = new Map<string, Mark>();
+): readonly Marker[] {
+  const last = new Map<string, Marker>();
   return events.map((event) => {
     const before = last.get(event.node);
-    const mark = placeEventMark(event, layout, x);
+    const marker = placeEventMarker(event, layout, x);
     const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
-    const moved = event.at === before?.event.at ? movedTo(beside, mark) : mark;
+    const moved = event.at === before?.event.at ? movedTo(beside, marker) : marker;
     last.set(event.node, moved);
     return moved;
   });
 }
 
-function movedTo(x: number, { event, point, box }: Mark): Mark {
+function movedTo(x: number, { event, point, box }: Marker): Marker {
   return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
 }
 
-function placeEventMark(
+function placeEventMarker(
   event: SpaceTimeNodeEvent,
   layout: SpaceTimeLayout,
   x: (time: number) => number,
-): Mark {
+): Marker {
   const middle = nodeLaneY(layout, event.node) ?? 0;
   const up = event.kind === 'request' ? layout.thick / 2 + 6 * layout.scale : 0;
   const point = { x: x(event.at), y: middle - up };
@@ -327,43 +327,43 @@ function placeGlyph(
  * lane. The label never covers another marker of the lane, because it would seem to describe that marker.
  */
 function placeEventLabel(
-  marks: readonly Mark[],
+  markers: readonly Marker[],
   index: number,
   text: string,
   layout: SpaceTimeLayout,
   collisions: CollisionMap,
 ): PlacedLabel | null {
-  const { event, box: mark } = marks[index] as Mark;
+  const { event, box: marker } = markers[index] as Marker;
   const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
   const width = textWidth(text, FONT_SIZE_EM * layout.em, 'bold') + padding;
-  const middle = mark.y + mark.height / 2;
+  const middle = marker.y + marker.height / 2;
   const above = middle - layout.thick / 2 - height - padding;
   const at = (x: number, y: number) => ({ x, y, width, height, text });
-  const centre = mark.x + mark.width / 2 - width / 2;
-  const right = mark.x + mark.width + padding;
-  const left = mark.x - width - padding;
+  const centre = marker.x + marker.width / 2 - width / 2;
+  const right = marker.x + marker.width + padding;
+  const left = marker.x - width - padding;
   const startsPeriod = event.kind === 'leader' || event.kind === 'crash';
-  const over = (x: number) => at(x, mark.y - height);
+  const over = (x: number) => at(x, marker.y - height);
   const below = middle + layout.thick / 2 + padding;
   const candidates = startsPeriod
-    ? [at(right, above), over(mark.x), over(centre), at(right, below)]
+    ? [at(right, above), over(marker.x), over(centre), at(right, below)]
     : [
         at(left, above),
-        over(mark.x + mark.width - width),
+        over(marker.x + marker.width - width),
         over(centre),
         at(right, above),
         at(left, below),
         at(right, below),
       ];
-  const coversNoOtherMark = (candidate: PlacedLabel) =>
-    !marks.some(
+  const coversNoOtherMarker = (candidate: PlacedLabel) =>
+    !markers.some(
       ({ event: other, point }, i) =>
         i !== index &&
         other.node === event.node &&
         point.x > candidate.x &&
         point.x < candidate.x + width,
     );
-  return collisions.claimFirstFree(candidates.filter(coversNoOtherMark));
+  return collisions.claimFirstFree(candidates.filter(coversNoOtherMarker));
 }
 
 /** The places for a message's label: beside its glyph or, without a glyph, beside a visible part of its line. */

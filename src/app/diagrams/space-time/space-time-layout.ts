@@ -42,7 +42,7 @@ const MAX_TIMER_HEIGHT_EM = 2.7;
 /** If the lanes are closer than this, messages have no glyphs. */
 const MIN_GLYPH_PITCH_EM = 2.6;
 /** The scale of event markers, relative to a large diagram. */
-const MARK_SCALE = 0.78;
+const MARKER_SCALE = 0.78;
 /** Space above the first lane, as a fraction of the height at most. */
 const MAX_TOP_FRACTION = 0.12;
 /** Space below the last lane, as a fraction of the distance between lanes. */
@@ -77,7 +77,7 @@ export function layOutSpaceTime(
     thick,
     thin: Math.max(px(0.21), thick * 0.4),
     timerHeight: Math.min(px(MAX_TIMER_HEIGHT_EM), pitch * BOTTOM_MARGIN_FRACTION - thick / 2),
-    scale: (MARK_SCALE * Math.min(em, pitch / MIN_GLYPH_PITCH_EM)) / 14,
+    scale: (MARKER_SCALE * Math.min(em, pitch / MIN_GLYPH_PITCH_EM)) / 14,
     hasGlyphs: pitch >= px(MIN_GLYPH_PITCH_EM),
     axisTop,
   };

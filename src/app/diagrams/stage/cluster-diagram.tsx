@@ -20,7 +20,7 @@ import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
-import { findServerEvent } from '../../../teaching/marks/server-marks.js';
+import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { useHighlight } from '../../ui/use-highlight.js';
 import { ServerBands } from './server-bands.js';
 import { RaysAndFallingCrowns, ServerSpots } from './server-highlights.js';
@@ -171,7 +171,7 @@ export function ClusterDiagram({
                   <layers.StageCauseNumbers chain={causalChain} geometry={geometry} />
                 )}
                 {hasFrozenNodes && (
-                  <layers.FrozenNodeMarks world={nodeView?.world ?? world} geometry={geometry} />
+                  <layers.FrozenNodeMarkers world={nodeView?.world ?? world} geometry={geometry} />
                 )}
                 {planned !== undefined && (
                   <layers.PartitionGroupNumbers groups={planned} geometry={geometry} />

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { isServerRunning } from '../../../core/server/raft-server.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
-import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
+import type { NetworkSide } from '../../../teaching/annotations/network-sides.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import {
   MAX_LABELLED_SERVERS,

@@ -6,7 +6,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
-import { visibleTallies } from '../../../teaching/marks/server-marks.js';
+import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { ServerGroup } from './server-groups.js';
 import { tallyInWords } from './labels/tally-forms.js';

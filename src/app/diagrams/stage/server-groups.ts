@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { ViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
-import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
+import type { NetworkSide } from '../../../teaching/annotations/network-sides.js';
 import {
   noteFormOf,
   plainLine,

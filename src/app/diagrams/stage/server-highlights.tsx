@@ -1,5 +1,5 @@
-import type { Highlight } from '../../../teaching/marks/mark-types.js';
-import { findServerEvent } from '../../../teaching/marks/server-marks.js';
+import type { Highlight } from '../../../teaching/annotations/annotation-types.js';
+import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useAppState } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
@@ -43,14 +43,18 @@ export function RaysAndFallingCrowns({ highlight, geometry }: Props) {
   return geometry.spots.map((spot) => {
     const found = findServerEvent(highlight, spot.id);
     if (found?.name !== 'ring' && found?.name !== 'crown') return null;
-    const Mark = found.name === 'ring' ? Rays : FallingCrown;
+    const Annotation = found.name === 'ring' ? Rays : FallingCrown;
     return (
-      <Mark key={spot.id} {...{ spot, geometry }} isMoving={found.event === highlight?.latest} />
+      <Annotation
+        key={spot.id}
+        {...{ spot, geometry }}
+        isMoving={found.event === highlight?.latest}
+      />
     );
   });
 }
 
-interface MarkProps {
+interface AnnotationProps {
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
   readonly isMoving: boolean;
@@ -60,7 +64,7 @@ const RAY_DEGREES = [-38, 0, 38];
 /** Distance of a ray from the top of the ring, in em. */
 const RAY_GAP_EM = 0.4;
 
-function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: MarkProps) {
+function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: AnnotationProps) {
   // Shorten the rays if they would cross the top of the stage.
   const length = Math.min(outerRadius + RAYS_EM.height * em, spot.y - 1) - ring;
   return (
@@ -81,7 +85,11 @@ function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: MarkProps
 /** The crown comes to rest on the ring, this far from its top. */
 const CROWN_REST_DEGREES = 42;
 
-function FallingCrown({ spot, geometry: { disc, outerRadius, em, centre }, isMoving }: MarkProps) {
+function FallingCrown({
+  spot,
+  geometry: { disc, outerRadius, em, centre },
+  isMoving,
+}: AnnotationProps) {
   // The crown falls towards the middle of the stage, because the server's caption and notes are on the outer side.
   const degrees = (spot.x < centre.x - 1 ? 1 : -1) * CROWN_REST_DEGREES;
   const { y, scale } = crownPlacementOn(disc);

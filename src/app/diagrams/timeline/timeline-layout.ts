@@ -28,19 +28,19 @@ export interface TimelineLayout extends Size {
   readonly bandTop: number;
   readonly bandHeight: number;
   /** False if the timeline is not tall enough for markers and labels under the band. */
-  readonly hasMarkRow: boolean;
+  readonly hasMarkerRow: boolean;
 }
 
 /* All of these are in em. */
 const MARGIN_EM = 1;
-const MIN_HEIGHT_WITH_MARKS_EM = 4.2;
+const MIN_HEIGHT_WITH_MARKERS_EM = 4.2;
 const BAND_HEIGHT_EM = { tall: 1.5, low: 1.3 };
-const MARK_ROW_EM = 2.4;
+const MARKER_ROW_EM = 2.4;
 
 export function layOutTimeline({ width, height }: Size, em: number): TimelineLayout {
-  const hasMarkRow = height >= MIN_HEIGHT_WITH_MARKS_EM * em;
+  const hasMarkerRow = height >= MIN_HEIGHT_WITH_MARKERS_EM * em;
   const bandHeight = em * (height >= 5 * em ? BAND_HEIGHT_EM.tall : BAND_HEIGHT_EM.low);
-  const spare = height - bandHeight - (hasMarkRow ? MARK_ROW_EM * em : 0);
+  const spare = height - bandHeight - (hasMarkerRow ? MARKER_ROW_EM * em : 0);
   return {
     width,
     height,
@@ -48,7 +48,7 @@ export function layOutTimeline({ width, height }: Size, em: number): TimelineLay
     fontSize: Math.max(12, SMALL_TEXT_EM * em),
     bandTop: Math.round(0.6 * spare),
     bandHeight: Math.round(bandHeight),
-    hasMarkRow,
+    hasMarkerRow,
   };
 }
 

@@ -12,7 +12,7 @@ import {
   placeTicks,
   type PlacedItem,
   type LabelOf,
-} from './mark-placement.js';
+} from './marker-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
 import { fullTimelineLengthMs } from './time-window.js';
 import { describeTimeline } from './timeline-description.js';
@@ -22,7 +22,7 @@ import {
   type TimelineLayout,
   type TimeScale,
 } from './timeline-layout.js';
-import { ScenarioStopButtons, TimelineMarks } from './timeline-marks.js';
+import { ScenarioStopButtons, TimelineMarkers } from './timeline-markers.js';
 import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
@@ -57,10 +57,10 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const current = useAppState((state) => stops.findLast(({ at }) => at <= storyTime(state)));
   const placed = useMemo(() => {
     if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout);
-    return layout.hasMarkRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
+    return layout.hasMarkerRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
   }, [current, events, hasStops, labelOf, layout, scale, stops]);
   // Show time ticks only when zoomed, because the timeline may then start later than 0.
-  const showsTicks = zoomedWindow !== null && layout.hasMarkRow;
+  const showsTicks = zoomedWindow !== null && layout.hasMarkerRow;
   const ticks = useMemo(
     () => (showsTicks ? placeTicks(placed, scale, layout) : []),
     [layout, placed, scale, showsTicks],
@@ -72,11 +72,11 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
           <svg width={size.width} height={size.height} aria-hidden="true">
             <CausesHighlight {...{ scale, layout }} />
             <Band {...{ scale, layout }} />
-            <TimelineMarks {...{ placed, ticks, current, layout }} />
+            <TimelineMarkers {...{ placed, ticks, current, layout }} />
           </svg>
         )}
       </Scrubber>
-      {hasStops && layout.hasMarkRow && (
+      {hasStops && layout.hasMarkerRow && (
         <ScenarioStopButtons {...{ placed, current, layout, labelOf, onPress }} />
       )}
     </div>

@@ -1,7 +1,7 @@
 import { least, pointer } from 'd3';
 import { useRef, type DOMAttributes } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import type { PlacedItem } from './mark-placement.js';
+import type { PlacedItem } from './marker-placement.js';
 import { panTimeWindow, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 
@@ -17,8 +17,8 @@ const HIT_RADIUS_PX = 10;
  */
 export function useScrubbing(
   scale: TimeScale,
-  { bandTop, bandHeight, hasMarkRow }: TimelineLayout,
-  marks: readonly PlacedItem[],
+  { bandTop, bandHeight, hasMarkerRow }: TimelineLayout,
+  markers: readonly PlacedItem[],
   onPress: (item: PlacedItem['item']) => void,
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
@@ -29,10 +29,12 @@ export function useScrubbing(
     onPointerDown(event) {
       if (event.buttons !== 1) return;
       const [x, y] = pointer(event);
-      const isAtMarks = !hasMarkRow || y > bandTop + bandHeight;
-      const near = marks.filter((mark) => isAtMarks && Math.abs(mark.x - x) <= HIT_RADIUS_PX);
+      const isAtMarkers = !hasMarkerRow || y > bandTop + bandHeight;
+      const near = markers.filter(
+        (marker) => isAtMarkers && Math.abs(marker.x - x) <= HIT_RADIUS_PX,
+      );
       event.currentTarget.setPointerCapture(event.pointerId);
-      pressed.current = least(near, (mark) => Math.abs(mark.x - x)) ?? null;
+      pressed.current = least(near, (marker) => Math.abs(marker.x - x)) ?? null;
       touchStartX.current = event.pointerType === 'touch' ? x : null;
       if (pressed.current === null && touchStartX.current === null)
         raftarium.seekTime(scale.invert(x));

@@ -54,7 +54,7 @@ export function ComparisonChart({ data, layout }: Props) {
           x={x}
         />
         <TermLabels data={data} layout={layout} />
-        <EventMarks data={data} layout={layout} />
+        <EventMarkers data={data} layout={layout} />
         <CutPeriods data={data} layout={layout} />
         <ClientRequestLines calls={data.calls} layout={layout} />
       </svg>
@@ -67,10 +67,10 @@ export function ComparisonChart({ data, layout }: Props) {
  * With more commits than this, their markers are omitted, because they would hide rarer events. The row for client
  * calls still shows them.
  */
-const MAX_COMMIT_MARKS = 5;
+const MAX_COMMIT_MARKERS = 5;
 
 function markedEvents({ traffic }: ComparisonChartData) {
-  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKS;
+  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKERS;
   return traffic.events.filter(
     ({ kind }) => !UNMARKED_KINDS.has(kind) && !(isBusy && kind === 'commit'),
   );
@@ -84,24 +84,24 @@ export function ComparisonChartLegend({
 }: {
   readonly charts: readonly ComparisonChartData[];
 }) {
-  const { marks } = useCatalogWords(capabilityWords);
+  const { markers } = useCatalogWords(capabilityWords);
   const kinds = new Set(charts.flatMap(markedEvents).map(({ kind }) => kind));
   return (
     <ul className="chart-key row caption" aria-hidden="true">
-      <li>{marks.leader}</li>
-      <li>{marks.election}</li>
+      <li>{markers.leader}</li>
+      <li>{markers.election}</li>
       <li className="for-rejection">
         <svg viewBox="-8 -8 16 16">
           <path d="M-4,7L4,-7" strokeDasharray="4 2" />
         </svg>
-        {marks.rejection}
+        {markers.rejection}
       </li>
       <li className="for-failure">
         <svg viewBox="-8 -8 16 16">
           <path d="M-8,0H2" strokeDasharray="4 2" />
           <path d="M1,-3l6,6m0,-6l-6,6" />
         </svg>
-        {marks.failed}
+        {markers.failed}
       </li>
       {[...kinds].map((kind) => (
         <li key={kind}>
@@ -110,14 +110,14 @@ export function ComparisonChartLegend({
               <LaneEventIcon kind={kind} />
             </g>
           </svg>
-          {marks[kind]}
+          {markers[kind]}
         </li>
       ))}
     </ul>
   );
 }
 
-function EventMarks({ data, layout }: Props) {
+function EventMarkers({ data, layout }: Props) {
   const words = useSpaceTimeWords();
   const scale = Math.min(1.3 * layout.em, layout.pitch) / 26;
   return markedEvents(data).map((event, i) => (

@@ -1,7 +1,7 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { AppState } from '../../store/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
-import { MarkFinder } from '../../store/playback/mark-finder.js';
+import { HighlightFinder } from '../../store/playback/highlight-finder.js';
 import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
 import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playback/playhead.js';
 import {
@@ -76,12 +76,12 @@ function* playFrames(
   const peek = (moment: Moment) => run.peek(id, moment);
   const nextAt = (moment: Moment) => run.nextAt(id, moment);
   const past = { first: () => run.at(id, 0), atTime: (ms: number) => run.atTime(id, ms), peek };
-  const marks = new MarkFinder(past);
-  const pacer = new PlaybackPacer({ ...past, nextAt }, marks, nextStop);
+  const highlightFinder = new HighlightFinder(past);
+  const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop);
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     ...stopPositionAt(initial, at, () => nextAt(at.moment)),
-    ...marks.marksAt(at, undefined, initial),
+    ...highlightFinder.highlightStateAt(at, undefined, initial),
   });
 
   let playhead: Playhead = { moment: past.atTime(from), time: from };
@@ -101,7 +101,7 @@ function* playFrames(
     const playEvent = (before: Moment): PlayedEvent => {
       if (nextAt(before) > stopAt) return { moment: before, interruptedBy: 'scenario-stop' };
       const moment = peek(before);
-      marks.addEvent(before, moment);
+      highlightFinder.addEvent(before, moment);
       return { moment };
     };
     const speeds = pacer.speedsAt(state, playhead.time);

@@ -7,8 +7,8 @@ export const ClickableNetworkLinks = lazyComponent(
   async () => (await loadFaults()).ClickableNetworkLinks,
   StaticNetworkLinks,
 );
-export const FrozenNodeMarks = lazyComponent(
-  async () => (await loadFaults()).FrozenNodeMarks,
+export const FrozenNodeMarkers = lazyComponent(
+  async () => (await loadFaults()).FrozenNodeMarkers,
   null,
 );
 export const PartitionGroupNumbers = lazyComponent(

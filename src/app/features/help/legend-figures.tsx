@@ -10,7 +10,7 @@ import type { RolePeriod } from '../../../core/history/timeline.js';
 import type { TermSegment } from '../../diagrams/timeline/term-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
-import { FrozenNodeMark } from '../faults/frozen-mark.js';
+import { FrozenNodeMarker } from '../faults/frozen-marker.js';
 import { ClientQueue } from '../../diagrams/stage/clients/client-queues.js';
 import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
@@ -67,7 +67,7 @@ export function LegendNodeFigure({
   return (
     <svg width={geometry.width} height={geometry.height} aria-hidden="true">
       {server.status === 'paused' && (
-        <FrozenNodeMark server={server} spot={spot} geometry={geometry} />
+        <FrozenNodeMarker server={server} spot={spot} geometry={geometry} />
       )}
       {!ringOnly && (
         <g className={`${nodeClassNames(server, selected)} ${className}`}>

@@ -11,7 +11,7 @@ import { CellStateLegend } from '../../diagrams/log/log-legend.js';
 import { findLogLandmarks } from '../../diagrams/log/log-landmarks.js';
 import { layOutRows, rowCssVariables } from '../../diagrams/log/row-layout.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { MatchAndNextKey } from '../../diagrams/log/row-annotations.js';
+import { MatchAndNextKey } from '../../diagrams/log/row-markers.js';
 import { LogRow } from '../../diagrams/log/log-row.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
@@ -34,7 +34,7 @@ import {
   SAMPLE_TIMER_SERVERS,
 } from './legend-samples.js';
 import { CapabilityLegend } from './capability-legend.js';
-import { MarksLegend } from './marks-legend.js';
+import { AnnotationsLegend } from './annotations-legend.js';
 import './legend.css';
 
 interface Props {
@@ -47,7 +47,7 @@ export function SymbolLegend({ words }: Props) {
   return (
     <div className="legend">
       <Suspense>{shapes.length > 0 && <CapabilityLegend shapes={shapes} />}</Suspense>
-      <MarksLegend words={words.marks} />
+      <AnnotationsLegend words={words.annotations} />
       <RolesSection words={words} />
       <TimersSection words={words} />
       <MessagesSection words={words} />

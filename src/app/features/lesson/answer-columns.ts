@@ -20,12 +20,12 @@ export function answerColumns(
     answers.map((answer) => ({ ...answer, heading: `${title}: ${answer.question}` })),
   );
   const questions = [...new Map(all.map((one) => [one.key, one])).values()];
-  const marked = questions.filter(({ isRight }) => isRight !== null);
+  const scored = questions.filter(({ isRight }) => isRight !== null);
   return [
     ...questions.map(({ key, heading }) => column(key, heading, ({ answer }) => answer)),
-    ...marked.flatMap(({ key, heading }) => [
+    ...scored.flatMap(({ key, heading }) => [
       column(key, words.correctAnswerTo(heading), ({ correctAnswer }) => correctAnswer),
-      column(key, words.markFor(heading), ({ isRight }) => Number(isRight)),
+      column(key, words.scoreFor(heading), ({ isRight }) => Number(isRight)),
     ]),
   ];
 }

@@ -4,9 +4,9 @@ import { findOutcomeTime } from '../../../teaching/scenarios/outcome-time.js';
 import { isAtNumberedCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import {
-  MARK_LETTERS,
+  STOP_LETTERS,
   MAX_LATER_PARTS,
-  type MarkTimes,
+  type LetteredStopTimes,
   type LessonPart,
   type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
@@ -277,8 +277,8 @@ export function addStepAtPlayhead(raftarium: Raftarium): number | EditRefusal {
 }
 
 /** Adds a stop at a time in ms, with the first free letter. */
-export function withMark(marks: MarkTimes = {}, at: number): MarkTimes {
-  const letter = MARK_LETTERS.find((one) => !(one in marks));
+export function withLetteredStop(marks: LetteredStopTimes = {}, at: number): LetteredStopTimes {
+  const letter = STOP_LETTERS.find((one) => !(one in marks));
   return letter === undefined ? marks : { ...marks, [letter]: at };
 }
 

@@ -7,7 +7,7 @@ import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validat
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
 import {
   documentForLesson,
-  MARK_LETTERS,
+  STOP_LETTERS,
   type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
 import {
@@ -38,7 +38,7 @@ import {
   setLessonSteps,
   currentPartSteps,
   updateRunDescription,
-  withMark,
+  withLetteredStop,
   type EditRefusal,
 } from './lesson-editing.js';
 import { editedParts, placeSteps } from './lesson-editing-parts.js';
@@ -263,9 +263,11 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
         {draft.lesson === undefined && (
           <button
             type="button"
-            disabled={marks.length === MARK_LETTERS.length}
+            disabled={marks.length === STOP_LETTERS.length}
             onClick={() =>
-              updateRunDescription(raftarium, { marks: withMark(draft.marks, currentTime()) })
+              updateRunDescription(raftarium, {
+                marks: withLetteredStop(draft.marks, currentTime()),
+              })
             }
           >
             <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}

@@ -1,4 +1,4 @@
-import { checkLogsOwnership, withExerciseMarks } from '../../../formats/exercise-result.js';
+import { checkLogsOwnership, withExerciseScores } from '../../../formats/exercise-result.js';
 import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { replayChallengeSolution } from '../../../formats/lesson-result.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
@@ -39,7 +39,7 @@ export async function parseResults(
   isCurrent: () => boolean,
 ): Promise<ParsedResults | null> {
   const lines = findResultLines(text);
-  const readable = await runInTimeSlices(markExercises(lines), isCurrent, 1);
+  const readable = await runInTimeSlices(scoreExercises(lines), isCurrent, 1);
   if (readable === null) return null;
   const submissions = await Promise.all(
     readable.map(async (line) => ({
@@ -60,14 +60,14 @@ export async function parseResults(
  * Returns the lines that could be parsed. Exercises are graded again from their logs, instead of trusting the submitted
  * scores.
  */
-function* markExercises(lines: readonly SubmittedResultLine[]) {
+function* scoreExercises(lines: readonly SubmittedResultLine[]) {
   const readable: Omit<CheckedSubmission, 'solution'>[] = [];
   for (const { result, ...line } of lines) {
     if (result === null) continue;
     readable.push(
       result.exercise === undefined
         ? { ...line, result }
-        : { ...line, result: withExerciseMarks(result), ownership: checkLogsOwnership(result) },
+        : { ...line, result: withExerciseScores(result), ownership: checkLogsOwnership(result) },
     );
     yield;
   }

@@ -46,7 +46,7 @@ export function StudentResultsChecker() {
         onChange={(event) => setText(event.target.value)}
       />
       <div role="status">
-        {parsed.text !== text && <p>{words.marking}</p>}
+        {parsed.text !== text && <p>{words.scoring}</p>}
         {damaged.map((one) => {
           const intact = findIntactCopy(one, submissions);
           return intact === undefined ? (

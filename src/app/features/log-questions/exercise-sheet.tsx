@@ -1,6 +1,6 @@
 import { RotateCcw } from 'lucide-react';
 import { Suspense, useMemo, useState } from 'react';
-import { withExerciseMarks } from '../../../formats/exercise-result.js';
+import { withExerciseScores } from '../../../formats/exercise-result.js';
 import { EXERCISE_RESULT_NAME, scoreLessonResult } from '../../../formats/lesson-result.js';
 import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import {
@@ -166,8 +166,8 @@ function Score({
   readonly finished: number;
 }) {
   const words = useCatalogWords(logExerciseWords);
-  const marked = useMemo(() => withExerciseMarks({ exercise }), [exercise]);
-  const { right, questions } = scoreLessonResult(marked);
+  const scored = useMemo(() => withExerciseScores({ exercise }), [exercise]);
+  const { right, questions } = scoreLessonResult(scored);
   const minutes = Math.ceil((finished - began) / 60_000);
   return (
     <div className="exercise-score stack">
@@ -178,7 +178,7 @@ function Score({
         <Suspense>
           <SubmitResultForm
             student={who}
-            result={{ ...marked, about: EXERCISE_RESULT_NAME, version: code, minutes, run: null }}
+            result={{ ...scored, about: EXERCISE_RESULT_NAME, version: code, minutes, run: null }}
           />
         </Suspense>
       )}

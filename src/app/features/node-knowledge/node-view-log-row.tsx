@@ -9,7 +9,7 @@ import type { IndexRange } from '../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../diagrams/log/log-entries.js';
 import { RowHeading } from '../../diagrams/log/log-row.js';
 import type { LogRowProps } from '../../diagrams/log/log-row-props.js';
-import { MatchAndNextIndexMarks } from '../../diagrams/log/row-annotations.js';
+import { MatchAndNextIndexMarkers } from '../../diagrams/log/row-markers.js';
 import { describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 import './node-view.css';
 
@@ -55,7 +55,7 @@ export function NodeViewLogRow({
           }
         />
         {leader?.node.leadership?.nextIndex[id] !== undefined && (
-          <MatchAndNextIndexMarks {...{ leader, columns, length }} follower={id} />
+          <MatchAndNextIndexMarkers {...{ leader, columns, length }} follower={id} />
         )}
       </div>
       <div className="log-ends">{known.commitIndex ?? words.unknown}</div>

@@ -4,16 +4,16 @@ import type { TimelineItems } from '../../diagrams/timeline/timeline.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
 import { loadCauses } from '../causes/lazy.js';
-import { eventMarkLabel, stopMarkLabel } from './timeline-mark-labels.js';
+import { eventMarkerLabel, stopMarkerLabel } from './timeline-marker-labels.js';
 
 /** The Story's items for the timeline, with their labels and what pressing them does. */
 export function useTimelineItems(): TimelineItems {
   const { raftarium } = useApp();
-  const words = useWords().playback.marks;
+  const words = useWords().playback.markers;
   const language = useAppState((state) => state.preferences.language);
   const labelOf = useCallback(
     (item: StoryItem): string =>
-      item.kind === 'stop' ? stopMarkLabel(item, words, language) : eventMarkLabel(item, words),
+      item.kind === 'stop' ? stopMarkerLabel(item, words, language) : eventMarkerLabel(item, words),
     [language, words],
   );
   function onPress(item: StoryItem): void {

@@ -10,20 +10,20 @@ import type {
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
 
 /** A procedure with a record of how each line was executed, or null for lines that did not run. */
-export interface ProcedureWithLineMarks {
+export interface ProcedureWithLineMarkers {
   readonly procedure: PseudocodeProcedure;
-  readonly marks: readonly (LineExecution | null)[];
+  readonly markers: readonly (LineExecution | null)[];
   readonly ran: boolean;
 }
 
 interface Props {
-  readonly marked: ProcedureWithLineMarks;
+  readonly marked: ProcedureWithLineMarkers;
   readonly words: PseudocodeWords;
   readonly edits: LineEdits;
 }
 
 /** A procedure: its name, the reason for it, and its lines. */
-export function ProcedureListing({ marked: { procedure, marks, ran }, words, edits }: Props) {
+export function ProcedureListing({ marked: { procedure, markers, ran }, words, edits }: Props) {
   const { name, why } = words.procedures[procedure.id];
   const titleId = `code-${procedure.id}`;
   return (
@@ -35,10 +35,10 @@ export function ProcedureListing({ marked: { procedure, marks, ran }, words, edi
           <code lang="en">{procedure.head}</code>
         </li>
         {procedure.lines.map(({ text, depth, editable = [] }, i) => (
-          <li key={`${procedure.id} ${text} ${marks.length - i}`} style={{ '--depth': depth }}>
+          <li key={`${procedure.id} ${text} ${markers.length - i}`} style={{ '--depth': depth }}>
             <MarkedLine
               text={text}
-              mark={marks[i] ?? null}
+              marker={markers[i] ?? null}
               ran={words.ran}
               otherwise={words.otherwise}
             />
@@ -76,20 +76,20 @@ function EditedPart({
 
 function MarkedLine({
   text,
-  mark,
+  marker,
   ran,
   otherwise,
 }: {
   readonly text: string;
-  readonly mark: LineExecution | null;
+  readonly marker: LineExecution | null;
 } & Pick<PseudocodeWords, 'ran' | 'otherwise'>) {
-  if (mark === null) return <code lang="en">{text}</code>;
+  if (marker === null) return <code lang="en">{text}</code>;
   return (
-    <mark className={mark.asWritten ? undefined : 'otherwise'}>
-      {mark.asWritten && <span className="in-words">{ran}: </span>}
+    <marker className={marker.asWritten ? undefined : 'otherwise'}>
+      {marker.asWritten && <span className="in-words">{ran}: </span>}
       <code lang="en">{text}</code>
-      {!mark.asWritten && <span className="not-so">{otherwise}</span>}
-      {mark.values !== '' && <code className="values">{mark.values}</code>}
-    </mark>
+      {!marker.asWritten && <span className="not-so">{otherwise}</span>}
+      {marker.values !== '' && <code className="values">{marker.values}</code>}
+    </marker>
   );
 }

@@ -4,7 +4,7 @@ import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode/pseu
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';
-import { ProcedureListing, type ProcedureWithLineMarks } from './procedure-listing.js';
+import { ProcedureListing, type ProcedureWithLineMarkers } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
 /**
@@ -18,9 +18,9 @@ export function PseudocodePanel() {
   const event = useAppState((state) => state.moment.world.event);
   const capabilities = useAppState((state) => state.moment.world.capabilities);
   const procedures = proceduresForCapabilities(capabilities).map(
-    (procedure): ProcedureWithLineMarks => {
-      const marks = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
-      return { procedure, marks, ran: marks.some((mark) => mark !== null) };
+    (procedure): ProcedureWithLineMarkers => {
+      const markers = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
+      return { procedure, markers, ran: markers.some((marker) => marker !== null) };
     },
   );
   const executed = procedures.filter(({ ran }) => ran);

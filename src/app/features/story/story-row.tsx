@@ -9,7 +9,7 @@ import { storyEventOf, type StoryItem } from '../../../teaching/story/story-item
 import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
-import { stopMarkLabel } from '../playback/timeline-mark-labels.js';
+import { stopMarkerLabel } from '../playback/timeline-marker-labels.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { goToStoryItem } from '../../ui/use-story-items.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -47,7 +47,7 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const editedLines = useDeepEqualSlice((state) => state.branch.tip.deviations.lines);
   if (item.kind === 'stop') {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
-    return <>{withNonBreakingPhrases(stopMarkLabel(item, playback.marks, language))}</>;
+    return <>{withNonBreakingPhrases(stopMarkerLabel(item, playback.markers, language))}</>;
   }
   const { text, detail } = formatStoryEvent(item, words, facts, editedLines);
   return (
@@ -106,7 +106,7 @@ function StoryRow({
         aria-current={position === 'current' ? 'step' : undefined}
         onClick={() => goToStoryItem(raftarium, item)}
       >
-        <StoryMark item={item} />
+        <StoryMarker item={item} />
         <span className="story-text">{children}</span>{' '}
         <time className="note">{formatMs(item.at)} ms</time>
       </button>
@@ -114,7 +114,7 @@ function StoryRow({
   );
 }
 
-function StoryMark({ item }: { readonly item: StoryItem }) {
+function StoryMarker({ item }: { readonly item: StoryItem }) {
   if (item.kind === 'stop')
     return (
       <b className="story-stop counter">

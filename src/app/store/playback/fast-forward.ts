@@ -4,9 +4,9 @@
  * long, the highlight animations of routine events are skipped too.
  */
 import { isFaultOrRepair } from '../../../core/history/fault-facts.js';
-import { STAYS_MS } from '../../../teaching/marks/highlight.js';
-import { isBug } from '../../../teaching/marks/mark-event.js';
-import type { MarkedEvent } from '../../../teaching/marks/mark-types.js';
+import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
+import { isBug } from '../../../teaching/annotations/annotate-event.js';
+import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import { DEFAULT_PLAYBACK_SPEED } from './playback-speeds.js';
 
@@ -22,11 +22,11 @@ export interface FastForward {
 
 /** An event at which the clock normally waits, for `ms` of real time at the default speed. */
 export interface TimedHighlight {
-  readonly event: MarkedEvent;
+  readonly event: AnnotatedEvent;
   readonly ms: number;
 }
 
-type FactKind = MarkedEvent['fact']['kind'];
+type FactKind = AnnotatedEvent['fact']['kind'];
 
 /** The longest that playback between two scenario stops should take, in real ms at the default speed. */
 const TARGET_MS = 8000;
@@ -101,11 +101,12 @@ function startOfFinalHighlights(stop: StoryStop, highlights: readonly TimedHighl
     at: after.time,
   }));
   const last = events.at(-1);
-  if (last === undefined || stop.at - last.at >= STAYS_MS.mark) return stop.at;
+  if (last === undefined || stop.at - last.at >= ANNOTATION_LIFETIME_MS.annotation) return stop.at;
   const count =
     events.find(({ kind, at }) => kind in COUNTED_BY && last.at - at < ARRIVAL_MS) ?? last;
   const counted = events.findLast(
-    ({ kind, at }) => kind === COUNTED_BY[count.kind] && count.at - at < STAYS_MS.mark,
+    ({ kind, at }) =>
+      kind === COUNTED_BY[count.kind] && count.at - at < ANNOTATION_LIFETIME_MS.annotation,
   );
   return (counted ?? last).at;
 }
@@ -135,7 +136,7 @@ function withoutRoutine(
  * Returns whether an event must never be skipped: the stop's highlight target, an overwrite, or a decision caused by a
  * bug.
  */
-function isEssential({ fact, after }: MarkedEvent, { about }: StoryStop): boolean {
+function isEssential({ fact, after }: AnnotatedEvent, { about }: StoryStop): boolean {
   const isHighlightTarget = about !== undefined && 'event' in about && about.event === after.time;
   return isHighlightTarget || fact.kind === 'entries-deleted' || isBug(fact);
 }
@@ -144,11 +145,11 @@ function isEssential({ fact, after }: MarkedEvent, { about }: StoryStop): boolea
  * Returns whether an event changes which servers are running, leading or cut off. Random faults are excluded, because
  * they are too frequent.
  */
-function changesCluster({ fact, after: { event }, marks }: MarkedEvent): boolean {
+function changesCluster({ fact, after: { event }, annotations }: AnnotatedEvent): boolean {
   if (event.kind === 'command' && event.by === 'weather') return false;
   return (
     fact.kind === 'became-leader' ||
     event.facts.some(isFaultOrRepair) ||
-    marks.some(({ kind }) => kind === 'crown')
+    annotations.some(({ kind }) => kind === 'crown')
   );
 }

@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { STAYS_MS } from '../../../teaching/marks/highlight.js';
+import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../app-state.js';
 import { animationPauseMs, pausesForAnimations } from './visible-highlight.js';
@@ -9,7 +9,7 @@ import {
   type FastForward,
   type TimedHighlight,
 } from './fast-forward.js';
-import type { MarkFinder } from './mark-finder.js';
+import type { HighlightFinder } from './highlight-finder.js';
 import {
   animationTimeScaleAt,
   DEFAULT_PLAYBACK_SPEED,
@@ -49,17 +49,17 @@ const NOTICING_MS = 300;
 /** Decides how fast a run plays and where its clock waits, on the page and in clips. */
 export class PlaybackPacer {
   readonly #branch: BranchPast & Pick<MomentSource, 'nextAt'>;
-  readonly #marks: MarkFinder;
+  readonly #highlightFinder: HighlightFinder;
   readonly #comingStop: (state: AppState) => StoryStop | null;
   readonly #stretches = new WeakMap<StoryStop, Stretch>();
 
   constructor(
     branch: BranchPast & Pick<MomentSource, 'nextAt'>,
-    marks: MarkFinder,
+    highlightFinder: HighlightFinder,
     comingStop: (state: AppState) => StoryStop | null,
   ) {
     this.#branch = branch;
-    this.#marks = marks;
+    this.#highlightFinder = highlightFinder;
     this.#comingStop = comingStop;
   }
 
@@ -117,10 +117,10 @@ export class PlaybackPacer {
       return (
         (fastForward.highlights.get(moment.world.events) ?? 0) * animationTimeScaleAt(state.speed)
       );
-    const event = pausesForAnimations(state) ? this.#marks.lastEvent(moment) : undefined;
+    const event = pausesForAnimations(state) ? this.#highlightFinder.lastEvent(moment) : undefined;
     return event === undefined
       ? 0
-      : animationPauseMs(state, event, this.#marks.highlightMs(moment));
+      : animationPauseMs(state, event, this.#highlightFinder.highlightMs(moment));
   }
 
   /**
@@ -162,8 +162,11 @@ export class PlaybackPacer {
       }
       const before = moment;
       moment = peek(before);
-      this.#marks.addEvent(before, moment);
-      const [event, ms] = [this.#marks.lastEvent(moment), this.#marks.highlightMs(moment)];
+      this.#highlightFinder.addEvent(before, moment);
+      const [event, ms] = [
+        this.#highlightFinder.lastEvent(moment),
+        this.#highlightFinder.highlightMs(moment),
+      ];
       if (event !== undefined && ms > 0) highlights.push({ event, ms });
       totalMs += ms;
     }
@@ -181,7 +184,9 @@ function playingTimeMs(
   to: number,
   lastHighlightAt: number,
 ): number {
-  const quietFrom = isQuietPeriod(world) ? Math.max(from, lastHighlightAt + STAYS_MS.mark) : to;
+  const quietFrom = isQuietPeriod(world)
+    ? Math.max(from, lastHighlightAt + ANNOTATION_LIFETIME_MS.annotation)
+    : to;
   const quiet = Math.max(0, to - quietFrom);
   const speed = DEFAULT_PLAYBACK_SPEED;
   return (to - from - quiet) / speed + quiet / quietPeriodSpeed(speed);

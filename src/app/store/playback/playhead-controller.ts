@@ -4,7 +4,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selection.js';
 import { pausesForAnimations } from './visible-highlight.js';
-import { MarkFinder } from './mark-finder.js';
+import { HighlightFinder } from './highlight-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
 import { pausedPlayhead, type BranchPast, type MomentSource, type Playhead } from './playhead.js';
 import { createRunState } from '../run-state.js';
@@ -33,10 +33,10 @@ export class PlayheadController {
     first: () => this.source.at(this.branch.id, 0),
     peek: (moment) => this.peek(moment),
   };
-  readonly #marks = new MarkFinder(this.past);
+  readonly #highlightFinder = new HighlightFinder(this.past);
   readonly pacer = new PlaybackPacer(
     { ...this.past, nextAt: this.moments.nextAt },
-    this.#marks,
+    this.#highlightFinder,
     (state) => this.stopPolicy.comingStop(state),
   );
   readonly stopPolicy: StopPolicy;
@@ -87,7 +87,7 @@ export class PlayheadController {
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
   recordMoment(moment: Moment, before: Moment): boolean {
     this.#unpublishedMoments.push(moment);
-    if (pausesForAnimations(this.store.getState())) this.#marks.addEvent(before, moment);
+    if (pausesForAnimations(this.store.getState())) this.#highlightFinder.addEvent(before, moment);
     return moment.safety.violations.length <= before.safety.violations.length;
   }
 
@@ -136,7 +136,7 @@ export class PlayheadController {
     const about = position.isAtStop
       ? position.lastStop?.about
       : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
-    const marks = this.#marks.marksAt(this.playhead, about, {
+    const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
     });
@@ -145,11 +145,11 @@ export class PlayheadController {
       runDescription,
       branch: this.branch,
       ...position,
-      ...marks,
+      ...highlightState,
     };
     return {
       ...position,
-      ...marks,
+      ...highlightState,
       stepAnimation: null,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),

@@ -6,7 +6,7 @@
  * 3. A round of heartbeats, if the cluster is idle.
  * 4. A scenario's stop.
  *
- * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `MarkFinder`
+ * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
  */
 import { factPriority } from '../../../core/history/fact-priority.js';
@@ -17,7 +17,7 @@ import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
-import { fillsTally } from '../../../teaching/marks/mark-event.js';
+import { fillsTally } from '../../../teaching/annotations/annotate-event.js';
 import { areWorldsEqualIgnoringTimers } from '../equal-ignoring-timers.js';
 import type { BranchPast, Playhead } from './playhead.js';
 

@@ -2,9 +2,9 @@ import { factTrait } from '../../../core/history/fact-traits.js';
 import {
   isNamedTarget,
   type Highlight,
-  type MarkedEvent,
-  type StrikeMark,
-} from '../../../teaching/marks/mark-types.js';
+  type AnnotatedEvent,
+  type DeletionAnnotation,
+} from '../../../teaching/annotations/annotation-types.js';
 import type { AppState } from '../app-state.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from './playback-speeds.js';
@@ -24,7 +24,7 @@ export const pausesForAnimations = ({ speed, liveSource }: AppState): boolean =>
  * Returns whether an event may be highlighted. Elections are not highlighted in a lesson that has not introduced them
  * yet.
  */
-const isExplained = (state: AppState, { fact }: MarkedEvent): boolean =>
+const isExplained = (state: AppState, { fact }: AnnotatedEvent): boolean =>
   isNamedTarget(fact) ||
   factTrait(fact, 'topic') !== 'elections' ||
   !partsHiddenByLesson(state).includes('elections');
@@ -33,14 +33,14 @@ const isExplained = (state: AppState, { fact }: MarkedEvent): boolean =>
  * Returns whether playback pauses to explain how an edited rule changed an event. A scenario explains this at its stops
  * instead.
  */
-export const waitsForDeviation = (state: AppState, event: MarkedEvent | undefined): boolean =>
+export const waitsForDeviation = (state: AppState, event: AnnotatedEvent | undefined): boolean =>
   event?.isDecisive === true && nextStop(state) === null && state.tool?.name !== 'lesson';
 
 /**
  * Returns the real duration in ms of a highlight animation that takes `fullMs` at the default speed. It is halved if a
  * lesson hides the logs, as there is less to draw.
  */
-export function animationPauseMs(state: AppState, event: MarkedEvent, fullMs: number): number {
+export function animationPauseMs(state: AppState, event: AnnotatedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
   if (fullMs > 0 && waitsForDeviation(state, event))
     return DEVIATION_MS * animationTimeScaleAt(state.speed);
@@ -58,11 +58,15 @@ export function visibleHighlight(state: AppState): Highlight | null {
     return null;
   if (playing && state.isHighlightSkipped) return null;
   if (!playing || pausesForAnimations(state)) return highlight;
-  const staysAtSpeed = highlight.latest.marks.some(
-    (mark) => mark.kind === 'strike' || (mark.kind === 'tally' && mark.result === 'elected'),
+  const staysAtSpeed = highlight.latest.annotations.some(
+    (annotation) =>
+      annotation.kind === 'strike' ||
+      (annotation.kind === 'tally' && annotation.result === 'elected'),
   );
   return staysAtSpeed ? highlight : null;
 }
 
-export const visibleStrikes = ({ strikes, viewpoint }: AppState): readonly StrikeMark[] =>
-  viewpoint === null ? strikes : [];
+export const visibleStruckOutEntries = ({
+  struckOutEntries,
+  viewpoint,
+}: AppState): readonly DeletionAnnotation[] => (viewpoint === null ? struckOutEntries : []);

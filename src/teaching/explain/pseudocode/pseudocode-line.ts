@@ -21,7 +21,7 @@ export interface PseudocodeLine {
   readonly depth: number;
   readonly text: string;
   readonly rules: readonly RuleId[];
-  readonly markFor: (fact: RaftFact) => LineExecution | null;
+  readonly executionFor: (fact: RaftFact) => LineExecution | null;
   /** The line is shown only if the cluster has one of these capabilities. */
   readonly requires?: readonly CapabilityName[];
   /** A capability that intentionally replaces this line's behaviour with a line of its own. */
@@ -74,7 +74,7 @@ export function codeLine<K extends RaftFactKind>(
     depth,
     text,
     rules: typeof rules === 'string' ? [rules] : rules,
-    markFor(fact) {
+    executionFor(fact) {
       const result = [kinds].flat().includes(fact.kind as K)
         ? describe(fact as RaftFactOfKind<K>)
         : null;
@@ -117,19 +117,19 @@ export function editableLine(
 
 /** A line without facts. It only structures the lines around it. */
 export function structuralLine(depth: number, text: string): PseudocodeLine {
-  return { depth, text, rules: [], markFor: () => null };
+  return { depth, text, rules: [], executionFor: () => null };
 }
 
 /**
  * Returns how a line was executed in an event, or null if it did not run. A deviation from the line takes precedence.
  */
 export function lineExecutionForFacts(
-  { rules, markFor }: PseudocodeLine,
+  { rules, executionFor }: PseudocodeLine,
   facts: readonly Fact[],
 ): LineExecution | null {
   const marks = facts.flatMap((fact) => {
     if (!('rule' in fact) || !rules.includes(fact.rule)) return [];
-    return markFor(fact) ?? [];
+    return executionFor(fact) ?? [];
   });
   if (marks.length === 0) return null;
   const asWritten = marks.every((one) => one.asWritten);

@@ -493,8 +493,8 @@ export function proceduresForCapabilities(
     original.replacedBy !== undefined && capabilities.includes(original.replacedBy)
       ? {
           ...original,
-          markFor: (fact) =>
-            original.markFor(fact)?.asWritten === true ? original.markFor(fact) : null,
+          executionFor: (fact) =>
+            original.executionFor(fact)?.asWritten === true ? original.executionFor(fact) : null,
         }
       : original;
   return PSEUDOCODE_PROCEDURES.map((procedure) => ({

@@ -107,7 +107,7 @@ export function scenarioFromRounds(
   const futureStopsOf = (round: PlayedRound): ScenarioStop[] =>
     momentsOfRound(round, lostEntry).map(({ at, text, logs }) => ({
       ...stopOf(at, text),
-      ...markOf(lostEntry, logs),
+      ...highlightTargetOf(lostEntry, logs),
     }));
 
   const player = new WitnessPlayer(question);
@@ -120,7 +120,7 @@ export function scenarioFromRounds(
   };
   const stops = future
     ? [
-        { ...stopOf(reachedAt, describeOpening), ...markOf(lostEntry, question.logs) },
+        { ...stopOf(reachedAt, describeOpening), ...highlightTargetOf(lostEntry, question.logs) },
         ...player.playFuture(future.rounds).flatMap(futureStopsOf),
       ]
     : past.map(stopAfter);
@@ -156,7 +156,10 @@ function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): strin
 }
 
 /** Returns a highlight target for all copies of the entry, or nothing if no log has it. */
-function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: HighlightTarget } {
+function highlightTargetOf(
+  entry: EntryId | null,
+  logs: TermLogs,
+): { readonly about?: HighlightTarget } {
   const [holder] = entry === null ? [] : holdersOf(logs, entry);
   if (entry === null || holder === undefined) return {};
   return { about: { entry: entry.index, on: serverName(holder) } };

@@ -7,7 +7,7 @@ import type { SimulationCommand } from '../../../../src/core/simulation/command.
 import { createWorld } from '../../../../src/core/simulation/world.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { StaticNetworkLinks } from '../../../../src/app/diagrams/stage/network-links.js';
-import { findNetworkSides } from '../../../../src/teaching/marks/network-sides.js';
+import { findNetworkSides } from '../../../../src/teaching/annotations/network-sides.js';
 
 function drawAfter(
   nodes: number,

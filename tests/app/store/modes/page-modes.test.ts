@@ -99,7 +99,7 @@ const LASTING_FIELDS: Partial<Record<PageMode, readonly string[]>> = {
 const IGNORED_FIELDS = [
   'highlight',
   'isAnimatingHighlight',
-  'strikes',
+  'struckOutEntries',
   'branch',
   'branches',
   'previousRun',

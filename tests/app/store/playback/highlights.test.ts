@@ -3,7 +3,7 @@ import { openLessonByName } from '../../../../src/app/features/lesson/open-lesso
 import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
 import {
   visibleHighlight,
-  visibleStrikes,
+  visibleStruckOutEntries,
 } from '../../../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
@@ -45,9 +45,12 @@ function freePlayAt(time: number): Raftarium {
   return raftarium;
 }
 
-const marksOf = ({ store }: Raftarium) => {
-  const { highlight, strikes } = store.getState();
-  return { strikes, events: highlight?.events.map(({ fact, marks }) => ({ fact, marks })) };
+const annotationsOf = ({ store }: Raftarium) => {
+  const { highlight, struckOutEntries } = store.getState();
+  return {
+    struckOutEntries,
+    events: highlight?.events.map(({ fact, annotations }) => ({ fact, annotations })),
+  };
 };
 
 describe('Playback', () => {
@@ -184,8 +187,8 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
       sought.seekStart();
       sought.seekBy(reached);
       if (isAnimatingHighlight(played) && sought.store.getState().isAtStop) continue;
-      expect(marksOf(played)).toEqual(marksOf(sought));
-      if (marksOf(played).events !== undefined) highlights++;
+      expect(annotationsOf(played)).toEqual(annotationsOf(sought));
+      if (annotationsOf(played).events !== undefined) highlights++;
     }
     expect(highlights).toBeGreaterThan(20);
   },
@@ -209,7 +212,8 @@ it('At high speed, only winning tallies and struck-out entries are drawn until t
 
 it('One server’s view shows no entry that another has deleted', () => {
   const raftarium = scenarioAt('figure-8', 685);
-  const struckNodes = () => visibleStrikes(raftarium.store.getState()).map(({ node }) => node);
+  const struckNodes = () =>
+    visibleStruckOutEntries(raftarium.store.getState()).map(({ node }) => node);
   expect(struckNodes()).not.toEqual([]);
   toggleNodeView(raftarium, 'S5');
   expect(struckNodes()).toEqual([]);

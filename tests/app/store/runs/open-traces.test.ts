@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { contradictionOf } from '../../../../src/teaching/marks/contradiction-marks.js';
+import { contradictionOf } from '../../../../src/teaching/annotations/contradiction-annotations.js';
 import { RecordedRun } from '../../../../src/external/trace-replay/recorded-run.js';
 import { createRaftarium } from '../../../../src/app/store/store.js';
 import {

@@ -1,8 +1,14 @@
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import type { Highlight, TallyMark } from '../../../../teaching/marks/mark-types.js';
-import { findNewestVoter, findServerEvent } from '../../../../teaching/marks/server-marks.js';
+import type {
+  Highlight,
+  TallyAnnotation,
+} from '../../../../teaching/annotations/annotation-types.js';
+import {
+  findNewestVoter,
+  findServerEvent,
+} from '../../../../teaching/annotations/server-annotations.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { CAPTION_SIZES_EM } from '../caption-layout.js';
 import { CLIENT_SIZES_EM, SMALL_CLIENT_SIZES_EM } from '../clients/client-queues.js';
@@ -18,7 +24,7 @@ export interface StageScene {
   readonly world: World;
   readonly highlight: Highlight | null;
   readonly groups: readonly ServerGroup[];
-  readonly tallies: readonly TallyMark[];
+  readonly tallies: readonly TallyAnnotation[];
   readonly serversWithClients: readonly NodeId[];
   readonly selected: NodeId | null;
   /** True if a caption can say more than a countdown, such as the time left in a lease. */

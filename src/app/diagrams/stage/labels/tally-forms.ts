@@ -2,7 +2,7 @@ import { cross } from 'd3';
 import { tallyVoterSet } from '../../../../core/raft/quorum.js';
 import { FIGURE_2_RULES, type Rules } from '../../../../core/raft/rules.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import type { TallyMark } from '../../../../teaching/marks/mark-types.js';
+import type { TallyAnnotation } from '../../../../teaching/annotations/annotation-types.js';
 import { MAX_LABELLED_SERVERS } from '../geometry.js';
 import {
   noteFormOf,
@@ -19,7 +19,7 @@ const COUNTING_RULES = ['isCurrentReply', 'countVote', 'isExpectedVoteReply'] as
 
 /** Formats the vote count in each set of voters, and the verdict on the election. */
 function describeTally(
-  { voters, granted, isPreVote, result }: TallyMark,
+  { voters, granted, isPreVote, result }: TallyAnnotation,
   rules: Rules,
   { stage: { tally: words } }: Words,
 ): { readonly counts: readonly string[]; readonly verdict: string } {
@@ -37,7 +37,7 @@ function describeTally(
 }
 
 /** Formats a tally's counts and verdict as one line. */
-export function tallyInWords(tally: TallyMark, rules: Rules, words: Words): string {
+export function tallyInWords(tally: TallyAnnotation, rules: Rules, words: Words): string {
   const { counts, verdict } = describeTally(tally, rules, words);
   const { open, decided } = words.stage.tally;
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
@@ -48,16 +48,16 @@ export function tallyInWords(tally: TallyMark, rules: Rules, words: Words): stri
  * layout keeps its size until the election ends.
  */
 export function tallyForms(
-  tally: TallyMark,
+  tally: TallyAnnotation,
   rules: Rules,
   hasPreVote: boolean,
   words: Words,
 ): readonly NoteForm[] {
   const { voters } = tally;
-  const inOneLine = (one: TallyMark): readonly NoteLine[] => [
+  const inOneLine = (one: TallyAnnotation): readonly NoteLine[] => [
     { text: tallyInWords(one, rules, words), style: one.result === 'open' ? 'plain' : 'verdict' },
   ];
-  const stacked = (one: TallyMark): readonly NoteLine[] => {
+  const stacked = (one: TallyAnnotation): readonly NoteLine[] => {
     const { counts, verdict } = describeTally(one, rules, words);
     const lastLine = one.result === 'open' ? strongLine(verdict) : verdictLine(verdict);
     return [...counts.map(plainLine), lastLine];
@@ -88,7 +88,7 @@ export function tallyForms(
  */
 function ballotsOf(
   set: readonly string[],
-  { granted, refused }: TallyMark,
+  { granted, refused }: TallyAnnotation,
 ): readonly TallyBallot[] {
   const votes = granted.filter((id) => set.includes(id));
   const refusals = refused.filter((id) => set.includes(id) && !votes.includes(id));

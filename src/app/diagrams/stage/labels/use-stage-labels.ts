@@ -1,7 +1,10 @@
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import type { NodePerspective } from '../../../../teaching/explain/knowledge/node-perspective.js';
-import { findServerEvent, visibleTallies } from '../../../../teaching/marks/server-marks.js';
+import {
+  findServerEvent,
+  visibleTallies,
+} from '../../../../teaching/annotations/server-annotations.js';
 import type { AppState } from '../../../store/app-state.js';
 import { followsStops } from '../../../store/playback/scenario-stops.js';
 import { useWords } from '../../../ui/app-context.js';

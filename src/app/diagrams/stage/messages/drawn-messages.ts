@@ -1,5 +1,5 @@
 import type { World } from '../../../../core/simulation/world.js';
-import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import type { StageGeometry } from '../geometry.js';
 import { mergeAlikeMessages } from './message-merging.js';
 import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';

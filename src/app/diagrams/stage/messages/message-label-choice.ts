@@ -4,7 +4,7 @@ import {
   messageLabelPhrase,
   type MessageLabelPhrase,
 } from '../../../../i18n/describe/message-labels.js';
-import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import type { StageMessage } from './messages-in-flight.js';
 
 export interface LabelCandidate {

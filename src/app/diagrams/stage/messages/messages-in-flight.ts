@@ -1,5 +1,5 @@
 import { isInFlight, type Exchange } from '../../../../core/simulation/exchange.js';
-import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from '../geometry.js';
 import { GLYPH_EM_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
 import { laneBetween, laneLength, type MessageLane } from './message-lanes.js';

@@ -13,7 +13,10 @@ import {
   findExchangeOfEvent,
   findSentExchanges,
 } from '../../../../teaching/explain/find-exchange-of-event.js';
-import { isNamedTarget, type WorldChange } from '../../../../teaching/marks/mark-types.js';
+import {
+  isNamedTarget,
+  type WorldChange,
+} from '../../../../teaching/annotations/annotation-types.js';
 import type { AppState } from '../../../store/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/playback/playhead.js';

@@ -29,10 +29,10 @@ import { en } from '../../../../../src/i18n/en/words.js';
 import { zh } from '../../../../../src/i18n/zh/words.js';
 import {
   highlightAt,
-  withMarkedEvent,
+  withAnnotatedEvent,
   type RecentEvents,
-} from '../../../../../src/teaching/marks/highlight.js';
-import { findNetworkSides } from '../../../../../src/teaching/marks/network-sides.js';
+} from '../../../../../src/teaching/annotations/highlight.js';
+import { findNetworkSides } from '../../../../../src/teaching/annotations/network-sides.js';
 import { placedLabelsOf } from '../../../../support/placed-labels.js';
 import { SEED } from '../../../../support/seed.js';
 import { randomRuns } from '../../../../truth/runs.js';
@@ -166,7 +166,7 @@ describe.each([
         const before = moment?.world;
         if (world === before) break;
         moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
-        if (before) recent = withMarkedEvent(recent, before, moment);
+        if (before) recent = withAnnotatedEvent(recent, before, moment);
         const scene = {
           highlight: highlightAt(recent, world, world.time),
           serversWithClients: visibleClientRequests(moment).map(({ node }) => node),

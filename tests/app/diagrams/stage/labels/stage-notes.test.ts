@@ -3,7 +3,7 @@ import { findTimersOutlastingScenario } from '../../../../../src/app/diagrams/st
 import { applyUserCommand } from '../../../../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../../../../src/core/simulation/command.js';
 import { createWorld } from '../../../../../src/core/simulation/world.js';
-import { findNetworkSides } from '../../../../../src/teaching/marks/network-sides.js';
+import { findNetworkSides } from '../../../../../src/teaching/annotations/network-sides.js';
 
 const worldAfter = (nodes: number, ...commands: SimulationCommand[]) =>
   commands.reduce(

@@ -1,8 +1,13 @@
 import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
-import { tallyOf } from './election-marks.js';
-import { isNamedTarget, type Highlight, type MarkedEvent, type TallyMark } from './mark-types.js';
+import { tallyOf } from './election-annotations.js';
+import {
+  isNamedTarget,
+  type Highlight,
+  type AnnotatedEvent,
+  type TallyAnnotation,
+} from './annotation-types.js';
 
 /** The events that are shown as a short label beside a server. */
 export type ServerEventName =
@@ -13,10 +18,10 @@ export type ServerEventName =
 
 export interface ServerEvent {
   readonly name: ServerEventName;
-  readonly event: MarkedEvent;
+  readonly event: AnnotatedEvent;
 }
 
-const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
+const eventNameOf = (fact: AnnotatedEvent['fact']): ServerEventName | undefined =>
   !isNamedTarget(fact) && (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
     ? fact.kind
     : undefined;
@@ -24,26 +29,31 @@ const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
 /** Returns a server's latest event in a highlight that has a label, or null. */
 export function findServerEvent(highlight: Highlight | null, id: NodeId): ServerEvent | null {
   for (const event of highlight?.events.toReversed() ?? []) {
-    const marked = (['crown', 'ring'] as const).find((name) =>
-      event.marks.some((mark) => mark.kind === name && mark.node === id),
+    const annotated = (['crown', 'ring'] as const).find((name) =>
+      event.annotations.some((annotation) => annotation.kind === name && annotation.node === id),
     );
     const name =
-      (event.highlightedServers.includes(id) ? eventNameOf(event.fact) : undefined) ?? marked;
+      (event.highlightedServers.includes(id) ? eventNameOf(event.fact) : undefined) ?? annotated;
     if (name !== undefined) return { name, event };
   }
   return null;
 }
 
 /** Returns the tally of each candidate, and of a leader whose election is highlighted. */
-export function visibleTallies(world: World, highlight: Highlight | null): readonly TallyMark[] {
-  const marks = (highlight?.events ?? []).flatMap((event) =>
-    event.marks.filter((mark) => mark.kind === 'tally'),
+export function visibleTallies(
+  world: World,
+  highlight: Highlight | null,
+): readonly TallyAnnotation[] {
+  const annotations = (highlight?.events ?? []).flatMap((event) =>
+    event.annotations.filter((annotation) => annotation.kind === 'tally'),
   );
-  return world.servers.flatMap(({ id, node }): readonly TallyMark[] => {
-    const mark = marks.findLast((one) => one.node === id && one.term === node.currentTerm);
-    if (node.leadership !== null) return mark?.result === 'elected' ? [mark] : [];
+  return world.servers.flatMap(({ id, node }): readonly TallyAnnotation[] => {
+    const annotation = annotations.findLast(
+      (one) => one.node === id && one.term === node.currentTerm,
+    );
+    if (node.leadership !== null) return annotation?.result === 'elected' ? [annotation] : [];
     if (node.candidacy === null) return [];
-    const result = mark?.result === 'split' ? 'split' : 'open';
+    const result = annotation?.result === 'split' ? 'split' : 'open';
     // More replies may have arrived since the highlighted event, so use the candidate's current count.
     return tallyOf(node, result);
   });

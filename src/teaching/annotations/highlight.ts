@@ -10,26 +10,36 @@ import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
 import { findSentExchanges } from '../explain/find-exchange-of-event.js';
-import { contradictionOf } from './contradiction-marks.js';
-import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, markEvent } from './mark-event.js';
-import type { Highlight, MarkedEvent, MessageId, StrikeMark } from './mark-types.js';
+import { contradictionOf } from './contradiction-annotations.js';
+import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, annotateEvent } from './annotate-event.js';
+import type {
+  Highlight,
+  AnnotatedEvent,
+  MessageId,
+  DeletionAnnotation,
+} from './annotation-types.js';
 
 /** How long annotations and struck-out entries stay visible, in simulated ms. */
-export const STAYS_MS = { mark: 40, strike: 200 } as const;
+export const ANNOTATION_LIFETIME_MS = { annotation: 40, strike: 200 } as const;
 /** The maximum gap between two events that share a highlight, in simulated ms. */
 const JOIN_MS = 20;
 const MAX_SPOTS = 3;
 
 /** The recent annotated events, oldest first. They are kept for as long as a struck-out entry stays visible. */
-export type RecentEvents = readonly MarkedEvent[];
+export type RecentEvents = readonly AnnotatedEvent[];
 
 /** Adds the event that led to a moment, and drops expired events. Returns the same list if the event has no facts. */
-export function withMarkedEvent(recent: RecentEvents, before: World, moment: Moment): RecentEvents {
-  const event = markEvent(before, moment);
+export function withAnnotatedEvent(
+  recent: RecentEvents,
+  before: World,
+  moment: Moment,
+): RecentEvents {
+  const event = annotateEvent(before, moment);
   if (event === null) return recent;
   if (startsNewCluster(moment.world)) return [event];
   const kept = recent.filter(
-    ({ after, isBackground }) => !isBackground && after.time > event.after.time - STAYS_MS.strike,
+    ({ after, isBackground }) =>
+      !isBackground && after.time > event.after.time - ANNOTATION_LIFETIME_MS.strike,
   );
   const isMinor =
     onlyCountsVote(event) || isOvertaken(event, kept) || wouldHideViolation(event, kept);
@@ -37,26 +47,28 @@ export function withMarkedEvent(recent: RecentEvents, before: World, moment: Mom
 }
 
 /** True if an event only counts a vote. Playback has paused for the voter's decision, so it does not pause again. */
-const onlyCountsVote = (event: MarkedEvent): boolean =>
+const onlyCountsVote = (event: AnnotatedEvent): boolean =>
   event.fact.kind === 'vote-counted' && !event.isBug && contradictionOf(event) === undefined;
 
 /**
  * True if an event follows a violation in the same ms. A scenario stop at that time must still highlight the violation.
  */
-const wouldHideViolation = (event: MarkedEvent, earlier: RecentEvents): boolean =>
+const wouldHideViolation = (event: AnnotatedEvent, earlier: RecentEvents): boolean =>
   contradictionOf(event) === undefined &&
   earlier.some(
     (other) => other.after.time === event.after.time && contradictionOf(other) !== undefined,
   );
 
 /** Returns a key that is equal for events with the same decision and result. */
-function decisionOf(event: MarkedEvent): string {
-  const splitsVote = event.marks.some((mark) => mark.kind === 'tally' && mark.result === 'split');
+function decisionOf(event: AnnotatedEvent): string {
+  const splitsVote = event.annotations.some(
+    (annotation) => annotation.kind === 'tally' && annotation.result === 'split',
+  );
   return [topicOf(event), event.fact.kind, event.isBug, splitsVote].join();
 }
 
 /** True if playback has just paused for the same decision. */
-const repeatsDecision = (event: MarkedEvent, earlier: RecentEvents): boolean =>
+const repeatsDecision = (event: AnnotatedEvent, earlier: RecentEvents): boolean =>
   earlier.some(
     (other) =>
       other.durationMs > 0 &&
@@ -68,7 +80,7 @@ const repeatsDecision = (event: MarkedEvent, earlier: RecentEvents): boolean =>
  * True if an event repeats a recent decision (such as another vote), but a different topic has been highlighted since.
  * Such an event must not replace the newer highlight. Always false for a deletion of entries.
  */
-function isOvertaken(event: MarkedEvent, earlier: RecentEvents): boolean {
+function isOvertaken(event: AnnotatedEvent, earlier: RecentEvents): boolean {
   if (event.fact.kind === 'entries-deleted' || !repeatsDecision(event, earlier)) return false;
   const major = earlier.findLast(({ durationMs }) => durationMs > 0);
   return major !== undefined && topicOf(major) !== topicOf(event);
@@ -82,7 +94,9 @@ export function majorHighlightAt(
 ): Highlight | null {
   const major = recent.findLast(({ durationMs }) => durationMs > 0);
   const isShown =
-    major !== undefined && time - major.after.time < STAYS_MS.mark && isStillShown(major, world);
+    major !== undefined &&
+    time - major.after.time < ANNOTATION_LIFETIME_MS.annotation &&
+    isStillShown(major, world);
   return isShown ? highlightOf(major, recent, world) : null;
 }
 
@@ -101,12 +115,12 @@ export function highlightAt(recent: RecentEvents, world: World, time: number): H
 }
 
 /** Returns a highlight of a single event, for stepping. */
-export const highlightOfSingleEvent = (event: MarkedEvent, recent: RecentEvents): Highlight => ({
+export const highlightOfSingleEvent = (event: AnnotatedEvent, recent: RecentEvents): Highlight => ({
   ...highlightOf(event, [], event.after),
-  strikes: strikesAt(recent, event.after.time),
+  struckOutEntries: struckOutEntriesAt(recent, event.after.time),
 });
 
-const rank = ({ after }: MarkedEvent) => Math.max(...after.event.facts.map(factPriority));
+const rank = ({ after }: AnnotatedEvent) => Math.max(...after.event.facts.map(factPriority));
 
 /** Returns the highlight of the most important event at a time in ms, or null if there is none. */
 export function highlightOfEventAt(
@@ -120,7 +134,7 @@ export function highlightOfEventAt(
 }
 
 /** Builds the highlight for an event, including recent events with the same topic. */
-export function highlightOf(latest: MarkedEvent, recent: RecentEvents, world: World): Highlight {
+export function highlightOf(latest: AnnotatedEvent, recent: RecentEvents, world: World): Highlight {
   let events = [latest];
   for (const event of recent.toReversed()) {
     const first = events[0] ?? latest;
@@ -131,7 +145,7 @@ export function highlightOf(latest: MarkedEvent, recent: RecentEvents, world: Wo
     if (!isSameTopic && isInterlude) continue;
     const isClose =
       first.after.time - event.after.time <= JOIN_MS &&
-      latest.after.time - event.after.time < STAYS_MS.mark;
+      latest.after.time - event.after.time < ANNOTATION_LIFETIME_MS.annotation;
     if (!isClose || !isSameTopic || !isStillShown(event, world)) break;
     events = [event, ...events];
   }
@@ -141,18 +155,18 @@ export function highlightOf(latest: MarkedEvent, recent: RecentEvents, world: Wo
     events,
     highlightedServers: highlightedServers.length > MAX_SPOTS ? [] : highlightedServers,
     messages: events.toReversed().flatMap(messagesOf),
-    strikes: strikesAt(recent, world.time),
+    struckOutEntries: struckOutEntriesAt(recent, world.time),
   };
 }
 
-function spottedServersOf(event: MarkedEvent): readonly NodeId[] {
+function spottedServersOf(event: AnnotatedEvent): readonly NodeId[] {
   const contradiction = contradictionOf(event);
   return contradiction ? [contradiction.other, contradiction.node] : event.highlightedServers;
 }
 
 /** Returns a key that is equal for events with the same annotation about the same index or election. */
-function topicOf({ fact, after, marks }: MarkedEvent): string {
-  if (contradictionOf({ marks })) return `event ${after.events}`;
+function topicOf({ fact, after, annotations }: AnnotatedEvent): string {
+  if (contradictionOf({ annotations })) return `event ${after.events}`;
   switch (fact.kind) {
     case 'vote-granted':
     case 'pre-vote-granted':
@@ -188,7 +202,7 @@ function topicOf({ fact, after, marks }: MarkedEvent): string {
 }
 
 /** True if the log rows of the highlighted servers have not changed since the event. */
-function isStillShown({ highlightedServers, after }: MarkedEvent, world: World): boolean {
+function isStillShown({ highlightedServers, after }: AnnotatedEvent, world: World): boolean {
   return highlightedServers.every((id) => rowOf(after, id) === rowOf(world, id));
 }
 
@@ -203,7 +217,7 @@ function rowOf(world: World, id: NodeId): string {
  * Returns the message that the event's fact refers to, if there is one. Otherwise, returns the messages sent during the
  * event.
  */
-function messagesOf({ fact, before, after }: MarkedEvent): readonly MessageId[] {
+function messagesOf({ fact, before, after }: AnnotatedEvent): readonly MessageId[] {
   if ('leg' in fact) return [{ exchange: fact.exchange, leg: fact.leg }];
   return findSentExchanges(before, after).map(({ id, phase }) => ({
     exchange: id,
@@ -212,11 +226,14 @@ function messagesOf({ fact, before, after }: MarkedEvent): readonly MessageId[] 
 }
 
 /** Returns the struck-out entries still visible at a time in ms: at most the latest deletion for each server. */
-export function strikesAt(recent: RecentEvents, time: number): readonly StrikeMark[] {
-  const strikes = recent
-    .filter(({ after }) => time - after.time < STAYS_MS.strike)
-    .flatMap(({ marks }) => marks.filter((mark) => mark.kind === 'strike'));
-  return [...new Map(strikes.map((strike) => [strike.node, strike])).values()];
+export function struckOutEntriesAt(
+  recent: RecentEvents,
+  time: number,
+): readonly DeletionAnnotation[] {
+  const struckOutEntries = recent
+    .filter(({ after }) => time - after.time < ANNOTATION_LIFETIME_MS.strike)
+    .flatMap(({ annotations }) => annotations.filter((annotation) => annotation.kind === 'strike'));
+  return [...new Map(struckOutEntries.map((strike) => [strike.node, strike])).values()];
 }
 
 /** Returns how long playback pauses to animate a world's event, in real ms at the default speed. */

@@ -15,19 +15,19 @@ export interface RowPlace {
 }
 
 /** An election timer has run out. */
-export interface RingMark {
+export interface RingAnnotation {
   readonly kind: 'ring';
   readonly node: NodeId;
 }
 
 /** A leader has stepped down, and loses its crown. */
-export interface CrownMark {
+export interface CrownAnnotation {
   readonly kind: 'crown';
   readonly node: NodeId;
 }
 
 /** The votes that a candidate has counted, with its own. */
-export interface TallyMark {
+export interface TallyAnnotation {
   readonly kind: 'tally';
   readonly node: NodeId;
   readonly term: number;
@@ -45,7 +45,7 @@ export interface LogEnd {
 }
 
 /** A server compares part of its state, usually with that of a message's sender. */
-export interface CompareMark extends RowPlace {
+export interface CompareAnnotation extends RowPlace {
   readonly kind: 'compare';
   readonly other: RowPlace | null;
   /** Whether the check passed; null if the server only adopts a higher term. */
@@ -55,7 +55,7 @@ export interface CompareMark extends RowPlace {
 }
 
 /** An inclusive range of entries that are appended (`land`) or marked as committed (`fill`). */
-export interface RangeMark {
+export interface RangeAnnotation {
   readonly kind: 'land' | 'fill';
   readonly node: NodeId;
   readonly from: number;
@@ -63,7 +63,7 @@ export interface RangeMark {
 }
 
 /** The copies of an entry that count for a majority, or the servers that have confirmed a leader's term. */
-export interface CountMark {
+export interface CountAnnotation {
   readonly kind: 'count';
   readonly node: NodeId;
   readonly column: number | 'term';
@@ -76,7 +76,7 @@ export interface CountMark {
  * The entries that a follower has deleted. `index`, `entry` and the fields below describe the first deleted entry;
  * `following` lists the rest.
  */
-export interface StrikeMark {
+export interface DeletionAnnotation {
   readonly kind: 'strike';
   readonly node: NodeId;
   readonly index: number;
@@ -91,7 +91,7 @@ export interface StrikeMark {
 }
 
 /** A leader has lowered its nextIndex for the follower `node`. */
-export interface NextIndexMark {
+export interface NextIndexAnnotation {
   readonly kind: 'next-index';
   readonly node: NodeId;
   readonly before: number;
@@ -99,7 +99,7 @@ export interface NextIndexMark {
 }
 
 /** A yellow spot on a cell that the displayed text refers to. */
-export interface SpotMark extends RowPlace {
+export interface SpotAnnotation extends RowPlace {
   readonly kind: 'spot';
 }
 
@@ -119,7 +119,7 @@ export type ServerAct =
   | { readonly did: 'computed'; readonly key: string; readonly value: string | null };
 
 /** Two acts that together violate a safety property. */
-export interface ContradictionMark {
+export interface ContradictionAnnotation {
   readonly kind: 'contradiction';
   readonly node: NodeId;
   /** The server that acted first. It can equal `node`. */
@@ -129,17 +129,17 @@ export interface ContradictionMark {
   readonly places: readonly RowPlace[];
 }
 
-export type Mark =
-  | ContradictionMark
-  | SpotMark
-  | RingMark
-  | CrownMark
-  | TallyMark
-  | CompareMark
-  | RangeMark
-  | CountMark
-  | StrikeMark
-  | NextIndexMark;
+export type Annotation =
+  | ContradictionAnnotation
+  | SpotAnnotation
+  | RingAnnotation
+  | CrownAnnotation
+  | TallyAnnotation
+  | CompareAnnotation
+  | RangeAnnotation
+  | CountAnnotation
+  | DeletionAnnotation
+  | NextIndexAnnotation;
 
 /** The worlds around an event. */
 export interface WorldChange {
@@ -172,12 +172,12 @@ export const isNamedTarget = (fact: Fact | NamedTarget): fact is NamedTarget =>
   fact.kind === 'entry-named' || fact.kind === 'servers-named';
 
 /** An event with its annotations. */
-export interface MarkedEvent extends WorldChange {
+export interface AnnotatedEvent extends WorldChange {
   /** The fact that the annotations and the verdict describe. */
   readonly fact: Fact | NamedTarget;
   /** The servers that get a yellow spot. */
   readonly highlightedServers: readonly NodeId[];
-  readonly marks: readonly Mark[];
+  readonly annotations: readonly Annotation[];
   /** True if correct Raft would have decided otherwise. */
   readonly isBug: boolean;
   /** The run's deviations up to this event. Omitted for a highlight target chosen by an author. */
@@ -199,13 +199,13 @@ export interface MessageId {
 /** The annotations currently shown: those of one event and of similar events just before it. */
 export interface Highlight {
   /** The newest event. Only its annotations are animated. */
-  readonly latest: MarkedEvent;
+  readonly latest: AnnotatedEvent;
   /** All events of the highlight, from the oldest to `latest`. */
-  readonly events: readonly MarkedEvent[];
+  readonly events: readonly AnnotatedEvent[];
   /** The servers that get a yellow spot; none if there would be more than three. */
   readonly highlightedServers: readonly NodeId[];
   /** The messages that these events sent or that a command changed, the newest first. Some may have arrived. */
   readonly messages: readonly MessageId[];
   /** The visible struck-out entries, including those from earlier highlights. */
-  readonly strikes: readonly StrikeMark[];
+  readonly struckOutEntries: readonly DeletionAnnotation[];
 }

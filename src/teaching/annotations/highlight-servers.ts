@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
-import type { Highlight, MarkedEvent } from './mark-types.js';
+import type { Highlight, AnnotatedEvent } from './annotation-types.js';
 
 /** Builds a highlight that only puts yellow spots on some servers or, given an index, on that slot in their logs. */
 export function highlightOfServers(
@@ -9,13 +9,13 @@ export function highlightOfServers(
   index?: number,
 ): Highlight {
   const highlightedServers = index === undefined ? servers : [];
-  const latest: MarkedEvent = {
+  const latest: AnnotatedEvent = {
     fact: { kind: 'servers-named' },
     before: world,
     after: world,
     exchange: null,
     highlightedServers,
-    marks:
+    annotations:
       index === undefined ? [] : servers.map((node) => ({ kind: 'spot', node, column: index })),
     isBug: false,
     durationMs: 0,
@@ -36,6 +36,6 @@ export function highlightOfServers(
     events: [latest],
     highlightedServers,
     messages: [...justLost, ...inFlight],
-    strikes: [],
+    struckOutEntries: [],
   };
 }

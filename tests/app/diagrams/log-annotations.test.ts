@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
 import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
 import { findLogLandmarks } from '../../../src/app/diagrams/log/log-landmarks.js';
-import { placeHighlight } from '../../../src/app/diagrams/log/mark-geometry.js';
+import { placeHighlight } from '../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
-import type { Highlight, CountMark } from '../../../src/teaching/marks/mark-types.js';
+import type {
+  Highlight,
+  CountAnnotation,
+} from '../../../src/teaching/annotations/annotation-types.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 const { moment, highlight } = scenarioAt('figure-8', 685).store.getState();
@@ -21,14 +24,14 @@ it.each([
   [true, 'tick'],
   [false, 'hollow'],
 ])('If a count is enough (%s), each counted copy has the sign “%s”', (isEnough, sign) => {
-  const count: CountMark = {
+  const count: CountAnnotation = {
     kind: 'count',
     node: 'S1',
     column: 1,
     counted: ['S1', 'S2'],
     isEnough,
   };
-  const latest = { ...highlight!.latest, marks: [count] };
+  const latest = { ...highlight!.latest, annotations: [count] };
   const counting: Highlight = { ...highlight!, latest, events: [latest] };
   const badges = placeHighlight(counting, geometry).events.flatMap((event) => event.badges);
   expect(badges.map((badge) => badge.sign)).toEqual([sign, sign]);

@@ -41,7 +41,8 @@ async function playSteps(name: LessonName) {
   );
 }
 
-const marksOf = ({ highlight }: AppState) => highlight?.events.flatMap(({ marks }) => marks) ?? [];
+const annotationsOf = ({ highlight }: AppState) =>
+  highlight?.events.flatMap(({ annotations }) => annotations) ?? [];
 const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number }) => number);
 
 describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
@@ -63,7 +64,7 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
         ([about, state]) =>
           about &&
           !('servers' in about) &&
-          marksOf(state).length + state.highlight!.highlightedServers.length === 0,
+          annotationsOf(state).length + state.highlight!.highlightedServers.length === 0,
       ),
     );
     expect(numbersOf(missing)).toEqual([]);
@@ -72,7 +73,7 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
   it('no tick or cross is shown while a question is unanswered', async () => {
     const questions = (await playSteps(name)).filter(({ step }) => step.answers && !step.figure);
     const revealing = questions.filter(({ before }) =>
-      marksOf(before).some(({ kind }) => kind === 'count' || kind === 'compare'),
+      annotationsOf(before).some(({ kind }) => kind === 'count' || kind === 'compare'),
     );
     expect(numbersOf(revealing)).toEqual([]);
   });
@@ -80,7 +81,7 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
 
 it('The question about three copies of x = 2 highlights those copies, and then their overwrite', async () => {
   const { before, after } = (await playSteps('own-term'))[6]!;
-  expect(marksOf(before)).toEqual(
+  expect(annotationsOf(before)).toEqual(
     ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
   );
   expect(after.highlight!.latest.fact.kind).toBe('entries-deleted');

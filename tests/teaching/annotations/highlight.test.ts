@@ -4,16 +4,17 @@ import {
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { highlightOfEventAt } from '../../../src/teaching/marks/highlight.js';
+import { highlightOfEventAt } from '../../../src/teaching/annotations/highlight.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { sampleOf } from '../../support/sample.js';
 
 const highlightAt = (name: ScenarioName, time: number) =>
   scenarioAt(name, time).store.getState().highlight;
-const marksAt = (name: ScenarioName, time: number) =>
-  highlightAt(name, time)?.events.flatMap(({ marks }) => marks) ?? [];
+const annotationsAt = (name: ScenarioName, time: number) =>
+  highlightAt(name, time)?.events.flatMap(({ annotations }) => annotations) ?? [];
 
-const strikesAt = (time: number) => scenarioAt('conflicting-tail', time).store.getState().strikes;
+const struckOutEntriesAt = (time: number) =>
+  scenarioAt('conflicting-tail', time).store.getState().struckOutEntries;
 
 describe('An event’s annotations', () => {
   it.each([
@@ -89,8 +90,8 @@ describe('An event’s annotations', () => {
       641,
       { kind: 'count', node: 'S2', column: 'term' },
     ],
-  ] as const)('show %s', (_, name, time, mark) => {
-    expect(marksAt(name, time)).toContainEqual(expect.objectContaining(mark));
+  ] as const)('show %s', (_, name, time, annotation) => {
+    expect(annotationsAt(name, time)).toContainEqual(expect.objectContaining(annotation));
   });
 });
 
@@ -124,8 +125,8 @@ describe('A highlight', () => {
   });
 
   it('keeps a struck-out entry visible for 200 ms, even during later highlights', () => {
-    expect(strikesAt(356)).toMatchObject([{ node: 'S1', index: 2 }]);
-    expect(strikesAt(357)).toEqual([]);
+    expect(struckOutEntriesAt(356)).toMatchObject([{ node: 'S1', index: 2 }]);
+    expect(struckOutEntriesAt(357)).toEqual([]);
   });
 });
 

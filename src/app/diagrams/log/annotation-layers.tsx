@@ -1,9 +1,9 @@
 import { useWords } from '../../ui/app-context.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import type { Badge, PlacedHighlight } from './mark-geometry.js';
+import type { Badge, PlacedHighlight } from './annotation-geometry.js';
 
-type EventMarks = PlacedHighlight['events'][number];
+type EventAnnotations = PlacedHighlight['events'][number];
 
 /** Draws yellow backgrounds (spots) behind the values that are compared or counted. */
 export function SpotLayer({ checkedColumn, events }: PlacedHighlight) {
@@ -12,7 +12,7 @@ export function SpotLayer({ checkedColumn, events }: PlacedHighlight) {
       {checkedColumn ? (
         <rect className="spot" {...checkedColumn} rx="6" />
       ) : (
-        events.map((marks) => <EventSpots key={marks.event} {...marks} />)
+        events.map((annotations) => <EventSpots key={annotations.event} {...annotations} />)
       )}
     </svg>
   );
@@ -21,7 +21,7 @@ export function SpotLayer({ checkedColumn, events }: PlacedHighlight) {
 /** How far a yellow background extends above and below its cell, in px. */
 const SPOT_MARGIN_PX = 3;
 
-function EventSpots({ spots, isLatest }: EventMarks) {
+function EventSpots({ spots, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
     <g className="phase spots" ref={ref}>
@@ -48,15 +48,16 @@ export function SignLayer({ checkedColumn, events }: PlacedHighlight) {
   return (
     <svg className="log-layer signs" aria-hidden="true">
       {/* All lines come first, so that none crosses a badge. */}
-      {checkedColumn === null && events.map((marks) => <EventLines key={marks.event} {...marks} />)}
-      {events.map((marks) => (
-        <EventBadges key={marks.event} {...marks} />
+      {checkedColumn === null &&
+        events.map((annotations) => <EventLines key={annotations.event} {...annotations} />)}
+      {events.map((annotations) => (
+        <EventBadges key={annotations.event} {...annotations} />
       ))}
     </svg>
   );
 }
 
-function EventLines({ lines, isLatest }: EventMarks) {
+function EventLines({ lines, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
     <g className="phase lines" ref={ref}>
@@ -71,7 +72,7 @@ function EventLines({ lines, isLatest }: EventMarks) {
 /** The minimum width of an empty slot that has room for its label, in em. */
 const SLOT_WORD_EM = 4;
 
-function EventBadges({ badges, emptySlots, isLatest }: EventMarks) {
+function EventBadges({ badges, emptySlots, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   const { noEntry } = useWords().log;
   const em = useRootFontSizePx();

@@ -2,7 +2,7 @@ import { bisector } from 'd3';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
-import { MARK_KINDS, MARK_KINDS_BY_PRIORITY, type MarkKind } from './mark-kinds.js';
+import { MARKER_KINDS, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
 /** Returns the label under an item's marker, which can be empty. */
@@ -16,13 +16,13 @@ export interface PlacedText {
 
 export interface PlacedItem {
   readonly item: StoryItem;
-  readonly kind: MarkKind | 'stop';
+  readonly kind: MarkerKind | 'stop';
   readonly x: number;
   readonly label: PlacedText | null;
 }
 
 /* All of these are in em of the labels. */
-const MARK_WIDTH_EM = 0.75;
+const MARKER_WIDTH_EM = 0.75;
 const LABEL_GAP_EM = 0.5;
 const TICK_GAP_EM = 12;
 /** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
@@ -38,18 +38,18 @@ export function placeTimelineEvents(
   scale: TimeScale,
   layout: TimelineLayout,
 ): readonly PlacedItem[] {
-  const marks = new Row(layout.width, 0);
+  const markers = new Row(layout.width, 0);
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
-  const radius = (MARK_WIDTH_EM * layout.fontSize) / 2;
+  const radius = (MARKER_WIDTH_EM * layout.fontSize) / 2;
   // Thin out the events first, because a long run has far more than the timeline can show.
   const candidates = spacedEvents(
     itemsInView(events, scale),
     scale.invert(radius) - scale.invert(0),
   );
-  return MARK_KINDS_BY_PRIORITY.flatMap((kind) =>
+  return MARKER_KINDS_BY_PRIORITY.flatMap((kind) =>
     candidates[kind].flatMap((item) => {
       const x = scale(item.at);
-      if (marks.claim(x, radius, 0) === null) return [];
+      if (markers.claim(x, radius, 0) === null) return [];
       return [{ item, kind, x, label: placeLabel(labelOf(item), x, labels, layout) }];
     }),
   ).toSorted((a, b) => a.x - b.x);
@@ -59,10 +59,10 @@ export function placeTimelineEvents(
 function spacedEvents(
   events: readonly StoryEvent[],
   gapMs: number,
-): Record<MarkKind, readonly StoryEvent[]> {
-  const kept: Record<MarkKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
+): Record<MarkerKind, readonly StoryEvent[]> {
+  const kept: Record<MarkerKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
   for (const event of events) {
-    const kind = MARK_KINDS[event.kind];
+    const kind = MARKER_KINDS[event.kind];
     if (kind !== null && event.at >= (kept[kind].at(-1)?.at ?? -Infinity) + gapMs)
       kept[kind].push(event);
   }
@@ -83,7 +83,7 @@ export function placeTimelineStops(
   const visible = itemsInView(stops, scale);
   const positions = spreadWithoutOverlap(
     visible.map(({ at }) => scale(at)),
-    layout.hasMarkRow ? stopWidth(layout) : MARK_WIDTH_EM * layout.fontSize,
+    layout.hasMarkerRow ? stopWidth(layout) : MARKER_WIDTH_EM * layout.fontSize,
     layout.width,
   );
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
@@ -143,7 +143,7 @@ function placeLabel(
   layout: TimelineLayout,
   bounds?: HorizontalBounds,
 ): PlacedText | null {
-  if (!layout.hasMarkRow || text === '') return null;
+  if (!layout.hasMarkerRow || text === '') return null;
   const radius = textWidth(text, layout.fontSize, 'bold') / 2;
   const at = row.claim(x, radius, Math.max(0, radius - layout.fontSize / 2), bounds);
   return at === null ? null : { text, x: at };

@@ -3,7 +3,13 @@ import { isPreCandidate, termAt, type NodeId, type RaftNode } from '../../core/r
 import { voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import type { CompareMark, LogEnd, Mark, TallyMark, WorldChange } from './mark-types.js';
+import type {
+  CompareAnnotation,
+  LogEnd,
+  Annotation,
+  TallyAnnotation,
+  WorldChange,
+} from './annotation-types.js';
 
 export type VoteDecision = FactOfKind<
   'vote-granted' | 'vote-refused' | 'pre-vote-granted' | 'pre-vote-refused'
@@ -45,13 +51,16 @@ export function compareTerms(
   node: NodeId,
   sender: NodeId,
   term: number,
-): CompareMark {
+): CompareAnnotation {
   const isStillInTerm = findServer(after, sender)?.node.currentTerm === term;
   const other = isStillInTerm ? ({ node: sender, column: 'term' } as const) : null;
   return { kind: 'compare', node, column: 'term', other, passes: false };
 }
 
-export function voteDecisionMarks(fact: VoteDecision, change: WorldChange): readonly Mark[] {
+export function voteDecisionAnnotations(
+  fact: VoteDecision,
+  change: WorldChange,
+): readonly Annotation[] {
   const { after } = change;
   const { node, candidate } = fact;
   const reason = 'reason' in fact ? fact.reason : null;
@@ -77,8 +86,8 @@ export function voteDecisionMarks(fact: VoteDecision, change: WorldChange): read
 
 export function tallyOf(
   node: RaftNode | undefined,
-  result: TallyMark['result'],
-): readonly TallyMark[] {
+  result: TallyAnnotation['result'],
+): readonly TallyAnnotation[] {
   if (node?.candidacy == null) return [];
   const { term, granted, refused } = node.candidacy;
   const [voters, isPreVote] = [voterSetsOf(node), isPreCandidate(node)];
@@ -86,7 +95,7 @@ export function tallyOf(
 }
 
 /** Returns the vote tally of `candidate`, or the tallies of all candidates if the vote is split. */
-export function openTallies(world: World, candidate: NodeId | null): readonly TallyMark[] {
+export function openTallies(world: World, candidate: NodeId | null): readonly TallyAnnotation[] {
   const situation = classifySituation(world);
   const split = situation.kind === 'split' ? situation.candidates : [];
   return world.servers.flatMap(({ id, node }) => {
@@ -99,10 +108,10 @@ export function openTallies(world: World, candidate: NodeId | null): readonly Ta
  * Annotates the servers that confirmed the leadership for a read: the leader, and the followers heard from since the
  * read arrived.
  */
-export function readQuorumMarks(
+export function readQuorumAnnotations(
   { node, command, heard }: FactOfKind<'read-confirmed'>,
   { before, after }: WorldChange,
-): readonly Mark[] {
+): readonly Annotation[] {
   const stateIn = (world: World) => findServer(world, node)?.node.leadership?.beyond;
   const askedAt = stateIn(before)?.reads.find((read) => read.command === command)?.askedAt;
   const followers = Object.entries(stateIn(after)?.heardAt ?? {})
@@ -121,7 +130,7 @@ export function readQuorumMarks(
 export function winningTally(
   { node, term, votes }: FactOfKind<'became-leader'>,
   { before, after }: WorldChange,
-): readonly TallyMark[] {
+): readonly TallyAnnotation[] {
   const leader = findServer(after, node)?.node;
   if (leader === undefined) return [];
   const candidate = findServer(before, node)?.node ?? leader;

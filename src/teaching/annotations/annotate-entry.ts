@@ -3,10 +3,10 @@ import type { NodeId } from '../../core/raft/node.js';
 import { tallyQuorum } from '../../core/raft/quorum.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted, wasMarkedCommitted } from '../explain/entry-status.js';
-import type { MarkedEvent } from './mark-types.js';
+import type { AnnotatedEvent } from './annotation-types.js';
 
 /** Annotates all copies of the entry that a scenario stop refers to. Returns null if the server has no such entry. */
-export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEvent | null {
+export function annotateEntry(moment: Moment, node: NodeId, index: number): AnnotatedEvent | null {
   const { world } = moment;
   const holder = findServer(world, node)?.node;
   if (holder?.log.has(index) !== true) return null;
@@ -35,7 +35,7 @@ export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEv
     after: world,
     exchange: null,
     highlightedServers: [],
-    marks: [{ kind: 'count', node, column: index, counted, isEnough: isCommitted === true }],
+    annotations: [{ kind: 'count', node, column: index, counted, isEnough: isCommitted === true }],
     isBug: false,
     durationMs: 0,
   };

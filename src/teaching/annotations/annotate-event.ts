@@ -6,21 +6,21 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { contradictionMarks } from './contradiction-marks.js';
+import { contradictionAnnotations } from './contradiction-annotations.js';
 import {
   compareTerms,
   openTallies,
-  readQuorumMarks,
-  voteDecisionMarks,
+  readQuorumAnnotations,
+  voteDecisionAnnotations,
   winningTally,
-} from './election-marks.js';
+} from './election-annotations.js';
 import {
-  acknowledgedCopiesMarks,
-  consistencyCheckMarks,
-  countedCopiesMarks,
-  strikeMarks,
-} from './log-marks.js';
-import type { Mark, MarkedEvent, WorldChange } from './mark-types.js';
+  acknowledgedCopiesAnnotations,
+  consistencyCheckAnnotations,
+  countedCopiesAnnotations,
+  deletionAnnotations,
+} from './log-annotations.js';
+import type { Annotation, AnnotatedEvent, WorldChange } from './annotation-types.js';
 
 /** Durations of highlight animations, in real ms at the default speed. */
 export const HIGHLIGHT_ANIMATION_MS = {
@@ -35,9 +35,9 @@ const MIN_SPOT_PRIORITY = 6;
 const REPEAT_LOOKBACK = 20;
 
 /** Annotates the event that led to a moment. Returns null if the event has no facts. */
-export function markEvent(before: World, moment: Moment): MarkedEvent | null {
+export function annotateEvent(before: World, moment: Moment): AnnotatedEvent | null {
   const after = moment.world;
-  const contradictions = contradictionMarks(before, moment);
+  const contradictions = contradictionAnnotations(before, moment);
   const isViolation = contradictions.length > 0;
   const { deviations } = moment;
   const mainFact = mainFactOf(after.event.facts);
@@ -46,9 +46,9 @@ export function markEvent(before: World, moment: Moment): MarkedEvent | null {
   const isBackground = isQuiet && deviations.current === null && !isViolation;
   if (fact === undefined) return null;
   const change = { before, after, exchange: findReceivedExchange(before, after) };
-  const marks = [
-    ...reasonMarks(fact, change),
-    ...after.event.facts.flatMap((item) => effectMarks(item, change, moment)),
+  const annotations = [
+    ...reasonAnnotations(fact, change),
+    ...after.event.facts.flatMap((item) => effectAnnotations(item, change, moment)),
     ...contradictions,
   ];
   const highlightedServers = after.event.facts.flatMap((item) =>
@@ -60,14 +60,14 @@ export function markEvent(before: World, moment: Moment): MarkedEvent | null {
     isRepeat(fact, before, moment) ||
     isAutomatic(fact, after) ||
     isFollowedAtOnce(after);
-  const durationMs = isMinor && !isViolation ? 0 : highlightMsOf(fact, marks, after);
+  const durationMs = isMinor && !isViolation ? 0 : highlightMsOf(fact, annotations, after);
   return {
     ...change,
     fact,
     highlightedServers: deviations.current
       ? [deviations.current.node]
       : [...new Set(highlightedServers)],
-    marks,
+    annotations,
     isBug: isBug(fact) || deviations.current?.isRepeat === false,
     isBackground,
     deviations,
@@ -81,17 +81,17 @@ function isBackgroundFact(fact: Fact): boolean {
   return factPriority(fact) === 0 && !fillsTally(fact) && !isHeartbeat(fact);
 }
 
-export const isHeartbeat = (fact: MarkedEvent['fact']): boolean =>
+export const isHeartbeat = (fact: AnnotatedEvent['fact']): boolean =>
   fact.kind === 'heartbeat-sent' || (fact.kind === 'append-accepted' && fact.stored === 0);
 
-export const isBug = (fact: MarkedEvent['fact']): boolean =>
+export const isBug = (fact: AnnotatedEvent['fact']): boolean =>
   'despite' in fact && fact.despite !== undefined;
 
 export const fillsTally = (fact: Fact): boolean =>
   fact.kind === 'pre-vote-counted' || (fact.kind === 'vote-counted' && !fact.again);
 
 /** Returns the annotations that explain why the event's main fact happened. */
-function reasonMarks(fact: Fact, change: WorldChange): readonly Mark[] {
+function reasonAnnotations(fact: Fact, change: WorldChange): readonly Annotation[] {
   const { after, exchange } = change;
   switch (fact.kind) {
     case 'election-started':
@@ -105,7 +105,7 @@ function reasonMarks(fact: Fact, change: WorldChange): readonly Mark[] {
     case 'vote-refused':
     case 'pre-vote-granted':
     case 'pre-vote-refused':
-      return [...voteDecisionMarks(fact, change), ...openTallies(after, null)];
+      return [...voteDecisionAnnotations(fact, change), ...openTallies(after, null)];
     case 'term-adopted': {
       if (exchange === null) return [];
       const { from, to } = exchange;
@@ -116,14 +116,14 @@ function reasonMarks(fact: Fact, change: WorldChange): readonly Mark[] {
       return [compareTerms(after, fact.node, fact.leader, fact.term)];
     case 'append-accepted':
     case 'append-refused':
-      return consistencyCheckMarks(fact, change);
+      return consistencyCheckAnnotations(fact, change);
     case 'committed':
     case 'commit-withheld':
-      return countedCopiesMarks(fact, change);
+      return countedCopiesAnnotations(fact, change);
     case 'append-acknowledged':
-      return acknowledgedCopiesMarks(fact, change);
+      return acknowledgedCopiesAnnotations(fact, change);
     case 'read-confirmed':
-      return readQuorumMarks(fact, change);
+      return readQuorumAnnotations(fact, change);
     case 'next-index-lowered':
       return [
         { kind: 'next-index', node: fact.follower, before: fact.before, index: fact.nextIndex },
@@ -134,7 +134,7 @@ function reasonMarks(fact: Fact, change: WorldChange): readonly Mark[] {
 }
 
 /** Returns the annotations for what a fact changed. They are drawn even if it is not the main fact. */
-function effectMarks(fact: Fact, change: WorldChange, moment: Moment): readonly Mark[] {
+function effectAnnotations(fact: Fact, change: WorldChange, moment: Moment): readonly Annotation[] {
   switch (fact.kind) {
     case 'election-started': {
       const isTimeout = fact.rule !== 'pre-vote' && fact.rule !== 'transfer';
@@ -150,18 +150,18 @@ function effectMarks(fact: Fact, change: WorldChange, moment: Moment): readonly 
     case 'append-accepted':
     case 'snapshot-taken':
     case 'snapshot-installed':
-      return rangeMarks('land', fact);
+      return rangeAnnotations('land', fact);
     case 'committed':
     case 'commit-learned':
-      return rangeMarks('fill', fact);
+      return rangeAnnotations('fill', fact);
     case 'entries-deleted':
-      return strikeMarks(fact, change, moment);
+      return deletionAnnotations(fact, change, moment);
     default:
       return [];
   }
 }
 
-function rangeMarks(kind: 'land' | 'fill', fact: Fact): readonly Mark[] {
+function rangeAnnotations(kind: 'land' | 'fill', fact: Fact): readonly Annotation[] {
   const range = factTrait(fact, 'entries');
   return range === null || range.from > range.to ? [] : [{ kind, ...range }];
 }
@@ -169,14 +169,15 @@ function rangeMarks(kind: 'land' | 'fill', fact: Fact): readonly Mark[] {
 export const isByUser = (event: World['event']): boolean =>
   event.kind === 'command' && event.by === 'you';
 
-function highlightMsOf(fact: Fact, marks: readonly Mark[], { event }: World): number {
-  const has = (kind: Mark['kind']) => marks.some((mark) => mark.kind === kind);
-  const compare = marks.find((mark) => mark.kind === 'compare');
+function highlightMsOf(fact: Fact, annotations: readonly Annotation[], { event }: World): number {
+  const has = (kind: Annotation['kind']) =>
+    annotations.some((annotation) => annotation.kind === kind);
+  const compare = annotations.find((annotation) => annotation.kind === 'compare');
   const comparesEmptyLogs = compare?.column === 0 && compare.other?.column === 0;
   const checksAndStores = has('compare') && has('land');
   if (has('contradiction') || has('strike') || has('count') || checksAndStores)
     return HIGHLIGHT_ANIMATION_MS.long;
-  if (marks.some((mark) => mark.kind === 'tally' && mark.result !== 'open'))
+  if (annotations.some((annotation) => annotation.kind === 'tally' && annotation.result !== 'open'))
     return HIGHLIGHT_ANIMATION_MS.medium;
   if (compare !== undefined)
     return comparesEmptyLogs ? HIGHLIGHT_ANIMATION_MS.glance : HIGHLIGHT_ANIMATION_MS.medium;
@@ -189,7 +190,7 @@ function highlightMsOf(fact: Fact, marks: readonly Mark[], { event }: World): nu
   const isDeliberate =
     event.kind === 'command' && (event.by !== 'weather' || hasFactPurpose(fact, 'sets cuts'));
   const isMainEvent = isDeliberate || endsCandidacy || factPriority(fact) >= MIN_SPOT_PRIORITY;
-  return marks.length > 0 || isMainEvent ? HIGHLIGHT_ANIMATION_MS.short : 0;
+  return annotations.length > 0 || isMainEvent ? HIGHLIGHT_ANIMATION_MS.short : 0;
 }
 
 /**

@@ -4,21 +4,26 @@ import { termAt, type Log } from '../../core/raft/node.js';
 import type { SafetyCheckerState, SafetyViolation } from '../../core/safety/check-safety.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { entryOrNullAt } from '../explain/log-lookup.js';
-import type { ContradictionMark, MarkedEvent, RowPlace, ServerAct } from './mark-types.js';
+import type {
+  ContradictionAnnotation,
+  AnnotatedEvent,
+  RowPlace,
+  ServerAct,
+} from './annotation-types.js';
 
 export const contradictionOf = ({
-  marks,
-}: Pick<MarkedEvent, 'marks'>): ContradictionMark | undefined =>
-  marks.find((mark) => mark.kind === 'contradiction');
+  annotations,
+}: Pick<AnnotatedEvent, 'annotations'>): ContradictionAnnotation | undefined =>
+  annotations.find((annotation) => annotation.kind === 'contradiction');
 
 /**
  * Returns the annotation for an event that violates a property of Figure 3. Like the headline, it uses the last
  * violation.
  */
-export function contradictionMarks(
+export function contradictionAnnotations(
   before: World,
   { world, safety }: Moment,
-): readonly ContradictionMark[] {
+): readonly ContradictionAnnotation[] {
   const violation = safety.violations.at(-1);
   if (violation?.event !== world.events) return [];
   const [other = '', node = other] = violation.nodes;
@@ -33,7 +38,7 @@ export function contradictionMarks(
   return [{ kind: 'contradiction', node, other, acts, places }];
 }
 
-type ActsInColumn = Pick<ContradictionMark, 'acts'> & Pick<RowPlace, 'column'>;
+type ActsInColumn = Pick<ContradictionAnnotation, 'acts'> & Pick<RowPlace, 'column'>;
 
 const actsIn = (column: RowPlace['column'], ...acts: [ServerAct, ServerAct]): ActsInColumn => ({
   column,

@@ -1,15 +1,15 @@
 import type { StoryEventKind } from '../../../core/history/fact-traits.js';
 
 /** The kinds of timeline marker, in the order in which they claim space. */
-export const MARK_KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
+export const MARKER_KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
 
-export type MarkKind = (typeof MARK_KINDS_BY_PRIORITY)[number];
+export type MarkerKind = (typeof MARKER_KINDS_BY_PRIORITY)[number];
 
 /**
  * The kind of marker for each event. `store` has none, because each write is stored several times, which would crowd
  * the timeline.
  */
-export const MARK_KINDS: Readonly<Record<StoryEventKind, MarkKind | null>> = {
+export const MARKER_KINDS: Readonly<Record<StoryEventKind, MarkerKind | null>> = {
   store: null,
   'catch-up': 'medium',
   crash: 'fault',

@@ -1,10 +1,14 @@
 import { max, min } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
-import { contradictionOf } from '../../../teaching/marks/contradiction-marks.js';
-import type { Highlight, MarkedEvent, RowPlace } from '../../../teaching/marks/mark-types.js';
+import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
+import type {
+  Highlight,
+  AnnotatedEvent,
+  RowPlace,
+} from '../../../teaching/annotations/annotation-types.js';
 import type { Box, Point } from '../stage/geometry.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
-import { placesOfMark, type SignedPlace } from './mark-places.js';
+import { placesOfAnnotation, type SignedPlace } from './annotation-places.js';
 import type { RowLayout } from './row-layout.js';
 
 /** The horizontal extent of a column, in px from the left of the rows. */
@@ -30,7 +34,7 @@ export interface Badge extends Point {
 }
 
 /** The shapes of one event's annotations, in px. */
-interface DrawnMarks {
+interface DrawnAnnotations {
   readonly spots: readonly Box[];
   /** Compared slots that have no entry. */
   readonly emptySlots: readonly Box[];
@@ -41,7 +45,10 @@ interface DrawnMarks {
 export interface PlacedHighlight {
   readonly checkedColumn: Box | null;
   /** The annotations of each event, with its number. Only those of the latest event are animated. */
-  readonly events: readonly (DrawnMarks & { readonly event: number; readonly isLatest: boolean })[];
+  readonly events: readonly (DrawnAnnotations & {
+    readonly event: number;
+    readonly isLatest: boolean;
+  })[];
 }
 
 /** The most comparisons at one log index that are drawn individually. Any more are drawn as a single yellow column. */
@@ -98,9 +105,11 @@ function lineBetween(from: Box, to: Box): readonly Point[] {
 }
 
 const comparedIndexesOf = ({ events }: Highlight): readonly number[] =>
-  events.flatMap(({ marks }) =>
-    marks.flatMap((mark) =>
-      mark.kind === 'compare' && typeof mark.column === 'number' ? [mark.column] : [],
+  events.flatMap(({ annotations }) =>
+    annotations.flatMap((annotation) =>
+      annotation.kind === 'compare' && typeof annotation.column === 'number'
+        ? [annotation.column]
+        : [],
     ),
   );
 
@@ -117,16 +126,16 @@ function checkedColumnOf(highlight: Highlight, geometry: LogGeometry): Box | nul
  * Positions the annotations that an event draws on the logs. Annotations that move an entry are omitted, because the
  * log row renders them.
  */
-function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
+function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAnnotations {
   // If there is a contradiction, draw only that, because the verdicts would not explain any other annotation.
   const contradiction = contradictionOf(event);
-  const marks = contradiction ? [contradiction] : event.marks;
+  const annotations = contradiction ? [contradiction] : event.annotations;
   const { logs } = geometry;
   const isEmpty = ({ node, column }: RowPlace) =>
     typeof column === 'number' &&
     Math.max(1, column) > (logs.find((log) => log.node === node)?.length ?? 0);
   const rows = logs.map(({ node }) => node);
-  const chains = marks.map((mark) => placesOfMark(mark, rows).signs);
+  const chains = annotations.map((annotation) => placesOfAnnotation(annotation, rows).signs);
   const placed = chains.map((chain) =>
     chain.flatMap((place) => {
       const box = boxOf(place, geometry);
@@ -134,8 +143,8 @@ function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
     }),
   );
   const all = placed.flat();
-  const plainSpots = marks
-    .flatMap((mark) => placesOfMark(mark, rows).spots ?? [])
+  const plainSpots = annotations
+    .flatMap((annotation) => placesOfAnnotation(annotation, rows).spots ?? [])
     .flatMap((place) => boxOf(place, geometry) ?? []);
   return {
     spots: [...all.map(({ box }) => box), ...plainSpots],
@@ -151,18 +160,18 @@ function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
 export function placeHighlight(highlight: Highlight, geometry: LogGeometry): PlacedHighlight {
   return {
     checkedColumn: checkedColumnOf(highlight, geometry),
-    events: highlight.events.map((marked) => ({
-      ...placeMarks(marked, geometry),
-      event: marked.after.events,
-      isLatest: marked === highlight.latest,
+    events: highlight.events.map((annotated) => ({
+      ...placeAnnotations(annotated, geometry),
+      event: annotated.after.events,
+      isLatest: annotated === highlight.latest,
     })),
   };
 }
 
 /** Returns the log indexes that a highlight refers to. They are never collapsed. */
-export function markedIndexesOf({ events }: Highlight): readonly number[] {
+export function annotatedIndexesOf({ events }: Highlight): readonly number[] {
   const columns = events
-    .flatMap(({ marks }) => marks)
-    .flatMap((mark) => placesOfMark(mark, []).columns);
+    .flatMap(({ annotations }) => annotations)
+    .flatMap((annotation) => placesOfAnnotation(annotation, []).columns);
   return columns.filter((column) => typeof column === 'number');
 }

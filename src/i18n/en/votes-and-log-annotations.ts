@@ -1,5 +1,5 @@
 /** Texts for the table of votes, and for what capabilities add to the log diagram. */
-export const enVotesAndLogMarks = {
+export const enVotesAndLogAnnotations = {
   snapshot: 'snapshot',
   opens: (node: string, index: number, term: number) =>
     `${node}, snapshot up to index ${index}, term ${term}: show its values`,
@@ -39,4 +39,4 @@ export const enVotesAndLogMarks = {
   },
 };
 
-export type VotesAndLogMarksWords = typeof enVotesAndLogMarks;
+export type VotesAndLogAnnotationsWords = typeof enVotesAndLogAnnotations;

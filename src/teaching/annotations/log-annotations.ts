@@ -3,14 +3,14 @@ import type { Moment } from '../../core/history/moment.js';
 import { nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
-import { compareTerms, hasEntry } from './election-marks.js';
-import type { Mark, WorldChange } from './mark-types.js';
+import { compareTerms, hasEntry } from './election-annotations.js';
+import type { Annotation, WorldChange } from './annotation-types.js';
 
 /** Annotates the AppendEntries consistency check. Returns nothing if there is no entry to compare. */
-export function consistencyCheckMarks(
+export function consistencyCheckAnnotations(
   fact: FactOfKind<'append-accepted' | 'append-refused'>,
   { after, exchange }: WorldChange,
-): readonly Mark[] {
+): readonly Annotation[] {
   const { node, leader } = fact;
   if (!('prevLogIndex' in fact)) return [compareTerms(after, node, leader, fact.term)];
   const { prevLogIndex: index } = fact;
@@ -25,10 +25,10 @@ export function consistencyCheckMarks(
 }
 
 /** Annotates the copies that a leader counted. Returns nothing if their number differs from the fact's. */
-export function countedCopiesMarks(
+export function countedCopiesAnnotations(
   fact: FactOfKind<'committed' | 'commit-withheld'>,
   { after }: WorldChange,
-): readonly Mark[] {
+): readonly Annotation[] {
   const leader = findServer(after, fact.node)?.node;
   if (leader === undefined) return [];
   const isEnough = fact.kind === 'committed';
@@ -40,10 +40,10 @@ export function countedCopiesMarks(
 }
 
 /** Annotates the copies that a leader knows of, after a reply confirms a new copy. */
-export function acknowledgedCopiesMarks(
+export function acknowledgedCopiesAnnotations(
   { node, matchIndex: column, before }: FactOfKind<'append-acknowledged'>,
   { after }: WorldChange,
-): readonly Mark[] {
+): readonly Annotation[] {
   const leader = findServer(after, node)?.node;
   if (column <= before || leader?.leadership == null || !leader.log.has(column)) return [];
   const voters = voterSetsOf(leader).flat();
@@ -51,11 +51,11 @@ export function acknowledgedCopiesMarks(
   return [{ kind: 'count', node, column, counted, isEnough: column <= leader.commitIndex }];
 }
 
-export function strikeMarks(
+export function deletionAnnotations(
   { node, from: index, leaderTerm }: FactOfKind<'entries-deleted'>,
   { before, after, exchange }: WorldChange,
   moment: Moment,
-): readonly Mark[] {
+): readonly Annotation[] {
   const follower = findServer(before, node)?.node;
   if (follower?.log.has(index) !== true) return [];
   const entry = follower.log.at(index);

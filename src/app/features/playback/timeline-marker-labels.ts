@@ -4,19 +4,19 @@ import { localizeText } from '../../../i18n/localized-text.js';
 import { commandInSentence, isInPlainWords } from '../../../i18n/short-command-formats.js';
 import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
 
-export function stopMarkLabel(
+export function stopMarkerLabel(
   { place, name = '', event }: StoryStop,
-  words: Words['playback']['marks'],
+  words: Words['playback']['markers'],
   language: Language,
 ): string {
   if (place !== 'between') return words[place];
-  return event === undefined ? localizeText(name, language) : eventMarkLabel(event, words);
+  return event === undefined ? localizeText(name, language) : eventMarkerLabel(event, words);
 }
 
 /**
  * Returns a main event's timeline label of two or three words, or an empty string if the event needs a whole sentence.
  */
-export function eventMarkLabel(event: StoryEvent, words: Words['playback']['marks']): string {
+export function eventMarkerLabel(event: StoryEvent, words: Words['playback']['markers']): string {
   const { kind, fact, count, nodes, entries } = event;
   const [node] = nodes;
   if (kind === 'commit' && entries !== undefined) {

@@ -3,7 +3,7 @@ import type { StoryItem, StoryStop } from '../../../teaching/story/story-items.j
 import { useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
-import { stopWidth, type PlacedItem, type PlacedText, type LabelOf } from './mark-placement.js';
+import { stopWidth, type PlacedItem, type PlacedText, type LabelOf } from './marker-placement.js';
 import type { TimelineLayout } from './timeline-layout.js';
 
 interface Props {
@@ -17,18 +17,18 @@ interface Props {
  * Draws the markers and labels under the band. Without room for that row, only scenario stops are drawn, as dots on the
  * band's lower edge.
  */
-export const TimelineMarks = memo(function TimelineMarks({
+export const TimelineMarkers = memo(function TimelineMarkers({
   placed,
   ticks,
   current,
-  layout: { bandTop, bandHeight, fontSize, hasMarkRow },
+  layout: { bandTop, bandHeight, fontSize, hasMarkerRow },
 }: Props & { readonly ticks: readonly PlacedText[] }) {
   const bottom = bandTop + bandHeight;
-  const y = bottom + (hasMarkRow ? 0.85 * fontSize : 0);
+  const y = bottom + (hasMarkerRow ? 0.85 * fontSize : 0);
   const labelY = bottom + 2.55 * fontSize;
   const radius = 0.3 * fontSize;
   const isDot = (kind: PlacedItem['kind']): boolean =>
-    kind === 'stop' ? !hasMarkRow : kind !== 'fault';
+    kind === 'stop' ? !hasMarkerRow : kind !== 'fault';
   return (
     <g className="timeline-marks">
       {ticks.map(({ text, x }) => (

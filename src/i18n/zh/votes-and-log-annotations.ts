@@ -1,6 +1,6 @@
-import type { VotesAndLogMarksWords } from '../en/votes-and-log-marks.js';
+import type { VotesAndLogAnnotationsWords } from '../en/votes-and-log-annotations.js';
 
-export const zhVotesAndLogMarks: VotesAndLogMarksWords = {
+export const zhVotesAndLogAnnotations: VotesAndLogAnnotationsWords = {
   snapshot: '快照',
   opens: (node, index, term) => `${node}，快照，到索引 ${index}，任期 ${term}：查看其中的值`,
   numbered: (command, client, sequence) => `${command}（${client}，序列号 ${sequence}）`,

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { HelpWords } from '../../../i18n/en/help.js';
-import type { Badge } from '../../diagrams/log/mark-geometry.js';
-import { BadgeShape } from '../../diagrams/log/mark-layers.js';
+import type { Badge } from '../../diagrams/log/annotation-geometry.js';
+import { BadgeShape } from '../../diagrams/log/annotation-layers.js';
 
-type MarkWords = HelpWords['legend']['marks'];
+type AnnotationWords = HelpWords['legend']['annotations'];
 
 /** The middles of three rows in a figure, and the right edge of their cells. */
 const [ROWS, EDGE] = [[12, 36, 60], 62] as const;
@@ -32,7 +32,7 @@ function Rows({ signs }: { readonly signs: readonly (Badge['sign'] | null)[] }) 
   );
 }
 
-const FIGURES: Readonly<Record<keyof MarkWords['items'], ReactNode>> = {
+const FIGURES: Readonly<Record<keyof AnnotationWords['items'], ReactNode>> = {
   spot: (
     <>
       <rect className="sample-spot" x={3} y={22} width={EDGE - 1} height={28} rx={8} />
@@ -60,7 +60,7 @@ const FIGURES: Readonly<Record<keyof MarkWords['items'], ReactNode>> = {
 };
 
 /** The legend's section for the annotations on the logs. */
-export function MarksLegend({ words }: { readonly words: MarkWords }) {
+export function AnnotationsLegend({ words }: { readonly words: AnnotationWords }) {
   return (
     <section className="wide">
       <h3>{words.title}</h3>

@@ -3,8 +3,8 @@ import { checkSafety, type SafetyCheckerState } from '../../core/safety/check-sa
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { replayEvent, withoutEdits } from '../../core/simulation/replay-event.js';
 import type { World } from '../../core/simulation/world.js';
-import { withMarkedEvent, type RecentEvents } from './highlight.js';
-import { HIGHLIGHT_ANIMATION_MS } from './mark-event.js';
+import { withAnnotatedEvent, type RecentEvents } from './highlight.js';
+import { HIGHLIGHT_ANIMATION_MS } from './annotate-event.js';
 
 /**
  * How much a deviation from correct Raft matters. Playback pauses at a `decisive` deviation. It does not pause at an
@@ -54,7 +54,7 @@ export function withWeighedEvent(
   before: Moment,
   moment: Moment,
 ): RecentEvents {
-  const events = withMarkedEvent(recent, before.world, moment);
+  const events = withAnnotatedEvent(recent, before.world, moment);
   const [latest, weight] = [events.at(-1), weighDeviation(before, moment)];
   if (latest === undefined || weight === 'ordinary') return events;
   const isDecisive = weight === 'decisive';

@@ -8,8 +8,8 @@ import { enHeadlines } from '../../../src/i18n/en/headlines.js';
 import { enVerdicts } from '../../../src/i18n/en/verdicts.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
 import { formatPhrase, formatPhrases } from '../../../src/i18n/phrases.js';
-import { highlightOf } from '../../../src/teaching/marks/highlight.js';
-import { markEvent } from '../../../src/teaching/marks/mark-event.js';
+import { highlightOf } from '../../../src/teaching/annotations/highlight.js';
+import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { formatOwnTrace, parseTraceTexts } from '../../support/traces.js';
 
@@ -23,7 +23,7 @@ function momentsOfRecording(text: string) {
 function verdictsOfRecording(text: string): readonly string[] {
   const moments = momentsOfRecording(text);
   return moments.slice(1).flatMap((moment, i) => {
-    const event = markEvent(moments[i]!.world, moment);
+    const event = annotateEvent(moments[i]!.world, moment);
     return (event ? verdictsOf(highlightOf(event, [], moment.world)) : []).map(
       ({ phrase, compared }) => formatPhrases(enVerdicts, compared ? [phrase, compared] : [phrase]),
     );

@@ -10,15 +10,15 @@ import {
   highlightOfEventAt,
   highlightOfSingleEvent,
   majorHighlightAt,
-  STAYS_MS,
-  strikesAt,
+  ANNOTATION_LIFETIME_MS,
+  struckOutEntriesAt,
   type RecentEvents,
-} from '../../../teaching/marks/highlight.js';
-import { withWeighedEvent } from '../../../teaching/marks/deviation-weight.js';
-import { markEntry } from '../../../teaching/marks/mark-entry.js';
-import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/marks/mark-event.js';
-import { highlightOfServers } from '../../../teaching/marks/mark-servers.js';
-import type { Highlight, MarkedEvent } from '../../../teaching/marks/mark-types.js';
+} from '../../../teaching/annotations/highlight.js';
+import { withWeighedEvent } from '../../../teaching/annotations/deviation-weight.js';
+import { annotateEntry } from '../../../teaching/annotations/annotate-entry.js';
+import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/annotations/annotate-event.js';
+import { highlightOfServers } from '../../../teaching/annotations/highlight-servers.js';
+import type { Highlight, AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../app-state.js';
 import type { BranchPast, Playhead } from './playhead.js';
@@ -29,7 +29,7 @@ import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
-type Marks = Pick<AppState, 'highlight' | 'strikes'>;
+type HighlightState = Pick<AppState, 'highlight' | 'struckOutEntries'>;
 
 /**
  * The shortest pause, in real ms, for reading a new verdict (a server's decision in a few words, shown beside its log).
@@ -73,7 +73,7 @@ function chooseHighlight(
  * Finds the annotations to show at a playhead. The result does not depend on how the playhead got there; the cache only
  * avoids replaying events.
  */
-export class MarkFinder {
+export class HighlightFinder {
   readonly #past: BranchPast;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
   /** Caches each moment's animation duration, which is needed on every frame. */
@@ -91,7 +91,7 @@ export class MarkFinder {
       this.#cache.set(moment, withWeighedEvent(recent, before, moment));
   }
 
-  lastEvent(moment: Moment): MarkedEvent | undefined {
+  lastEvent(moment: Moment): AnnotatedEvent | undefined {
     return this.#recentEvents(moment).at(-1);
   }
 
@@ -107,31 +107,33 @@ export class MarkFinder {
       return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
     if (moment.deviations.current && recent.at(-1)?.isDecisive) return HIGHLIGHT_ANIMATION_MS.long;
-    const marksMs = highlightDurationMs(recent, moment.world);
-    if (!bringsNewVerdict(recent, moment)) return marksMs;
+    const annotationsMs = highlightDurationMs(recent, moment.world);
+    if (!bringsNewVerdict(recent, moment)) return annotationsMs;
     // The user's own action also changes the headline, so allow time to read that first.
     const headlineMs = isByUser(moment.world.event) ? HIGHLIGHT_ANIMATION_MS.medium : 0;
-    return Math.max(marksMs, headlineMs + NEW_VERDICT_MS);
+    return Math.max(annotationsMs, headlineMs + NEW_VERDICT_MS);
   }
 
   /**
    * Returns the highlight and the struck-out entries at a playhead. `about` is the highlight target of the current stop
    * or lesson step. Unchanged values are reused from `shown`, so they keep their identity.
    */
-  marksAt(
+  highlightStateAt(
     playhead: Playhead,
     about: HighlightTarget | undefined,
-    shown: Marks & PlaybackState,
-  ): Marks {
+    shown: HighlightState & PlaybackState,
+  ): HighlightState {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
     const highlight = about
       ? this.#highlightAbout(about, moment)
       : chooseHighlight(recent, playhead, shown);
-    const strikes = about && 'servers' in about ? [] : strikesAt(recent, time);
+    const struckOutEntries = about && 'servers' in about ? [] : struckOutEntriesAt(recent, time);
     return {
       highlight: shallow(highlight?.events, shown.highlight?.events) ? shown.highlight : highlight,
-      strikes: shallow(strikes, shown.strikes) ? shown.strikes : strikes,
+      struckOutEntries: shallow(struckOutEntries, shown.struckOutEntries)
+        ? shown.struckOutEntries
+        : struckOutEntries,
     };
   }
 
@@ -147,7 +149,7 @@ export class MarkFinder {
         about.event,
         moment.world,
       );
-    const entry = markEntry(moment, about.on, about.entry);
+    const entry = annotateEntry(moment, about.on, about.entry);
     return entry && highlightOf(entry, [], moment.world);
   }
 
@@ -158,7 +160,7 @@ export class MarkFinder {
   }
 
   #replayUpTo({ world: { time, events } }: Moment): RecentEvents {
-    const from = time - STAYS_MS.strike;
+    const from = time - ANNOTATION_LIFETIME_MS.strike;
     let moment = from < 0 ? this.#past.first() : this.#past.atTime(from);
     let recent: RecentEvents = [];
     while (moment.world.events < events) {

@@ -5,7 +5,7 @@ import { heartbeatDotRadius, heartbeatDotPositions } from '../../diagrams/stage/
 import './faults.css';
 
 /** Draws a pause sign on each frozen server. This layer is above the nodes and the selection's halo. */
-export function FrozenNodeMarks({
+export function FrozenNodeMarkers({
   world,
   geometry,
 }: {
@@ -16,14 +16,14 @@ export function FrozenNodeMarks({
     const server = findServer(world, spot.id);
     return (
       server?.status === 'paused' && (
-        <FrozenNodeMark key={spot.id} {...{ server, spot, geometry }} />
+        <FrozenNodeMarker key={spot.id} {...{ server, spot, geometry }} />
       )
     );
   });
 }
 
 /** The stopped countdown and the pause sign of a frozen process. */
-export function FrozenNodeMark({
+export function FrozenNodeMarker({
   server,
   spot,
   geometry: { ring, ringWidth, em },

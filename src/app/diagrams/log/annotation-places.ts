@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Mark, RowPlace } from '../../../teaching/marks/mark-types.js';
+import type { Annotation, RowPlace } from '../../../teaching/annotations/annotation-types.js';
 
 /**
  * A position in a log row, with the symbol drawn there. A `dot` marks the other value of a comparison. A `hollow` tick
@@ -10,7 +10,7 @@ export interface SignedPlace extends RowPlace {
 }
 
 /** The parts of the logs that an annotation uses. */
-interface MarkPlaces {
+interface AnnotationPlaces {
   /** Positions that get a yellow background and a symbol, and are joined by a line. */
   readonly signs: readonly SignedPlace[];
   /** Positions that get only a yellow background. */
@@ -19,25 +19,34 @@ interface MarkPlaces {
   readonly columns: readonly RowPlace['column'][];
 }
 
-type MarkByKind = { readonly [Kind in Mark['kind']]: Mark & { readonly kind: Kind } };
+type AnnotationByKind = {
+  readonly [Kind in Annotation['kind']]: Annotation & { readonly kind: Kind };
+};
 
 /** Handles annotations that are drawn on the stage, and so use no part of the logs. */
-const drawnOnStage: (mark: MarkByKind['ring' | 'crown' | 'tally']) => MarkPlaces = () => ({
+const drawnOnStage: (
+  annotation: AnnotationByKind['ring' | 'crown' | 'tally'],
+) => AnnotationPlaces = () => ({
   signs: [],
   columns: [],
 });
 
 /** Handles annotations that `log-row.tsx` draws by animating an entry or a pointer. */
-const drawnByRow = (mark: MarkByKind['land' | 'fill' | 'next-index']): MarkPlaces => ({
+const drawnByRow = (
+  annotation: AnnotationByKind['land' | 'fill' | 'next-index'],
+): AnnotationPlaces => ({
   signs: [],
-  columns: [mark.kind === 'next-index' ? mark.index : mark.to],
+  columns: [annotation.kind === 'next-index' ? annotation.index : annotation.to],
 });
 
 /** How each kind of annotation is drawn. `rows` lists the servers from top to bottom. */
-const MARK_PLACES: {
-  readonly [Kind in Mark['kind']]: (mark: MarkByKind[Kind], rows: readonly NodeId[]) => MarkPlaces;
+const ANNOTATION_PLACES: {
+  readonly [Kind in Annotation['kind']]: (
+    annotation: AnnotationByKind[Kind],
+    rows: readonly NodeId[],
+  ) => AnnotationPlaces;
 } = {
-  spot: (mark) => ({ signs: [], spots: [mark], columns: [mark.column] }),
+  spot: (annotation) => ({ signs: [], spots: [annotation], columns: [annotation.column] }),
   ring: drawnOnStage,
   crown: drawnOnStage,
   tally: drawnOnStage,
@@ -74,10 +83,10 @@ const MARK_PLACES: {
   }),
 };
 
-export function placesOfMark<Kind extends Mark['kind']>(
-  mark: MarkByKind[Kind] & { readonly kind: Kind },
+export function placesOfAnnotation<Kind extends Annotation['kind']>(
+  annotation: AnnotationByKind[Kind] & { readonly kind: Kind },
   rows: readonly NodeId[],
-): MarkPlaces {
-  const kind: Kind = mark.kind;
-  return MARK_PLACES[kind](mark, rows);
+): AnnotationPlaces {
+  const kind: Kind = annotation.kind;
+  return ANNOTATION_PLACES[kind](annotation, rows);
 }

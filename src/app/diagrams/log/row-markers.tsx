@@ -53,7 +53,7 @@ interface MatchAndNextProps extends FollowerProps {
 }
 
 /** The leader's knowledge of a follower, in the gap under its row: a line up to matchIndex, and a triangle at nextIndex. */
-export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
+export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
   const { leader, follower, columns, length, struck, slidesFrom } = props;
   const em = useRootFontSizePx();
   const match = leader.node.leadership?.matchIndex[follower] ?? 0;
