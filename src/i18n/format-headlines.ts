@@ -24,7 +24,7 @@ import type { commandAtIndexPhrase, entryByIndexPhrase } from './describe/phrase
 import type { sideEffectPhrases } from './describe/side-effects.js';
 import type { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
 import type * as episodeNotes from './describe/episode-notes.js';
-import type { openingPhrases, openingReasons } from './describe/openings.js';
+import type { openQuestionPhrases, openQuestionReasons } from './describe/open-questions.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
@@ -71,9 +71,9 @@ type FullFactPhrase = PhrasesReturnedBy<
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
-export type OpeningPhrase = PhrasesReturnedBy<{
-  opening: typeof openingPhrases;
-  reasons: typeof openingReasons;
+export type OpenQuestionPhrase = PhrasesReturnedBy<{
+  opening: typeof openQuestionPhrases;
+  reasons: typeof openQuestionReasons;
 }>;
 export type ActionPhrase = PhrasesReturnedBy<{
   action: typeof actionPhrase;
@@ -88,7 +88,7 @@ export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHea
 export type HeadlinePhrase =
   | FactPhrase
   | SituationPhrase
-  | OpeningPhrase
+  | OpenQuestionPhrase
   | ActionPhrase
   | SideEffectPhrase
   | ReturnType<typeof entryByIndexPhrase>

@@ -1,5 +1,5 @@
 import { createRaftarium } from '../../src/app/store/store.js';
-import { commandOfBareTerm } from '../../src/core/history/bare-term.js';
+import { placeholderCommandFor } from '../../src/core/history/placeholder-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { findLeader, type Origin, type World } from '../../src/core/simulation/world.js';
 import { createRandom } from '../truth/runs.js';
@@ -16,7 +16,7 @@ const typedDisk = (terms: string) => ({
   log: terms
     .split('')
     .map(Number)
-    .map((term, i) => ({ term, command: commandOfBareTerm(i + 1, term) })),
+    .map((term, i) => ({ term, command: placeholderCommandFor(i + 1, term) })),
 });
 
 export const IMPROVISED_SETUPS = {

@@ -36,7 +36,7 @@ import type {
   ActionPhrase,
   FactPhrase,
   SideEffectPhrase,
-  OpeningPhrase,
+  OpenQuestionPhrase,
   OutcomePhrase,
   SituationPhrase,
   ViolationPhrase,
@@ -148,7 +148,7 @@ export const situationPattern = (key: SituationPhrase['text'], values = {}): Reg
   patternOf(en.facts, key, values);
 
 /** A text that opens an episode. */
-export const openingPattern = (key: OpeningPhrase['text'], values = {}): RegExp =>
+export const openingPattern = (key: OpenQuestionPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 export const actionPattern = (key: ActionPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);

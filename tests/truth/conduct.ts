@@ -1,10 +1,10 @@
 import { stateInSnapshot } from '../../src/core/server/state-machine-state.js';
-import type { Conduct } from '../../src/core/simulation/deviation-fact.js';
+import type { ServerBehaviour } from '../../src/core/simulation/deviation-fact.js';
 import { configurationIn, isLogBehind, logsAgree, termIn } from './paper-rules.js';
 import type { Scene } from './scene.js';
 
 /** True if a server did this in a scene, judging by its state and messages. */
-export function showsConduct(scene: Scene, id: string, said: Conduct): boolean {
+export function showsConduct(scene: Scene, id: string, said: ServerBehaviour): boolean {
   const [was, is, server] = [scene.was(id), scene.is(id), scene.processIs(id)];
   const beyond = is.leadership?.beyond;
   const saved = stateInSnapshot(is.log.snapshot);

@@ -7,7 +7,7 @@ import {
 } from '../../src/app/features/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/lesson/open-lesson.js';
 import { countLessonSteps } from '../../src/app/features/lesson/step-lookup.js';
-import { showAnswer } from '../../src/app/features/scenarios/open-place.js';
+import { showAnswer } from '../../src/app/features/scenarios/open-search-destination.js';
 import type { AppState } from '../../src/app/store/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';

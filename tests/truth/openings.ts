@@ -1,5 +1,5 @@
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { OpeningPhrase } from '../../src/i18n/format-headlines.js';
+import type { OpenQuestionPhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { canCommit, entriesOf, isConnected, leads } from './outcomes.js';
@@ -7,7 +7,7 @@ import { configurationIn, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<OpeningPhrase>();
+const claim = createPhraseClaimer<OpenQuestionPhrase>();
 
 export const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
 

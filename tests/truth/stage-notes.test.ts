@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
-import { tallyInWords } from '../../src/app/diagrams/stage/labels/tally-forms.js';
+import { formatTallyLine } from '../../src/app/diagrams/stage/labels/tally-variants.js';
 import { BUG_EDITS } from '../../src/core/edits/bugs.js';
 import {
   firstMomentOfWorld,
@@ -105,7 +105,7 @@ function checkTallies(world: World, highlight: Highlight | null): readonly Check
     const { node } = server;
     // A bug can change the number of votes that a candidate needs.
     const rules = rulesOf(world, tally.node);
-    const text = tallyInWords(tally, rules, en);
+    const text = formatTallyLine(tally, rules, en);
     const isPreVote = node.candidacy !== null && node.candidacy.term > node.currentTerm;
     // A winner can change the voters in the same step.
     const win = node.leadership === null ? undefined : winOf(server.id, highlight);

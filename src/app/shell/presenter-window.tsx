@@ -33,7 +33,7 @@ import { lessonProgressOf } from '../store/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
 import { chooseHeadlineKind } from '../diagrams/headline/headline-kind.js';
 import { PartitionHeadline } from '../features/faults/lazy.js';
-import { senderOfDropOffer } from '../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../store/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';
@@ -152,7 +152,7 @@ function NowAndNext() {
   const tool = useAppState((state) => state.tool?.name);
   const isRecorded = useIsRecorded();
   const sender = useAppState((state) =>
-    chooseHeadlineKind(state) === 'run' ? senderOfDropOffer(state, isRecorded) : null,
+    chooseHeadlineKind(state) === 'run' ? senderOfDroppableMessages(state, isRecorded) : null,
   );
   function nextText(): ReactNode {
     if (coming?.title !== undefined) return localizeText(coming.title, language);

@@ -152,7 +152,7 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
     // scenario's start returns to the previous scenario.
     const place = isInClass ? undefined : currentStop(state)?.place;
     if (direction === 1 && place === 'end')
-      void loadScenarios().then(({ openSequel }) => openSequel(raftarium));
+      void loadScenarios().then(({ openSuggestedScenario }) => openSuggestedScenario(raftarium));
     else if (direction === -1 && place === 'start')
       void loadScenarios().then(({ returnToEarlierScenario }) =>
         returnToEarlierScenario(raftarium),

@@ -5,7 +5,7 @@ import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
 import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
-import { BrandLogo, ZhongIcon } from '../ui/icons.js';
+import { BrandLogo, ChineseLanguageIcon } from '../ui/icons.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../ui/menu.js';
@@ -176,7 +176,7 @@ function AppearanceMenu() {
       buttonLabel={`Aa 中: ${appearance}`}
       button={
         <>
-          Aa <ZhongIcon />
+          Aa <ChineseLanguageIcon />
         </>
       }
     >

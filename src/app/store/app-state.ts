@@ -224,13 +224,13 @@ export type StackedMode =
   | {
       readonly mode: 'demonstration';
       readonly returnTo: SuspendedRun;
-      readonly leftSheet: LeftSheet;
+      readonly leftSheet: SheetToReopen;
     }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: SuspendedRun };
 
 /** The sheet that started a demonstration run, and that Exit reopens. */
-export interface LeftSheet {
+export interface SheetToReopen {
   readonly sheet: SheetName;
   readonly openQuestion?: QuestionName;
 }

@@ -13,10 +13,10 @@ import {
 import type { UndoRecorder } from './undo/undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from './undo/undo-history.js';
 import {
-  scheduleAttempt,
+  scheduleLeaderAttempt,
   skipToResult,
-  unfinishedAttempt,
-  withdrawAttempt,
+  unfinishedLeaderAttempt,
+  cancelLeaderAttempt,
 } from './leader-attempt.js';
 import {
   commandToCampaign,
@@ -87,15 +87,15 @@ export function createCommandActions(
   function dispatchAll(commands: readonly SimulationCommand[]): void {
     if (commands.length === 0) return;
     recorder.asOneAction(commands, () => {
-      const attempt = withdrawAttempt(controller);
+      const attempt = cancelLeaderAttempt(controller);
       for (const command of commands) carryOut(command);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
         ? null
         : resumeLeaderPlan(controller.playhead.moment.world, attempt.node);
-      if (plan !== null) scheduleAttempt(controller, attempt.node, plan);
-      if (stopPolicy.pausesAtElectionResult && unfinishedAttempt(controller) === null)
+      if (plan !== null) scheduleLeaderAttempt(controller, attempt.node, plan);
+      if (stopPolicy.pausesAtElectionResult && unfinishedLeaderAttempt(controller) === null)
         controller.pause();
     });
   }
@@ -113,7 +113,7 @@ export function createCommandActions(
     carryOut(first);
     const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
     if (isTakenByLesson) return;
-    scheduleAttempt(
+    scheduleLeaderAttempt(
       controller,
       node,
       plan ?? {
@@ -132,13 +132,13 @@ export function createCommandActions(
      */
     makeLeader(node: NodeId): void {
       recorder.asOneAction('make-leader', () => {
-        if (withdrawAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
+        if (cancelLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
           controller.pause();
         startAttempt(node);
       });
       // In manual mode, jump to the result instead of playing, because playing would end that mode.
       if (get().tool?.name === 'by-hand') return skipToResult(controller);
-      const playsToResult = !get().playing && unfinishedAttempt(controller) !== null;
+      const playsToResult = !get().playing && unfinishedLeaderAttempt(controller) !== null;
       if (playsToResult) play();
       stopPolicy.pausesAtElectionResult = playsToResult;
     },

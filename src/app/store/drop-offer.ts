@@ -13,7 +13,7 @@ import { followsStops } from './playback/scenario-stops.js';
  * appears only while the clock pauses for a crash that the user caused. There is no offer in lessons, scripted
  * scenarios or manual mode, because those show their own buttons.
  */
-export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId | null {
+export function senderOfDroppableMessages(state: AppState, isRecorded: boolean): NodeId | null {
   const {
     moment: { world },
     playing,

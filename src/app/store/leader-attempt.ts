@@ -11,7 +11,7 @@ import type { PlayheadController } from './playback/playhead-controller.js';
  * Returns the Make leader attempt that is in progress at the playhead, or null if there is none or it has reached its
  * result.
  */
-export function unfinishedAttempt(controller: PlayheadController): LeaderAttempt | null {
+export function unfinishedLeaderAttempt(controller: PlayheadController): LeaderAttempt | null {
   const attempt = controller.store.getState().leaderAttempt;
   if (attempt?.branch !== controller.branch.id) return null;
   const hasBegun = controller.playhead.moment.world.events >= attempt.firstEvent;
@@ -21,7 +21,7 @@ export function unfinishedAttempt(controller: PlayheadController): LeaderAttempt
 }
 
 /** Adds a plan to the branch, which must end at the playhead. */
-export function scheduleAttempt(
+export function scheduleLeaderAttempt(
   controller: PlayheadController,
   node: NodeId,
   { actions, resultEvent }: LeaderPlan,
@@ -42,10 +42,10 @@ export function scheduleAttempt(
  * Cancels the unfinished attempt and returns it. Its future commands are removed, because otherwise the user's next
  * action would start a branch.
  */
-export function withdrawAttempt(controller: PlayheadController): LeaderAttempt | null {
+export function cancelLeaderAttempt(controller: PlayheadController): LeaderAttempt | null {
   const { run, playhead, store } = controller;
   if (store.getState().leaderAttempt === null) return null;
-  const attempt = unfinishedAttempt(controller);
+  const attempt = unfinishedLeaderAttempt(controller);
   const { id, actions } = controller.latestBranch;
   if (attempt !== null && actions.some(({ after }) => after >= playhead.moment.world.events)) {
     run.truncate(id, playhead.moment);
@@ -57,7 +57,7 @@ export function withdrawAttempt(controller: PlayheadController): LeaderAttempt |
 
 /** Moves the playhead to the result of the unfinished attempt, or to a violation before it. */
 export function skipToResult(controller: PlayheadController): void {
-  const { resultEvent = 0 } = unfinishedAttempt(controller) ?? {};
+  const { resultEvent = 0 } = unfinishedLeaderAttempt(controller) ?? {};
   while (controller.playhead.moment.world.events < resultEvent) {
     const { moment: before, time } = controller.playhead;
     const moment = controller.moments.next(before);

@@ -97,7 +97,7 @@ export function BallotIcon({
  * Draws the character 中 (Chinese) as an icon. As text, it would make the browser look for a Chinese font on every
  * visit.
  */
-export function ZhongIcon() {
+export function ChineseLanguageIcon() {
   return (
     <svg
       width="0.85em"

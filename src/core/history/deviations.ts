@@ -4,7 +4,7 @@ import type { NodeId } from '../raft/node.js';
 import type { DeviationFact } from '../simulation/deviation-fact.js';
 import { replayEvent, withoutEdits } from '../simulation/replay-event.js';
 import { findServer, startsNewCluster, type World } from '../simulation/world.js';
-import { compareConduct } from './server-conduct.js';
+import { findBehaviourDifference } from './server-behaviour.js';
 
 /** A summary of the deviations so far. A deviation is a step whose result would differ without the edited rules. */
 export interface Deviations {
@@ -80,7 +80,7 @@ function findDifference(before: World, after: World): Difference | null {
   for (const [i, was] of servers.entries()) {
     const [is = was, wouldBe = was] = [after.servers[i], unedited.servers[i]];
     if (is === wouldBe && !isNamedIn(after, was.id)) continue;
-    const difference = compareConduct(
+    const difference = findBehaviourDifference(
       { was, is, before, after },
       { was, is: wouldBe, before, after: unedited },
     );

@@ -13,7 +13,7 @@ export const crashedNodeOf = (fact: Fact): NodeId | null =>
  * True if the fact may let server `id` receive messages again, because the server restarts or resumes, or links are
  * healed.
  */
-export const canReconnect = (fact: Fact, id: NodeId): boolean =>
+export const restoresContactWith = (fact: Fact, id: NodeId): boolean =>
   hasStoryKind(fact, 'heal') ||
   (hasStoryKind(fact, 'restart', 'resume') && 'node' in fact && fact.node === id);
 

@@ -8,7 +8,7 @@ import {
   type KvCommand,
 } from '../kv/command.js';
 import { BUG_EDITS, type BugName } from '../edits/bugs.js';
-import { commandOfBareTerm } from './bare-term.js';
+import { placeholderCommandFor } from './placeholder-command.js';
 import {
   areCapabilitiesCompatible,
   CAPABILITY_NAMES,
@@ -209,7 +209,7 @@ const entryOrTermValidator: Validator<Entry | number> = (value, path, ctx) =>
 const logValidator: Validator<readonly Entry[]> = (value, path, ctx) => {
   const items = listValidator(RUN_FILE_LIMITS.entries, entryOrTermValidator)(value, path, ctx);
   return items.map((item, i) =>
-    typeof item === 'number' ? { term: item, command: commandOfBareTerm(i + 1, item) } : item,
+    typeof item === 'number' ? { term: item, command: placeholderCommandFor(i + 1, item) } : item,
   );
 };
 

@@ -2,7 +2,7 @@ import type { BugName } from '../edits/bugs.js';
 import type { NodeId } from '../raft/node.js';
 
 /** An action that a server takes or omits in an event. It is used to compare edited rules with correct Raft. */
-export type Conduct =
+export type ServerBehaviour =
   | { readonly does: PlainConduct }
   | {
       readonly does: 'win' | 'stay-leader' | 'campaign' | 'adopt-term' | 'keep-term' | 'lose-term';
@@ -79,8 +79,8 @@ export interface DeviationFact {
   readonly node: NodeId;
   /** The known bug that caused the deviation, or null for a user's edit, which may be harmless. */
   readonly bug: BugName | null;
-  readonly actual: Conduct;
-  readonly correct: Conduct;
+  readonly actual: ServerBehaviour;
+  readonly correct: ServerBehaviour;
   /** True if the server did the same in its last deviation. */
   readonly isRepeat: boolean;
 }

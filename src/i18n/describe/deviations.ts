@@ -1,4 +1,4 @@
-import type { Conduct, DeviationFact } from '../../core/simulation/deviation-fact.js';
+import type { ServerBehaviour, DeviationFact } from '../../core/simulation/deviation-fact.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { entryRangePhrase } from './phrase-parts.js';
 
@@ -12,11 +12,11 @@ interface SentenceParts {
   readonly range: ReturnType<typeof entryRangePhrase>;
 }
 
-type ConductPhrase<C = Conduct> = C extends Conduct
+type ConductPhrase<C = ServerBehaviour> = C extends ServerBehaviour
   ? ReturnType<typeof phrase<`to-${C['does']}`, C & SentenceParts>>
   : never;
 
-function conductPhrase(conduct: Conduct, node: string, s: number): ConductPhrase {
+function conductPhrase(conduct: ServerBehaviour, node: string, s: number): ConductPhrase {
   return phrase(`to-${conduct.does}`, {
     ...conduct,
     s,

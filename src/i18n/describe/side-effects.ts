@@ -1,4 +1,4 @@
-import type { IndexedEntry } from '../../teaching/episodes/lacked-writes.js';
+import type { IndexedEntry } from '../../teaching/episodes/missing-writes.js';
 import type { SideEffect } from '../../teaching/episodes/side-effects.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';

@@ -1,6 +1,6 @@
 import { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
-import { BrokenRule, Disturbed, Undecided } from './cases/case-errors.js';
+import { BrokenRule, RetryableCaseError, Undecided } from './cases/case-errors.js';
 import type { Case } from './cases/case.js';
 import { measureFollowerTimeouts } from './cases/follower-timeouts.js';
 import { OtherServers } from './cases/other-servers.js';
@@ -134,7 +134,8 @@ function judgeError(
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
   if (error instanceof BrokenRule)
     return { outcome: broken(sentence, error.correct), isFinal: !dependsOnTiming };
-  if (!(error instanceof Disturbed)) return { outcome: withoutVerdict(sentence), isFinal: true };
+  if (!(error instanceof RetryableCaseError))
+    return { outcome: withoutVerdict(sentence), isFinal: true };
   const awaited = node.isSilent ? node.sent.lastIfDelayed : undefined;
   if (awaited === undefined) return { outcome: withoutVerdict(sentence), isFinal: false };
   return {

@@ -3,7 +3,7 @@ import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
 /** Returns the undecided cases, except those skipped because of a missing option. */
-export const openCasesOf = (results: readonly CaseResult[]): readonly CaseResult[] =>
+export const undecidedCasesOf = (results: readonly CaseResult[]): readonly CaseResult[] =>
   results.filter((result) => result.verdict === 'undecided' && !result.isLeftOut);
 
 const REPLY_CASES = new Set(CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name));
@@ -18,6 +18,6 @@ export function findMissingEvidence(
     ({ name, verdict }) => REPLY_CASES.has(name) && verdict === 'passed',
   );
   if (!hasReplied) return checkTexts.neverReplied;
-  const { length } = openCasesOf(results);
+  const { length } = undecidedCasesOf(results);
   return isStrict && length > 0 ? checkTexts.incomplete(length) : null;
 }

@@ -6,7 +6,7 @@ import {
   type CaseResult,
 } from './case-result.js';
 import { checkTexts } from './check-texts.js';
-import { openCasesOf } from './missing-evidence.js';
+import { undecidedCasesOf } from './missing-evidence.js';
 import { TESTED_SERVER } from './node-under-test.js';
 import type { Translator } from './translator.js';
 
@@ -137,6 +137,6 @@ export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, u
     const { name, stage, title, rule, verdict } = result;
     return { name, stage, title, rule, verdict, ...detailsOf(result) };
   });
-  const complete = problem === null && openCasesOf(results).length === 0;
+  const complete = problem === null && undecidedCasesOf(results).length === 0;
   return { verdict: verdictOf(report), complete, problem, notes, cases };
 }

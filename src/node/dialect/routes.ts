@@ -84,7 +84,7 @@ function objectOrNull(text: string): JsonObject | null {
 }
 
 /** Guesses routes for AppendEntries from the RequestVote route, the likeliest first. */
-export function appendRoutesBeside(voteRoute: string): readonly string[] {
+export function guessAppendRoutes(voteRoute: string): readonly string[] {
   const folder = voteRoute.slice(0, voteRoute.lastIndexOf('/') + 1);
   const [, r, separator, v] = /(r)equest([_-]?)(v)ote/i.exec(voteRoute) ?? ['', 'r', '_', 'v'];
   const alike = `${r === 'R' ? 'A' : 'a'}ppend${separator}${v === 'V' ? 'E' : 'e'}ntries`;

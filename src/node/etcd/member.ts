@@ -6,7 +6,7 @@ import {
   type JsonResponse,
 } from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
-import { cutAfter, type NodeFaultKind } from '../http/fault-injector.js';
+import { cutPeersAfter, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
@@ -171,7 +171,7 @@ export class EtcdMember implements NodeRoutesBackend {
 
   #cut(fault: 'cut' | 'heal', peer: NodeId | null): void {
     const peers = peer === null ? [...this.#peers.keys()] : [peer];
-    const cut = cutAfter(fault, peers, this.faults);
+    const cut = cutPeersAfter(fault, peers, this.faults);
     this.tracker.recordInput({ kind: 'fault', fault, peer }, { cut });
     this.#cluster.proxy.heal();
   }

@@ -10,7 +10,7 @@ import { resolveUserPath } from '../terminal/user-path.js';
 /* Starts a Raft node that the user wrote, and makes sure that it ends with this program. */
 
 /** The id, addresses and data folder with which one server is started. */
-export interface ProgramPlace {
+export interface ProgramInstanceConfig {
   /** The server's zero-based id. */
   readonly id: number;
   /** `127.0.0.1:PORT` by id: where this server listens, and where it reaches each of the others. */
@@ -20,7 +20,11 @@ export interface ProgramPlace {
 }
 
 /** The values of the placeholders. `{id}` is also the environment variable `RAFT_ID`, and so on. */
-function placeholdersOf({ id, addresses, data }: ProgramPlace): ReadonlyMap<string, string> {
+function placeholdersOf({
+  id,
+  addresses,
+  data,
+}: ProgramInstanceConfig): ReadonlyMap<string, string> {
   const listen = addresses[id] ?? '';
   const peers = addresses.flatMap((address, peer) =>
     peer === id ? [] : `${peer}=http://${address}`,
@@ -70,7 +74,7 @@ export class UserProgram {
   #output = '';
   #isRunning = true;
 
-  constructor(command: readonly string[], place: ProgramPlace) {
+  constructor(command: readonly string[], place: ProgramInstanceConfig) {
     const values = placeholdersOf(place);
     const [program = '', ...args] = command.map((word) =>
       word.replaceAll(/\{(\w+)\}/g, (whole, name: string) => values.get(name) ?? whole),

@@ -17,10 +17,10 @@ import {
 } from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import { cutAfter, type NodeFaultKind } from '../http/fault-injector.js';
+import { cutPeersAfter, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { postJsonWithTimeout } from '../transport/post-json.js';
-import { UserProgram, type ProgramPlace } from '../processes/user-program.js';
+import { UserProgram, type ProgramInstanceConfig } from '../processes/user-program.js';
 import { watchCliTexts } from './cli-texts.js';
 import type { InferredNodeTracker } from './node-tracker.js';
 import type { RpcObserver } from './rpc-observer.js';
@@ -47,7 +47,7 @@ export class WatchedNode implements NodeRoutesBackend {
   /** `127.0.0.1:PORT`, where the user's node listens. */
   readonly address: string;
   readonly #program: WatchedProgram;
-  readonly #place: ProgramPlace;
+  readonly #place: ProgramInstanceConfig;
   readonly #observer: RpcObserver;
   #process: UserProgram | null = null;
   /** The latest start or stop. They are chained, because a new process needs the old process's port. */
@@ -57,7 +57,7 @@ export class WatchedNode implements NodeRoutesBackend {
   constructor(
     tracker: InferredNodeTracker,
     program: WatchedProgram,
-    place: ProgramPlace,
+    place: ProgramInstanceConfig,
     peers: ReadonlyMap<NodeId, URL>,
     observer: RpcObserver,
   ) {
@@ -149,7 +149,7 @@ export class WatchedNode implements NodeRoutesBackend {
       this.#lastChange = this.#lastChange.then(() => this.#restart());
     } else if (fault === 'cut' || fault === 'heal') {
       const peers = peer === null ? [...this.settings.peers.keys()] : [peer];
-      this.tracker.recordInput(input, { cut: cutAfter(fault, peers, this.faults) });
+      this.tracker.recordInput(input, { cut: cutPeersAfter(fault, peers, this.faults) });
     } else if (this.#process !== null) {
       this.#process[fault]();
       this.tracker.recordInput(input, { paused: fault === 'pause' });

@@ -78,7 +78,7 @@ export function annotateEvent(before: World, moment: Moment): AnnotatedEvent | n
 function isBackgroundFact(fact: Fact): boolean {
   if (fact.kind === 'reply-ignored') return fact.reason !== 'older-term';
   if (fact.kind === 'call-refused' || fact.kind === 'message-held') return true;
-  return factPriority(fact) === 0 && !fillsTally(fact) && !isHeartbeat(fact);
+  return factPriority(fact) === 0 && !updatesVoteCount(fact) && !isHeartbeat(fact);
 }
 
 export const isHeartbeat = (fact: AnnotatedEvent['fact']): boolean =>
@@ -87,7 +87,7 @@ export const isHeartbeat = (fact: AnnotatedEvent['fact']): boolean =>
 export const isBug = (fact: AnnotatedEvent['fact']): boolean =>
   'despite' in fact && fact.despite !== undefined;
 
-export const fillsTally = (fact: Fact): boolean =>
+export const updatesVoteCount = (fact: Fact): boolean =>
   fact.kind === 'pre-vote-counted' || (fact.kind === 'vote-counted' && !fact.again);
 
 /** Returns the annotations that explain why the event's main fact happened. */
@@ -181,7 +181,7 @@ function highlightMsOf(fact: Fact, annotations: readonly Annotation[], { event }
     return HIGHLIGHT_ANIMATION_MS.medium;
   if (compare !== undefined)
     return comparesEmptyLogs ? HIGHLIGHT_ANIMATION_MS.glance : HIGHLIGHT_ANIMATION_MS.medium;
-  if (fillsTally(fact) && !isBug(fact)) return 0;
+  if (updatesVoteCount(fact) && !isBug(fact)) return 0;
   // Pause longer for the user's own request, so that there is time to read its headline.
   if (isByUser(event) && event.facts.some(({ kind }) => kind === 'client-asked'))
     return HIGHLIGHT_ANIMATION_MS.medium;

@@ -15,13 +15,13 @@ export interface RowPlace {
 }
 
 /** An election timer has run out. */
-export interface RingAnnotation {
+export interface TimeoutAnnotation {
   readonly kind: 'ring';
   readonly node: NodeId;
 }
 
 /** A leader has stepped down, and loses its crown. */
-export interface CrownAnnotation {
+export interface StepDownAnnotation {
   readonly kind: 'crown';
   readonly node: NodeId;
 }
@@ -99,7 +99,7 @@ export interface NextIndexAnnotation {
 }
 
 /** A yellow spot on a cell that the displayed text refers to. */
-export interface SpotAnnotation extends RowPlace {
+export interface SpotlightAnnotation extends RowPlace {
   readonly kind: 'spot';
 }
 
@@ -109,7 +109,7 @@ export interface IndexedEntry {
 }
 
 /** One of the two actions in a safety violation. For `stored-after`, `term` is the term of the preceding log entry. */
-export type ServerAct =
+export type ServerAction =
   | { readonly did: 'won-term' | 'still-leads'; readonly term: number }
   | (IndexedEntry & {
       readonly did: 'stored-entry' | 'deleted-entry' | 'marked-committed' | 'applied-entry';
@@ -125,15 +125,15 @@ export interface ContradictionAnnotation {
   /** The server that acted first. It can equal `node`. */
   readonly other: NodeId;
   /** The act of `other`, then that of `node`. */
-  readonly acts: readonly [ServerAct, ServerAct];
+  readonly acts: readonly [ServerAction, ServerAction];
   readonly places: readonly RowPlace[];
 }
 
 export type Annotation =
   | ContradictionAnnotation
-  | SpotAnnotation
-  | RingAnnotation
-  | CrownAnnotation
+  | SpotlightAnnotation
+  | TimeoutAnnotation
+  | StepDownAnnotation
   | TallyAnnotation
   | CompareAnnotation
   | RangeAnnotation

@@ -8,7 +8,7 @@ import type {
   ContradictionAnnotation,
   AnnotatedEvent,
   RowPlace,
-  ServerAct,
+  ServerAction,
 } from './annotation-types.js';
 
 export const contradictionOf = ({
@@ -40,7 +40,10 @@ export function contradictionAnnotations(
 
 type ActsInColumn = Pick<ContradictionAnnotation, 'acts'> & Pick<RowPlace, 'column'>;
 
-const actsIn = (column: RowPlace['column'], ...acts: [ServerAct, ServerAct]): ActsInColumn => ({
+const actsIn = (
+  column: RowPlace['column'],
+  ...acts: [ServerAction, ServerAction]
+): ActsInColumn => ({
   column,
   acts,
 });

@@ -1,5 +1,5 @@
 import { factTrait } from '../../core/history/fact-traits.js';
-import { canReconnect } from '../../core/history/fault-facts.js';
+import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { isSplitVote } from '../../core/history/split-vote.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
@@ -108,7 +108,9 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
     return { kind: 'refused-for-log', node };
   const leader = connectedLeaderOf(world, node);
   if (leader !== null)
-    return canReconnect(action.fact, node) ? { kind: 'timed-out-first', node, leader } : null;
+    return restoresContactWith(action.fact, node)
+      ? { kind: 'timed-out-first', node, leader }
+      : null;
   const hasFailed = action.fact.kind === 'election-started' && hasFailedUnnoticed(moment, term);
   return hasFailed ? { kind: 'term-not-won', term } : null;
 }

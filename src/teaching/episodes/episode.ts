@@ -1,6 +1,6 @@
 /*
  * Decides what the headline reports during playback. An episode is something that takes several events, such as a write
- * or an election. While it is open, the headline asks a question (`opening.ts`). Once it is decided, the headline gives
+ * or an election. While it is open, the headline asks a question (`open-question.ts`). Once it is decided, the headline gives
  * the outcome. If nothing can progress, it describes the cluster's situation. A second line shows a side effect of the
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
@@ -22,14 +22,14 @@ import {
 } from './election-cause.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
-import { canAnyServerLead, findOpening, type Opening } from './opening.js';
+import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
 import { findOutcome, type Outcome } from './outcome.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 
 /** The state of the latest episode, such as a write or an election. */
-export type Episode = { readonly phase: 'open'; readonly opening: Opening } | ClosedEpisode;
+export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
 
 export type ClosedEpisode =
   | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | LostElection }
@@ -160,10 +160,10 @@ export const conclusionOf = (
  * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a blocked
  * request or a lost election, because that result must be shown at once.
  */
-function shownOpening(moment: Moment): Opening | null {
+function shownOpening(moment: Moment): OpenQuestion | null {
   const isAnswered =
     findLostElection(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
-  return isAnswered ? null : findOpening(moment);
+  return isAnswered ? null : findOpenQuestion(moment);
 }
 
 /**

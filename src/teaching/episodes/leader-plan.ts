@@ -13,7 +13,7 @@ import { isUpToDateFor } from '../../core/simulation/initial-leader.js';
 import { findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { hasWholeLog } from './leader-log.js';
-import { canKeepLeading } from './opening.js';
+import { canKeepLeading } from './open-question.js';
 
 export interface LeaderPlan {
   readonly actions: readonly UserCommandAtEvent[];

@@ -6,7 +6,7 @@ import { findLeader, findServer, nextEventAt, type World } from '../../core/simu
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { isAttemptToLead, isRefusedVote } from './latest-action.js';
-import { canKeepLeading } from './opening.js';
+import { canKeepLeading } from './open-question.js';
 import { isAction, recentFacts } from './recent-facts.js';
 import { roundTripMs } from './leader-plan.js';
 

@@ -1,4 +1,4 @@
-import { canReconnect } from '../../core/history/fault-facts.js';
+import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
@@ -22,9 +22,9 @@ import {
   lastCommittedEntry,
 } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
-import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
+import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
-import { canKeepLeading } from './opening.js';
+import { canKeepLeading } from './open-question.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
 /** The uncommitted writes from earlier terms that this leader does not have. */
@@ -219,7 +219,7 @@ function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | nu
     index: countCommittedEntries(moment),
     term: lastCommittedEntry(moment).entry?.term ?? 0,
   };
-  const writes = findLackedWrites(moment, leader, after);
+  const writes = findWritesMissingFromLeader(moment, leader, after);
   if (writes.length === 0) return null;
   const hasAll = (id: NodeId): boolean =>
     writes.every((write) => holdersOf(world, write.index, write).includes(id));
@@ -304,7 +304,10 @@ function continuedLeadership(
     ahead: presentWhere((node) => node.commitIndex > commitIndex),
     caughtUp: presentWhere(
       ({ id, log: own }) =>
-        id !== leader.id && hasWholeLog(own, leader) && storing.has(id) && canReconnect(action, id),
+        id !== leader.id &&
+        hasWholeLog(own, leader) &&
+        storing.has(id) &&
+        restoresContactWith(action, id),
     ),
     hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
     unmarked: committed > commitIndex ? { ...log.at(committed), index: committed } : null,

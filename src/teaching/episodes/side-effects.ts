@@ -8,7 +8,7 @@ import { findLeader, findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { isClientTimeout } from './client-disagreement.js';
-import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
+import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
 import { hasWholeLog, isClientEntry } from './leader-log.js';
 import { isAction, recentFacts } from './recent-facts.js';
 
@@ -133,7 +133,7 @@ function olderWritesOf(
     .slice(known + 1, to)
     .map(({ entry }, i) => ({ ...entry, index: known + 1 + i }))
     .filter((entry) => entry.term < currentTerm && isClientEntry(entry));
-  const lost = findLackedWrites(moment, leader, { index: known, term: termAt(known) });
+  const lost = findWritesMissingFromLeader(moment, leader, { index: known, term: termAt(known) });
   return committed.length + lost.length > 0
     ? [{ kind: 'older-writes', node, committed, lost }]
     : [];

@@ -54,7 +54,7 @@ export const isPrefixOf = (prefix: TermLog, log: TermLog): boolean =>
   commonPrefixLength(prefix, log) === prefix.length;
 
 /** True if another log continues this one. */
-export const isExtended = (logs: TermLogs, log: TermLog): boolean =>
+export const isPrefixOfAnotherLog = (logs: TermLogs, log: TermLog): boolean =>
   logs.some((other) => other.length > log.length && isPrefixOf(log, other));
 
 /** The servers that would vote for a candidate in a new term, including itself. */

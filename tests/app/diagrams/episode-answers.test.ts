@@ -4,7 +4,7 @@ import { currentEpisode } from '../../../src/app/store/current-episode.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
-import type { Opening } from '../../../src/teaching/episodes/opening.js';
+import type { OpenQuestion } from '../../../src/teaching/episodes/open-question.js';
 import { EXAMPLE_LOGS } from '../../../src/teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../src/teaching/log-questions/log-question.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
@@ -41,7 +41,7 @@ function stepTo(page: Raftarium, target: 'committed' | 'election-started'): stri
 }
 
 /** These two openings describe a state that has no end. */
-type Question = Exclude<Opening['kind'], 'failing-elections' | 'random-faults'>;
+type Question = Exclude<OpenQuestion['kind'], 'failing-elections' | 'random-faults'>;
 
 /** For each kind of question: runs, each with a pattern for the question and the headline that follows it. */
 const DIALOGUES: Record<Question, readonly (readonly [() => Raftarium, RegExp])[]> = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { presentHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
+import { betweenEventsHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { isSplitVote } from '../../../src/core/history/split-vote.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
@@ -73,6 +73,8 @@ describe('A vote in which all five servers are candidates', () => {
     const page = fiveServersAfter([{ do: 'meet' }]);
     page.seekBy(220);
     page.dispatch({ do: 'kill', node: 'S1' });
-    expect(presentHeadline(page.playhead().moment, en).why).toContain('S1, S2, S3, S4 and S5');
+    expect(betweenEventsHeadline(page.playhead().moment, en).why).toContain(
+      'S1, S2, S3, S4 and S5',
+    );
   });
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
-import { layOutStruckEntries } from '../../../src/app/diagrams/log/struck-layout.js';
+import { layOutStruckOutEntries } from '../../../src/app/diagrams/log/struck-layout.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 const EM = 14;
@@ -18,7 +18,7 @@ it.each([
       6 * slotEm * EM,
       EM,
     );
-    const placed = layOutStruckEntries(strike!, strike!.index, { columns, isTall, em: EM });
+    const placed = layOutStruckOutEntries(strike!, strike!.index, { columns, isTall, em: EM });
     expect(placed.map(({ form, text }) => `${form} ${text}`).join()).toBe(forms);
   },
 );
@@ -35,7 +35,7 @@ it.each([
       EM,
     );
     const next = strike!.index;
-    const [placed] = layOutStruckEntries(strike!, next, { columns, isTall: true, em: EM, next });
+    const [placed] = layOutStruckOutEntries(strike!, next, { columns, isTall: true, em: EM, next });
     expect(placed).toMatchObject({ text: 'x=2 t2', spared });
   },
 );

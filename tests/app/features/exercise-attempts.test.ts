@@ -4,7 +4,7 @@ import {
   latestAttempt,
   startOrResumeAttempt,
   finishAttempt,
-  saveTicks,
+  saveSelectedOptions,
 } from '../../../src/app/features/log-questions/exercise-attempts.js';
 import { parseAssignment } from '../../../src/teaching/log-questions/exercises/exercise-assignment.js';
 
@@ -39,7 +39,7 @@ describe('an attempt at an exercise', () => {
   it('keeps the answers selected in another tab', () => {
     stubStorage();
     const inBothTabs = start('Ann');
-    saveTicks(inBothTabs, 0, ['S2']);
+    saveSelectedOptions(inBothTabs, 0, ['S2']);
     expect(finishAttempt(inBothTabs, 5).exercise.tasks[0]?.ticked).toEqual(['S2']);
   });
 

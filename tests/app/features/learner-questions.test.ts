@@ -1,6 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { splitSentences } from '../../../src/app/diagrams/headline/headline-text.js';
-import { openPlace, showAnswer } from '../../../src/app/features/scenarios/open-place.js';
+import {
+  openSearchDestination,
+  showAnswer,
+} from '../../../src/app/features/scenarios/open-search-destination.js';
 import { openQuestionByName } from '../../../src/app/features/scenarios/open-scenario.js';
 import { overlayHashOf } from '../../../src/app/urls/overlay-hash.js';
 import { demonstratedQuestion } from '../../../src/app/store/modes/mode-stack.js';
@@ -83,6 +86,6 @@ it.each([
   vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
   const raftarium = newPage();
   raftarium.toggleSheet('scenarios');
-  await openPlace(raftarium, place);
+  await openSearchDestination(raftarium, place);
   expect(currentPageMode(raftarium.store.getState())).toBe(mode);
 });

@@ -23,7 +23,7 @@ import {
 import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
 import { openUserFiles } from '../../../src/app/features/open-files/open-files.js';
 import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
-import { showAnswer } from '../../../src/app/features/scenarios/open-place.js';
+import { showAnswer } from '../../../src/app/features/scenarios/open-search-destination.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import type { Raftarium } from '../../../src/app/store/store.js';

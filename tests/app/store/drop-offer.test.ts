@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
-import { senderOfDropOffer } from '../../../src/app/store/drop-offer.js';
+import { senderOfDroppableMessages } from '../../../src/app/store/drop-offer.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
@@ -13,7 +13,7 @@ function sendAndCrash(prepare?: (raftarium: Raftarium) => void): Raftarium {
   return raftarium;
 }
 
-const offerOf = ({ store }: Raftarium) => senderOfDropOffer(store.getState(), false);
+const offerOf = ({ store }: Raftarium) => senderOfDroppableMessages(store.getState(), false);
 
 describe('The offer to drop a crashed leader’s messages', () => {
   it('stays in a paused run until the last copy has arrived', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { COMMAND_ENCODINGS, decodeCommand } from '../../../src/node/dialect/commands.js';
-import { appendRoutesBeside, kindOfRequest } from '../../../src/node/dialect/routes.js';
+import { guessAppendRoutes, kindOfRequest } from '../../../src/node/dialect/routes.js';
 
 it.each([
   ['/', '{"Term":1,"CandidateID":"a"}', 'vote'],
@@ -29,7 +29,7 @@ it.each([
   ['/raft/requestvote', '/raft/appendentries'],
   ['/rpc/RequestVote', '/rpc/AppendEntries'],
 ])('given the route %s, tries %s first', (vote, append) => {
-  expect(appendRoutesBeside(vote)[0]).toBe(append);
+  expect(guessAppendRoutes(vote)[0]).toBe(append);
 });
 
 it("finds a client's command in every encoding, and leaves other commands as they are", () => {

@@ -13,7 +13,7 @@ async function listen() {
 }
 
 /** Forwards one call, and resolves when the proxy has done all that it will. `seen` lists what happened. */
-async function forward(cutAfter: 'call' | 'received' | 'never') {
+async function forward(cutPeersAfter: 'call' | 'received' | 'never') {
   const seen: string[] = [];
   const receiver = await listen();
   receiver.server.on('request', (incoming, outgoing) => {
@@ -29,7 +29,7 @@ async function forward(cutAfter: 'call' | 'received' | 'never') {
   };
   const link = {
     port: receiver.port,
-    isCut: () => seen.includes(cutAfter),
+    isCut: () => seen.includes(cutPeersAfter),
     onCall: () => (seen.push('call'), listener),
   };
   const proxy = await listen();
@@ -53,8 +53,8 @@ it('forwards a request and its reply unchanged', async () => {
 it.each([
   ['request', 'call', ['call', 'timed-out']],
   ['reply', 'received', ['call', 'received', 'replied', 'timed-out']],
-] as const)('drops a %s on a cut link', async (_, cutAfter, expected) => {
-  const { seen, call, outgoing } = await forward(cutAfter);
+] as const)('drops a %s on a cut link', async (_, cutPeersAfter, expected) => {
+  const { seen, call, outgoing } = await forward(cutPeersAfter);
   expect(outgoing.headersSent).toBe(false);
   call.destroy();
   await expect.poll(() => seen).toEqual(expected);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answersQuestion } from '../../../src/app/features/break-it/counterexample-controller.js';
+import { isSearchConclusiveFor } from '../../../src/app/features/break-it/counterexample-controller.js';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import { ETCD_CAPABILITIES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
@@ -99,7 +99,7 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
       costs: null,
       state: 'done',
     } as const;
-    expect(answersQuestion(last, { ...question, nodes: clusterSizesWith(5) })).toBe(true);
-    expect(answersQuestion(last, { ...question, nodes: clusterSizesWith(7) })).toBe(false);
+    expect(isSearchConclusiveFor(last, { ...question, nodes: clusterSizesWith(5) })).toBe(true);
+    expect(isSearchConclusiveFor(last, { ...question, nodes: clusterSizesWith(7) })).toBe(false);
   });
 });

@@ -3,7 +3,7 @@
  * of these sources that applies is used:
  * 1. The first-visit greeting, or the progress of a "Make leader" action.
  * 2. The facts of one event, while paused or while animating a step that an edited rule changed.
- * 3. A line that says what to watch for (`watchLineOf`).
+ * 3. A line that says what to watch for (`nextStopHint`).
  * 4. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
@@ -19,7 +19,7 @@ import type { AppState } from '../../store/app-state.js';
 import { pausesForAnimations, waitsForDeviation } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
-import { watchLineOf } from '../../store/playback/watch-line.js';
+import { nextStopHint } from '../../store/playback/stop-hint.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment, notableFactsOf } from './headline-content.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
@@ -38,7 +38,7 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
     (state.isAnimatingHighlight && waitsForDeviation(state, state.highlight?.latest))
   )
     return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
-  const title = watchLineOf(state, words);
+  const title = nextStopHint(state, words);
   return title === null
     ? episodeHeadline(
         currentEpisode(state),

@@ -1,5 +1,5 @@
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
-import type { Conduct, DeviationFact } from '../../../core/simulation/deviation-fact.js';
+import type { ServerBehaviour, DeviationFact } from '../../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -15,7 +15,7 @@ import {
  * Server actions that are side effects of an event, such as adopting a term. If an edited rule changes such an action,
  * the headline still describes the event's main fact first.
  */
-const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
+const SIDE_EFFECTS: ReadonlySet<ServerBehaviour['does']> = new Set([
   'lose-term',
   'adopt-term',
   'lose',

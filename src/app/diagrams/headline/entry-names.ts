@@ -1,4 +1,4 @@
-import { commandOfBareTerm } from '../../../core/history/bare-term.js';
+import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
 import { commandAtIndexPhrase, entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
@@ -19,7 +19,7 @@ export function withEntryAsShown(
   const template = table.texts[item.text] ?? '';
   if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
     return item;
-  const bareTerm = commandOfBareTerm(index, Number(command.split(' ').at(-1)));
+  const bareTerm = placeholderCommandFor(index, Number(command.split(' ').at(-1)));
   const isFromClient = command !== commandInSentence(bareTerm);
   if (isFromClient && showsCommands) return item;
   if (isFromClient && keepsCommand)

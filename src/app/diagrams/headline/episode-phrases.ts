@@ -22,7 +22,7 @@ import {
   electionCausePhrase,
   noOpAnswerPhrase,
 } from '../../../i18n/describe/episode-notes.js';
-import { openingPhrases, openingReasons } from '../../../i18n/describe/openings.js';
+import { openQuestionPhrases, openQuestionReasons } from '../../../i18n/describe/open-questions.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import {
   shortStatePhrases,
@@ -118,7 +118,10 @@ const hasRandomFaults = (episode: Episode): boolean =>
 
 const statePhrases = (episode: Episode): HeadlinePhrases =>
   episode.phase === 'open'
-    ? { title: openingPhrases(episode.opening, null), why: openingReasons(episode.opening) }
+    ? {
+        title: openQuestionPhrases(episode.opening, null),
+        why: openQuestionReasons(episode.opening),
+      }
     : closedEpisodePhrases(episode);
 
 /** Returns true once the action has a result, which then replaces the action in the title. */
@@ -158,7 +161,7 @@ function phrasesAfterAction(
   }
   if (episode.phase === 'open') {
     return {
-      title: isFast ? named : [...named, ...openingPhrases(episode.opening, action)],
+      title: isFast ? named : [...named, ...openQuestionPhrases(episode.opening, action)],
       why: state.why,
     };
   }
@@ -177,7 +180,7 @@ export const eventNotePhrases = (moment: Moment, facts: readonly Fact[]): readon
 ];
 
 /** Like `eventNotePhrases`, but for a run that is paused between events. */
-export const presentNotePhrases = (moment: Moment): readonly Phrase[] => [
+export const betweenEventsNotePhrases = (moment: Moment): readonly Phrase[] => [
   ...disagreementPhrases(findLatestDisagreement(moment)),
   ...settingsPhrases(moment),
 ];

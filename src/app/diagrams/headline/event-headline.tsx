@@ -1,5 +1,5 @@
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
-import { senderOfDropOffer } from '../../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../../store/drop-offer.js';
 import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
@@ -15,7 +15,9 @@ export function CurrentEventHeadline() {
   const isRecorded = useIsRecorded();
   // Right after a crash, a note that the server's messages are still in flight replaces the usual reason.
   const sender = useAppState((state) =>
-    senderOfDropOffer(state, isRecorded) === null ? null : justCrashedSender(state.moment.world),
+    senderOfDroppableMessages(state, isRecorded) === null
+      ? null
+      : justCrashedSender(state.moment.world),
   );
   const reason = sender === null ? why : words.headline.stillInFlight(sender);
   return (

@@ -7,7 +7,7 @@ import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
 import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes.js';
 import type { AppState } from '../../store/app-state.js';
-import { presentHeadline, type HeadlineContent } from './episode-headline.js';
+import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.js';
 
 /**
  * Describes what the "Make leader" action is waiting for, or why it failed. Returns null if the usual headline applies.
@@ -35,7 +35,7 @@ function lossHeadline(state: AppState, candidate: NodeId, words: Words): Headlin
   const logReason = words.headline.logTooOld(candidate);
   const lost = findLostElection(moment);
   if (lost?.candidate === candidate) {
-    const headline = presentHeadline(moment, words, state.cellsShowCommands);
+    const headline = betweenEventsHeadline(moment, words, state.cellsShowCommands);
     if (!isLogTooOld || lost.reason === 'log-behind') return playing ? null : headline;
     // Also say that the candidate's log is outdated, which is why another timeout would not help. The rejections may
     // not show this, because voters check the term before the log.

@@ -8,7 +8,7 @@ import type {
 } from '../../../teaching/annotations/annotation-types.js';
 import type { Box, Point } from '../stage/geometry.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
-import { placesOfAnnotation, type SignedPlace } from './annotation-places.js';
+import { placesOfAnnotation, type PlaceWithCheckSymbol } from './annotation-places.js';
 import type { RowLayout } from './row-layout.js';
 
 /** The horizontal extent of a column, in px from the left of the rows. */
@@ -29,7 +29,7 @@ export interface LogGeometry {
 
 /** A tick, cross or dot at the edge of a cell, term or vote. */
 export interface Badge extends Point {
-  readonly sign: SignedPlace['sign'];
+  readonly sign: PlaceWithCheckSymbol['sign'];
   readonly radius: number;
 }
 

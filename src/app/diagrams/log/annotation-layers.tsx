@@ -6,7 +6,7 @@ import type { Badge, PlacedHighlight } from './annotation-geometry.js';
 type EventAnnotations = PlacedHighlight['events'][number];
 
 /** Draws yellow backgrounds (spots) behind the values that are compared or counted. */
-export function SpotLayer({ checkedColumn, events }: PlacedHighlight) {
+export function SpotlightLayer({ checkedColumn, events }: PlacedHighlight) {
   return (
     <svg className="log-layer" aria-hidden="true">
       {checkedColumn ? (
@@ -44,7 +44,7 @@ function EventSpots({ spots, isLatest }: EventAnnotations) {
  * Draws the lines, ticks and crosses of comparisons and counts. They are hidden from screen readers, because the
  * verdict text says the same.
  */
-export function SignLayer({ checkedColumn, events }: PlacedHighlight) {
+export function CheckSymbolLayer({ checkedColumn, events }: PlacedHighlight) {
   return (
     <svg className="log-layer signs" aria-hidden="true">
       {/* All lines come first, so that none crosses a badge. */}

@@ -5,14 +5,14 @@ import type { Annotation, RowPlace } from '../../../teaching/annotations/annotat
  * A position in a log row, with the symbol drawn there. A `dot` marks the other value of a comparison. A `hollow` tick
  * marks a copy of an entry while the counted copies are not enough to commit it.
  */
-export interface SignedPlace extends RowPlace {
+export interface PlaceWithCheckSymbol extends RowPlace {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';
 }
 
 /** The parts of the logs that an annotation uses. */
 interface AnnotationPlaces {
   /** Positions that get a yellow background and a symbol, and are joined by a line. */
-  readonly signs: readonly SignedPlace[];
+  readonly signs: readonly PlaceWithCheckSymbol[];
   /** Positions that get only a yellow background. */
   readonly spots?: readonly RowPlace[];
   /** Columns that must not be collapsed. */
@@ -55,7 +55,7 @@ const ANNOTATION_PLACES: {
   'next-index': drawnByRow,
   compare({ node, column, other, passes }) {
     const verdict = passes ? 'tick' : 'cross';
-    const own: SignedPlace = { node, column, sign: passes === null ? 'dot' : verdict };
+    const own: PlaceWithCheckSymbol = { node, column, sign: passes === null ? 'dot' : verdict };
     return other === null
       ? { signs: [own], columns: [column] }
       : { signs: [{ ...other, sign: 'dot' }, own], columns: [column, other.column] };

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { commandOfBareTerm } from '../../../core/history/bare-term.js';
+import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
@@ -111,7 +111,7 @@ export function LogCell({ node, entry, index, state, room, appearance }: Props) 
     room,
   );
   // An entry that was specified only by its term has a placeholder command.
-  const isBareTerm = entry.command === commandOfBareTerm(index, entry.term);
+  const isBareTerm = entry.command === placeholderCommandFor(index, entry.term);
   const label = words.log.cell(
     index,
     appearance?.description ?? entry.command,

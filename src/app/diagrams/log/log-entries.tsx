@@ -13,10 +13,10 @@ import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { entryAppearancesOf } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangeBounds, type IndexRange, type LogColumns } from './log-columns.js';
-import { LogFold } from './log-fold.js';
+import { CollapsedEntries } from './collapsed-entries.js';
 import { WIDE_CELL_EM } from './annotation-geometry.js';
 import { SnapshotBlock } from './snapshot-block.js';
-import type { PlacedStruckEntry } from './struck-layout.js';
+import type { PlacedStruckOutEntry } from './struck-layout.js';
 
 interface Props {
   readonly server: RaftServer;
@@ -33,7 +33,7 @@ interface Props {
   readonly onOpenFold?: ((index: number) => void) | undefined;
   /** The annotations that are being animated in this row. */
   readonly moving?: readonly Annotation[];
-  readonly struck?: readonly PlacedStruckEntry[];
+  readonly struck?: readonly PlacedStruckOutEntry[];
 }
 
 /** Renders a log in its columns: the snapshot, then single and collapsed entries. */
@@ -79,7 +79,7 @@ export function LogEntries(props: Props) {
     const isFold = column.from < column.to;
     const renderAs = (state: CellState) =>
       isFold ? (
-        <LogFold node={id} {...{ state, log, from, to, widthEm }} onOpen={onOpenFold} />
+        <CollapsedEntries node={id} {...{ state, log, from, to, widthEm }} onOpen={onOpenFold} />
       ) : (
         <LogCell
           node={id}

@@ -25,8 +25,8 @@ import {
   ConflictRangeBracket,
   MatchAndNextIndexMarkers,
 } from './row-markers.js';
-import { StruckEntry } from './struck-entry.js';
-import { layOutStruckEntries } from './struck-layout.js';
+import { StruckOutEntry } from './struck-entry.js';
+import { layOutStruckOutEntries } from './struck-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 interface Props extends LogRowProps {
@@ -64,7 +64,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const em = useRootFontSizePx();
   const struck = strike
-    ? layOutStruckEntries(strike, log.length, { columns, isTall, em, next })
+    ? layOutStruckOutEntries(strike, log.length, { columns, isTall, em, next })
     : [];
   const hasDot = (index: number) => index > log.length + behind && index <= length;
   return (
@@ -98,7 +98,7 @@ export const LogRow = memo(function LogRow(props: Props) {
           />
         )}
         {struck.map((placed) => (
-          <StruckEntry
+          <StruckOutEntry
             key={placed.index}
             {...placed}
             isMoving={annotations.some(({ kind }) => kind === 'strike')}

@@ -5,7 +5,7 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
-import type { PlacedStruckEntry } from './struck-layout.js';
+import type { PlacedStruckOutEntry } from './struck-layout.js';
 
 interface FollowerProps {
   readonly follower: string;
@@ -47,7 +47,7 @@ interface MatchAndNextProps extends FollowerProps {
   readonly leader: RaftServer;
   /** The length of the longest log. */
   readonly length: number;
-  readonly struck?: readonly PlacedStruckEntry[];
+  readonly struck?: readonly PlacedStruckOutEntry[];
   /** The previous nextIndex. It is set while the triangle is animated from there to the new nextIndex. */
   readonly slidesFrom?: number | undefined;
 }

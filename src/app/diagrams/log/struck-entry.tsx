@@ -1,14 +1,14 @@
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import type { PlacedStruckEntry } from './struck-layout.js';
+import type { PlacedStruckOutEntry } from './struck-layout.js';
 
-interface Props extends PlacedStruckEntry {
+interface Props extends PlacedStruckOutEntry {
   /** True while this deletion is being animated. It is false during later animations in the same row. */
   readonly isMoving: boolean;
 }
 
 /** A deleted entry: crossed out in its slot, then pushed aside by the entry that replaces it. */
-export function StruckEntry({ index, entry, box, form, text, taken, spared, isMoving }: Props) {
+export function StruckOutEntry({ index, entry, box, form, text, taken, spared, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
   const label = words.cell(index, entry.command, entry.term, words.deleted);

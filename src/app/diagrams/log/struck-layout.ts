@@ -4,7 +4,7 @@ import type { DeletionAnnotation } from '../../../teaching/annotations/annotatio
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
-export interface PlacedStruckEntry {
+export interface PlacedStruckOutEntry {
   readonly index: number;
   readonly entry: Entry;
   /** Its slot, in px. */
@@ -41,13 +41,13 @@ interface StruckRow {
  * Positions the deleted entries of a row, except those in collapsed columns. `length` is the current length of the
  * server's log.
  */
-export function layOutStruckEntries(
+export function layOutStruckOutEntries(
   strike: DeletionAnnotation,
   length: number,
   { columns, isTall, em, next }: StruckRow,
-): readonly PlacedStruckEntry[] {
+): readonly PlacedStruckOutEntry[] {
   const entries = [strike.entry, ...strike.following];
-  return columns.ranges.flatMap((column): PlacedStruckEntry | [] => {
+  return columns.ranges.flatMap((column): PlacedStruckOutEntry | [] => {
     const index = column.from;
     const entry = entries[index - strike.index];
     if (entry === undefined || column.to > index) return [];

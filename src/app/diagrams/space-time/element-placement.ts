@@ -15,7 +15,7 @@ import {
 } from '../stage/messages/message-glyphs.js';
 import { textWidth } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/messages/message-labels.js';
-import { isConnectionError, type PartInStep } from '../stage/messages/messages-in-flight.js';
+import { isConnectionError, type MessageRoleInStep } from '../stage/messages/messages-in-flight.js';
 import { placeCauseLabel } from './cause-label-placement.js';
 import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
@@ -34,7 +34,7 @@ export interface PlacedMessage {
   /** The path that the message covers. A lost message stops on the way. */
   readonly line: LineSegment;
   readonly arrives: boolean;
-  readonly part: PartInStep | null;
+  readonly part: MessageRoleInStep | null;
   /** The place of its glyph, or null if it has none or there is no room. */
   readonly glyph: Point | null;
   readonly label: PlacedLabel | null;
@@ -59,7 +59,7 @@ export interface SpaceTimePlacement {
 
 /** What the diagram shows of the current step. */
 export interface StepEmphasis {
-  readonly partOf: (message: Exchange) => PartInStep | null;
+  readonly partOf: (message: Exchange) => MessageRoleInStep | null;
   readonly causeLabel: string;
 }
 
@@ -111,7 +111,7 @@ export function placeSpaceTimeElements(
   bandsRight = layout.width,
   { partOf, causeLabel }: StepEmphasis = NO_STEP,
 ): SpaceTimePlacement {
-  const flightsWith = (...parts: readonly (PartInStep | null)[]): readonly MessageFlight[] =>
+  const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
   // The current step's messages are placed first, so that they get the best positions.
   const shown = [

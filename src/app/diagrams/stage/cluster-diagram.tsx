@@ -23,7 +23,7 @@ import { plannedPartitionGroupsOf } from '../../store/app-state.js';
 import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { useHighlight } from '../../ui/use-highlight.js';
 import { ServerBands } from './server-bands.js';
-import { RaysAndFallingCrowns, ServerSpots } from './server-highlights.js';
+import { RaysAndFallingCrowns, ServerSpotlights } from './server-highlights.js';
 import type { ServerGroup } from './server-groups.js';
 import { StageNote } from './labels/stage-note.js';
 import { useServerGroups } from './use-server-groups.js';
@@ -110,7 +110,7 @@ export function ClusterDiagram({
               aria-label={words.stage.label}
             >
               <ServerBands groups={groups} geometry={geometry} />
-              <ServerSpots highlight={highlight} geometry={geometry} />
+              <ServerSpotlights highlight={highlight} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry, sides }} />}>
                 <layers.ClickableNetworkLinks
                   world={nodeView?.world ?? world}

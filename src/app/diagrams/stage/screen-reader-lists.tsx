@@ -9,7 +9,7 @@ import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { ServerGroup } from './server-groups.js';
-import { tallyInWords } from './labels/tally-forms.js';
+import { formatTallyLine } from './labels/tally-variants.js';
 import { visibleClients } from './clients/use-visible-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './clients/client-labels.js';
 import { describeMessageInFlight } from './messages/message-descriptions.js';
@@ -37,7 +37,10 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
       </ul>
       {tallies.map((tally) => (
         <p key={tally.node}>
-          {words.stage.tally.of(tally.node, tallyInWords(tally, rulesOf(world, tally.node), words))}
+          {words.stage.tally.of(
+            tally.node,
+            formatTallyLine(tally, rulesOf(world, tally.node), words),
+          )}
         </p>
       ))}
       {groups.length > 0 && (

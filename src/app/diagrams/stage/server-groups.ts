@@ -3,11 +3,11 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { ViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import type { NetworkSide } from '../../../teaching/annotations/network-sides.js';
 import {
-  noteFormOf,
+  noteVariantOf,
   plainLine,
   strongLine,
   verdictLine,
-  type NoteForm,
+  type NoteVariant,
 } from './labels/note-forms.js';
 
 /** Servers that share a band: a side of a partition, a set of voters, or the voters of a leader. */
@@ -15,7 +15,7 @@ export interface ServerGroup {
   readonly ids: readonly NodeId[];
   readonly tone: 'cool' | 'warm' | 'broken';
   /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
-  readonly forms: readonly NoteForm[];
+  readonly forms: readonly NoteVariant[];
   /** The text for screen readers. */
   readonly description: string;
 }
@@ -33,13 +33,13 @@ export function groupsOfSides(
       ids: side.ids,
       tone: side.isMajority ? 'cool' : 'warm',
       forms: [
-        noteFormOf([plainLine(connected), verdictLine(verdict)]),
-        noteFormOf([
+        noteVariantOf([plainLine(connected), verdictLine(verdict)]),
+        noteVariantOf([
           plainLine(count),
           plainLine(stage.side.connected('').trim()),
           strongLine(verdict),
         ]),
-        noteFormOf([strongLine(verdict)]),
+        noteVariantOf([strongLine(verdict)]),
       ],
       description: stage.side.inWords(side.ids, connected, verdict),
     };
@@ -63,7 +63,7 @@ export function groupsOfTwoLeaders(
   ) => {
     const lines = [plainLine(ids.join(' ')), ...remarks.map(strongLine)];
     const forms = [verdictLine(title), strongLine(title)].map((line) =>
-      noteFormOf([line, ...lines]),
+      noteVariantOf([line, ...lines]),
     );
     return { ids, tone, forms, description: stage.groupInWords(title, [...ids, ...remarks]) };
   };

@@ -18,7 +18,7 @@ interface Props {
 const SPOT_MARGIN_EM = 0.15;
 
 /** Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. */
-export function ServerSpots({ highlight, geometry: { spots, outerRadius, em } }: Props) {
+export function ServerSpotlights({ highlight, geometry: { spots, outerRadius, em } }: Props) {
   const pointed = usePointedName();
   return spots
     .filter(

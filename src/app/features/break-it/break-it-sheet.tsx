@@ -17,7 +17,7 @@ import { KnownBugList } from './known-bug-list.js';
 import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
-import { answersQuestion, searchControllerFor } from './counterexample-controller.js';
+import { isSearchConclusiveFor, searchControllerFor } from './counterexample-controller.js';
 import { RuleEditVerdict } from './rule-edit-verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
@@ -52,7 +52,7 @@ export function BreakItSheet() {
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
   const search = useStore(controller.store, (last) =>
-    last && question && answersQuestion(last, question) ? last : null,
+    last && question && isSearchConclusiveFor(last, question) ? last : null,
   );
   useEffect(() => () => controller.stop(), [controller]);
 

@@ -13,7 +13,7 @@ import {
   clipFrames,
   clipRangeAround,
   MAX_CLIP_SECONDS,
-  stretchAround,
+  rangeBetweenStops,
   type ClipFrame,
 } from './clip-timing.js';
 import type { PictureOptions } from './offscreen-page.js';
@@ -44,7 +44,9 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const end = branchEndTime(raftarium);
   const { time } = raftarium.playhead();
   const [first, last] =
-    window ?? stretchAround(raftarium.store.getState(), time) ?? clipRangeAround(time, end, speed);
+    window ??
+    rangeBetweenStops(raftarium.store.getState(), time) ??
+    clipRangeAround(time, end, speed);
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
   const { subject, language } = options;

@@ -123,7 +123,7 @@ function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
  * Returns a scenario's default clip range in ms: from the last stop before `time` to the first stop at or after `time`.
  * Returns null if either stop is missing.
  */
-export function stretchAround(state: AppState, time: number): readonly [number, number] | null {
+export function rangeBetweenStops(state: AppState, time: number): readonly [number, number] | null {
   const stops = followsStops(state) ? activeStops(state) : [];
   const [from, to] = [stops.findLast(({ at }) => at < time), stops.find(({ at }) => at >= time)];
   return from === undefined || to === undefined ? null : [from.at, to.at];

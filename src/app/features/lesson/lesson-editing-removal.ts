@@ -9,7 +9,7 @@ import { isSameJson } from './lesson-editing-parts.js';
 import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
 import {
   saveSteps,
-  withNamedCommand,
+  withPinnedCommand,
   withStepInserted,
   type EditRefusal,
 } from './lesson-editing.js';
@@ -49,7 +49,7 @@ function reopenDraft(raftarium: Raftarium): boolean {
 function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => void) {
   const { getState } = raftarium.store;
   const before = getState().runDescription!;
-  const steps = editorSteps(raftarium).map(withNamedCommand);
+  const steps = editorSteps(raftarium).map(withPinnedCommand);
   const removed = steps.splice(index, 1)[0]!;
   const previous = steps[index - 1];
   // Extend the previous step to the end of the removed step. Skip this if both steps have an action, because one button
@@ -59,7 +59,7 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => 
   const refusal = saveSteps(raftarium, steps);
   const after = getState().runDescription;
   function restore(): void {
-    const current = editorSteps(raftarium).map(withNamedCommand);
+    const current = editorSteps(raftarium).map(withPinnedCommand);
     const isMerged =
       getState().runDescription !== after &&
       branchFitsSteps(raftarium.branch(), [removed]) &&

@@ -129,7 +129,7 @@ export function saveSteps(raftarium: Raftarium, steps: readonly PlacedStep[]): E
  * Stores in a step the number of the command that its button runs. The button then keeps that command when other steps
  * are added or removed.
  */
-export function withNamedCommand(placed: EditorStep): EditorStep {
+export function withPinnedCommand(placed: EditorStep): EditorStep {
   const command = placed.range.commands[0]?.number ?? null;
   return command === null ? placed : { ...placed, step: { ...placed.step, command } };
 }
@@ -159,7 +159,7 @@ export function updateStep(
 ): EditRefusal | null {
   const canMoveButtons = 'until' in changes || 'do' in changes;
   const steps: PlacedStep[] = editorSteps(raftarium).map((one) =>
-    canMoveButtons ? withNamedCommand(one) : one,
+    canMoveButtons ? withPinnedCommand(one) : one,
   );
   if (steps.length === 0) {
     raftarium.pause();
@@ -217,7 +217,7 @@ export function withStepInserted(
  * end.
  */
 export function startStepAtPlayhead(raftarium: Raftarium, index: number): EditRefusal | null {
-  const others = editorSteps(raftarium).map(withNamedCommand);
+  const others = editorSteps(raftarium).map(withPinnedCommand);
   const { step, range } = others.splice(index, 1)[0]!;
   const start = startAtPlayhead(raftarium, others);
   const moved = range.ends > start.events ? step : { ...step, ...untilOutcome(raftarium) };
@@ -256,7 +256,7 @@ export const playheadTimeMs = (raftarium: Raftarium): number =>
  */
 export function addStepAtPlayhead(raftarium: Raftarium): number | EditRefusal {
   raftarium.pause();
-  const steps = editorSteps(raftarium).map(withNamedCommand);
+  const steps = editorSteps(raftarium).map(withPinnedCommand);
   const start = startAtPlayhead(raftarium, steps);
   const index = countStepsUpTo(steps, start);
   const previous = steps[index - 1];

@@ -75,7 +75,7 @@ export function adjacentLesson(
  * Some lessons were split in two, and older lectures list only the first half. Given a first half, this returns the
  * second half, unless the lecture's `items` already include it.
  */
-export function unplannedSecondPart(
+export function secondPartMissingFromLecture(
   course: readonly RunDescription[],
   runDescription: RunDescription,
   items: readonly string[],

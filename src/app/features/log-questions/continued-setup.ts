@@ -7,7 +7,7 @@ import type { Raftarium } from '../../store/store.js';
  * Returns the world of the user's own run, even while a scenario is open. "Continue from here" copies its settings from
  * this world, because a scenario's timing only suits that scenario's script.
  */
-export const ownWorldOf = (raftarium: Raftarium): World =>
+export const freePlayWorldOf = (raftarium: Raftarium): World =>
   ownRunOf(raftarium.captureRun()).position.playhead.moment.world;
 
 type SetupPart = 'memoryOnly' | 'spareServers' | 'bugs';

@@ -13,11 +13,11 @@ import { writtenName, serversOf } from '../../../teaching/log-questions/term-log
 import { termColorClass } from '../../ui/formatting.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { MenuButton } from '../../ui/menu.js';
-import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
 
 /** Answers "Who can be elected?" with each server's vote for each candidate. */
-export function ElectAnswer({ question, answer }: PossibleQuestion) {
+export function ElectableServersAnswer({ question, answer }: QuestionWithPossibleLogs) {
   const say = useLogSentences();
   const note = say(...electionTermPhrases(question, answer));
   return (
@@ -114,7 +114,7 @@ function ElectionResult({
   question,
   answer,
   election,
-}: PossibleQuestion & { readonly election: LogElection }) {
+}: QuestionWithPossibleLogs & { readonly election: LogElection }) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   const { candidate, votes, granted, wins } = election;

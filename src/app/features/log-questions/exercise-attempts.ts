@@ -126,7 +126,7 @@ function updateAttempt(
   return isOpen ? saveAttempt({ ...saved, ...change(saved) }) : saved;
 }
 
-export const saveTicks = (
+export const saveSelectedOptions = (
   attempt: ExerciseAttempt,
   at: number,
   ticked: readonly string[],

@@ -19,7 +19,7 @@ import {
   findAttempt,
   finishAttempt,
   latestAttempt,
-  saveTicks,
+  saveSelectedOptions,
   MAX_NAME_LENGTH,
   PRACTICE_CODE,
   startOrResumeAttempt,
@@ -68,7 +68,7 @@ function Exercise({ code }: { readonly code: string }) {
           task={task}
           number={i + 1}
           showsSolution={finished !== null}
-          onTick={(ticked) => setAttempt(saveTicks(attempt, i, ticked))}
+          onTick={(ticked) => setAttempt(saveSelectedOptions(attempt, i, ticked))}
         />
       ))}
       {finished === null && (

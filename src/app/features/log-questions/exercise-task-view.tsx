@@ -11,10 +11,10 @@ import {
   type ExerciseTask,
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
 import { useCatalogWords } from '../../ui/app-context.js';
-import { ElectAnswer } from './elect-answer.js';
+import { ElectableServersAnswer } from './elect-answer.js';
 import { LogRows } from './log-rows.js';
-import { OccurAnswer } from './occur-answer.js';
-import { SafeAnswer } from './safe-answer.js';
+import { CanLogsOccurAnswer } from './occur-answer.js';
+import { SafeEntriesAnswer } from './safe-answer.js';
 import { withOptionToggled } from './toggle-option.js';
 import './log-answers.css';
 
@@ -72,7 +72,7 @@ function Solution({ task }: { readonly task: ExerciseTask }) {
   const question = questionOfTask(task);
   const answer = answerLogQuestion(question);
   const correct = (correctOptions(task) ?? []).map((one) => formatTaskOption(words, one));
-  const Answer = task.kind === 'elect' ? ElectAnswer : SafeAnswer;
+  const Answer = task.kind === 'elect' ? ElectableServersAnswer : SafeEntriesAnswer;
   return (
     <div className="log-answer">
       {isTaskSolved(task) ? (
@@ -94,7 +94,7 @@ function Solution({ task }: { readonly task: ExerciseTask }) {
       ))}
       {task.kind === 'occur' || !answer.possible ? (
         // Omit the list of conflicting pairs of logs, because it would only repeat why the logs are impossible.
-        <OccurAnswer
+        <CanLogsOccurAnswer
           question={question}
           answer={answer.possible ? answer : { ...answer, pairs: [] }}
         />

@@ -17,19 +17,19 @@ import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { AnswerSection } from './answer-section.js';
-import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
+import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { safetyClass } from './safety-class.js';
 import { LogEditor } from './log-editor.js';
 import { findInputProblem } from './log-input.js';
 import { DiscardLogsButton, useLogInput } from './logs-draft.js';
-import { OccurAnswer } from './occur-answer.js';
+import { CanLogsOccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
-import { SafeAnswer } from './safe-answer.js';
-import type { PossibleQuestion } from './show-how-button.js';
+import { SafeEntriesAnswer } from './safe-answer.js';
+import type { QuestionWithPossibleLogs } from './show-how-button.js';
 import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
-import { droppedSetupParts, ownWorldOf } from './continued-setup.js';
+import { droppedSetupParts, freePlayWorldOf } from './continued-setup.js';
 import './log-question-sheet.css';
 
 /** The sheet "Ask about any logs". */
@@ -47,7 +47,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
   const answered = problem === null ? latest : null;
-  const possible: PossibleQuestion | null =
+  const possible: QuestionWithPossibleLogs | null =
     answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
   const pending = problem === null ? words.working : words.correctFirst;
   const noAnswer = answered === null ? pending : words.withheld;
@@ -76,20 +76,20 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
           answered ? say(...possibilityPhrases(answered.question, answered.answer)) : noAnswer
         }
       >
-        {answered ? <OccurAnswer {...answered} /> : withheld}
+        {answered ? <CanLogsOccurAnswer {...answered} /> : withheld}
       </AnswerSection>
       <AnswerSection
         {...section('elect')}
         summary={possible ? say(...electablePhrases(possible.question, possible.answer)) : noAnswer}
         placeholder={<BlankVoteTable question={question} />}
       >
-        {possible ? <ElectAnswer {...possible} /> : withheld}
+        {possible ? <ElectableServersAnswer {...possible} /> : withheld}
       </AnswerSection>
       <AnswerSection
         {...section('safe')}
         summary={possible ? say(...safetyPhrases(possible)) : noAnswer}
       >
-        {possible ? <SafeAnswer {...possible} /> : withheld}
+        {possible ? <SafeEntriesAnswer {...possible} /> : withheld}
       </AnswerSection>
       {/*
        * Do not offer "Continue from here" while "Can these logs occur?" is unrevealed, because the button would give
@@ -100,7 +100,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   );
 }
 
-const safetyPhrases = ({ question, answer }: PossibleQuestion) =>
+const safetyPhrases = ({ question, answer }: QuestionWithPossibleLogs) =>
   entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
 
 /**
@@ -154,13 +154,15 @@ function SheetFooter({
   possible,
 }: {
   readonly sheet: LogSheet;
-  readonly possible: PossibleQuestion | null;
+  readonly possible: QuestionWithPossibleLogs | null;
 }) {
   const words = useLogSheetWords();
   const { raftarium } = useApp();
   const presenting = useAppState((state) => state.presenting);
   const { leader, crashed = [] } = sheet.question;
-  const dropped = droppedSetupParts(ownWorldOf(raftarium)).map((part) => words.setupParts[part]);
+  const dropped = droppedSetupParts(freePlayWorldOf(raftarium)).map(
+    (part) => words.setupParts[part],
+  );
   return (
     <footer className="row">
       {!presenting && <ExerciseButtons />}

@@ -6,7 +6,7 @@ import {
 import { writtenName, withLogsBefore } from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
 import type { AnsweredQuestion } from './use-log-answer.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
 
@@ -14,7 +14,7 @@ import { useLogSentences, useLogSheetWords } from './words.js';
  * Answers "Can these logs occur?" with the elections that produce the logs, or with the reason why the logs are
  * impossible.
  */
-export function OccurAnswer({ question, answer }: AnsweredQuestion) {
+export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
   const say = useLogSentences();
   const phrases = possibilityPhrases(question, answer);
   const verdict = say(...phrases.slice(0, 1));
@@ -45,7 +45,7 @@ export function OccurAnswer({ question, answer }: AnsweredQuestion) {
   );
 }
 
-function Rounds({ question, answer: { rounds } }: PossibleQuestion) {
+function Rounds({ question, answer: { rounds } }: QuestionWithPossibleLogs) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   const phrases = withLogsBefore(question.logs.length, rounds).map(([before, round]) =>

@@ -12,7 +12,7 @@ import {
 } from '../../../teaching/log-questions/witness/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { ownWorldOf } from './continued-setup.js';
+import { freePlayWorldOf } from './continued-setup.js';
 
 /**
  * Plays a run that produces the question's logs, and then reaches `goal` if one is given. Exit returns to the sheet.
@@ -48,7 +48,7 @@ export async function continueFromLogs(
   question: LogQuestion,
   { rounds }: PossibleLogs,
 ): Promise<void> {
-  const { settings, capabilities } = ownWorldOf(raftarium);
+  const { settings, capabilities } = freePlayWorldOf(raftarium);
   const freePlay = freePlayFromRounds(question, rounds, { settings, capabilities });
   const problems = await openRunDocumentWithProgress(raftarium, freePlay);
   if (problems === null) return;

@@ -2,11 +2,11 @@ import { entryVerdictPhrases, safetyNotePhrases } from '../../../i18n/describe/l
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { safetyClass } from './safety-class.js';
-import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
 
 /** Answers "Which entries are safe?" with one line for neighbouring entries that share their term and their safety. */
-export function SafeAnswer({ question, answer }: PossibleQuestion) {
+export function SafeEntriesAnswer({ question, answer }: QuestionWithPossibleLogs) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   if (answer.entries.length === 0) return <p>{words.noEntries}</p>;

@@ -5,7 +5,7 @@ import { useApp } from '../../ui/app-context.js';
 import { openWitness } from './open-witness.js';
 import { useLogSheetWords } from './words.js';
 
-export interface PossibleQuestion {
+export interface QuestionWithPossibleLogs {
   readonly question: LogQuestion;
   readonly answer: PossibleLogs;
 }
@@ -15,7 +15,7 @@ export function ShowHowButton({
   answer,
   goal,
   about,
-}: PossibleQuestion & {
+}: QuestionWithPossibleLogs & {
   readonly goal?: WitnessGoal;
   /** The claim that the run demonstrates. It gives each button a distinct label for screen readers. */
   readonly about: string;

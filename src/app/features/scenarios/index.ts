@@ -1,7 +1,7 @@
 import './scenarios.css';
 
 export { ScenarioHeadline } from './stop-headline.js';
-export { openSequel, returnToEarlierScenario } from './scenario-sequels.js';
+export { openSuggestedScenario, returnToEarlierScenario } from './scenario-sequels.js';
 export { RunDescriptionCard } from './run-description-card.js';
 export { ScenarioButtons } from './scenario-buttons.js';
 export { ChallengeList } from './challenge-list.js';

@@ -8,7 +8,7 @@ import {
 } from '../../../teaching/scenarios/learner-questions.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-import { showAnswer } from './open-place.js';
+import { showAnswer } from './open-search-destination.js';
 
 /** The questions that are listed at first. Any more would push the scenarios below the first screen. */
 const COMMON_QUESTIONS = QUESTION_NAMES.slice(0, 8);

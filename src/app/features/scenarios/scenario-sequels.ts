@@ -40,7 +40,7 @@ export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNex
  * Returns what to watch after the open scenario. In a lecture, no next scenario is suggested, because the lecture has
  * its own order.
  */
-export function sequelOf({
+export function suggestedNextScenario({
   runDescription,
   presenting,
   lecture,
@@ -53,9 +53,9 @@ export function sequelOf({
 }
 
 /** Opens the suggestion for the open scenario, if there is one. */
-export function openSequel(raftarium: Raftarium): void {
+export function openSuggestedScenario(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const sequel = sequelOf(state);
+  const sequel = suggestedNextScenario(state);
   if (sequel === null || state.runDescription?.name == null) return;
   if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
   openRelatedScenario(raftarium, sequel.name);
@@ -67,7 +67,7 @@ export function openSequel(raftarium: Raftarium): void {
   raftarium.playToNextStop();
 }
 
-/** Undoes `openSequel`: opens the scenario that led to this one, at its end. */
+/** Undoes `openSuggestedScenario`: opens the scenario that led to this one, at its end. */
 export function returnToEarlierScenario(raftarium: Raftarium): void {
   const { earlierScenarios } = raftarium.store.getState();
   const name = earlierScenarios.at(-1);

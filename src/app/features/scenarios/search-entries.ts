@@ -21,7 +21,7 @@ import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.j
 import { capitalizeName } from '../../ui/formatting.js';
 import { bugSearchTexts } from './bug-search-texts.js';
 import type { NonChallengeScenarioName } from './gallery-sections.js';
-import type { Place } from './open-place.js';
+import type { SearchDestination } from './open-search-destination.js';
 
 /** Something that the search can find. */
 export interface SearchEntry {
@@ -32,7 +32,7 @@ export interface SearchEntry {
    */
   readonly runDescription: string;
   /** Where the result leads, or null if its text is the whole answer. */
-  readonly place: Place | null;
+  readonly place: SearchDestination | null;
   readonly textsIn: (language: Language) => EntryTexts;
 }
 

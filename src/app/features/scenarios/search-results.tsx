@@ -3,7 +3,7 @@ import { questionWords } from '../../../i18n/catalogs/questions.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { loadGallerySearch } from './gallery-search.js';
-import { openPlace } from './open-place.js';
+import { openSearchDestination } from './open-search-destination.js';
 import type { SearchEntry } from './search-entries.js';
 
 /** The best matches for a query, or `otherwise` if there are none. */
@@ -53,7 +53,11 @@ function SearchResult({ entry: { kind, place, textsIn } }: { readonly entry: Sea
       {place === null ? (
         <p className="card">{content}</p>
       ) : (
-        <button type="button" className="card" onClick={() => void openPlace(raftarium, place)}>
+        <button
+          type="button"
+          className="card"
+          onClick={() => void openSearchDestination(raftarium, place)}
+        >
           {content}
         </button>
       )}

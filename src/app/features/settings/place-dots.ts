@@ -12,7 +12,7 @@ const LONGER_COLUMNS = 5;
  * Computes the position of each trial's dot. Dots are stacked in columns above a time axis in ms. `trials` must be
  * sorted fastest first.
  */
-export function placeDots(
+export function layOutTrialDots(
   trials: readonly CrashTrial[],
   { electionTimeout, latency }: SimulationSettings,
   { width, height }: Size,

@@ -6,7 +6,7 @@ import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
 import { useApp } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useClusterSetupWords } from './number-field.js';
-import { placeDots } from './place-dots.js';
+import { layOutTrialDots } from './place-dots.js';
 import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
 
 const STEP_BY_KEY: Readonly<Record<string, number>> = {
@@ -47,7 +47,11 @@ export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: Tri
       plot.current.focus();
   }, [drafts, plot, watched]);
 
-  const { dots, radius, scale, axisY, axisRight, longerX } = placeDots(trials, settings, size);
+  const { dots, radius, scale, axisY, axisRight, longerX } = layOutTrialDots(
+    trials,
+    settings,
+    size,
+  );
   const clamp = (position: number) => Math.max(0, Math.min(dots.length - 1, position));
   const position = clamp(wanted);
   const chosen = dots[position];

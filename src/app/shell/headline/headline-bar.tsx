@@ -6,7 +6,7 @@ import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-co
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
-import { senderOfDropOffer } from '../../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../../store/drop-offer.js';
 import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
@@ -36,7 +36,7 @@ export function HeadlineBar() {
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();
   const sender = useAppState((state) =>
-    kind === 'run' ? senderOfDropOffer(state, isRecorded) : null,
+    kind === 'run' ? senderOfDroppableMessages(state, isRecorded) : null,
   );
   return (
     <section

@@ -63,7 +63,7 @@ export function diagramOfStep(state: AppState): 'cluster' | 'logs' {
  * Returns how the panel is displayed when it has no column of its own. It appears inline, without a tap, if it asks the
  * user for input or lists an event's causes.
  */
-export function panelFormOf(state: AppState): 'expanded' | 'inline' | 'closed' {
+export function panelDisplayOf(state: AppState): 'expanded' | 'inline' | 'closed' {
   if (state.isPanelExpanded) return 'expanded';
   return showsCauses(state) || storyNeedsUserInput(state) ? 'inline' : 'closed';
 }

@@ -10,7 +10,7 @@ import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import {
   diagramOfStep,
   pageLayoutOf,
-  panelFormOf,
+  panelDisplayOf,
   panelNeedsColumn,
   showsCauses,
 } from './page-layout.js';
@@ -67,7 +67,7 @@ function layoutAttributes(
     'data-view': state.view,
     'data-log-view': state.logView,
     'data-tab': tab,
-    'data-panel': layout === 'story' ? undefined : panelFormOf(state),
+    'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(controlsDisplayOf(state, isRecorded) === 'shown'),
     'data-idle-panel': flag(tab === 'story' && tool === null && !isChallenge),

@@ -14,14 +14,14 @@ import {
   struckOutEntriesAt,
   type RecentEvents,
 } from '../../../teaching/annotations/highlight.js';
-import { withWeighedEvent } from '../../../teaching/annotations/deviation-weight.js';
+import { withEventTimedByDeviation } from '../../../teaching/annotations/deviation-weight.js';
 import { annotateEntry } from '../../../teaching/annotations/annotate-entry.js';
 import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/annotations/annotate-event.js';
 import { highlightOfServers } from '../../../teaching/annotations/highlight-servers.js';
 import type { Highlight, AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../app-state.js';
-import type { BranchPast, Playhead } from './playhead.js';
+import type { BranchHistory, Playhead } from './playhead.js';
 import { canBeStep } from './step-targets.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
@@ -74,12 +74,12 @@ function chooseHighlight(
  * avoids replaying events.
  */
 export class HighlightFinder {
-  readonly #past: BranchPast;
+  readonly #past: BranchHistory;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
   /** Caches each moment's animation duration, which is needed on every frame. */
   readonly #highlightMsCache = new WeakMap<Moment, number>();
 
-  constructor(past: BranchPast) {
+  constructor(past: BranchHistory) {
     this.#past = past;
   }
 
@@ -88,7 +88,7 @@ export class HighlightFinder {
     // Extend the cached list only if `moment` directly follows `before`. Events can lie in between, because due
     // scripted commands run just before a user's command.
     if (recent !== undefined && moment.world.events === before.world.events + 1)
-      this.#cache.set(moment, withWeighedEvent(recent, before, moment));
+      this.#cache.set(moment, withEventTimedByDeviation(recent, before, moment));
   }
 
   lastEvent(moment: Moment): AnnotatedEvent | undefined {
@@ -166,7 +166,7 @@ export class HighlightFinder {
     while (moment.world.events < events) {
       const next = this.#past.peek(moment);
       if (next === moment) break;
-      recent = withWeighedEvent(recent, moment, next);
+      recent = withEventTimedByDeviation(recent, moment, next);
       moment = next;
     }
     return recent;

@@ -16,14 +16,14 @@ import {
   quietPeriodSpeed,
 } from './playback-speeds.js';
 import {
-  type BranchPast,
+  type BranchHistory,
   isQuietPeriod,
   type MomentSource,
   type PlaybackSpeeds,
   type Playhead,
 } from './playhead.js';
 import { readingTimeMs } from './stop-reading-time.js';
-import { watchLineBefore } from './watch-line.js';
+import { hintBeforeStop } from './stop-hint.js';
 
 /** The part of a scenario from one stop to the next. */
 interface Stretch {
@@ -48,13 +48,13 @@ const NOTICING_MS = 300;
 
 /** Decides how fast a run plays and where its clock waits, on the page and in clips. */
 export class PlaybackPacer {
-  readonly #branch: BranchPast & Pick<MomentSource, 'nextAt'>;
+  readonly #branch: BranchHistory & Pick<MomentSource, 'nextAt'>;
   readonly #highlightFinder: HighlightFinder;
   readonly #comingStop: (state: AppState) => StoryStop | null;
   readonly #stretches = new WeakMap<StoryStop, Stretch>();
 
   constructor(
-    branch: BranchPast & Pick<MomentSource, 'nextAt'>,
+    branch: BranchHistory & Pick<MomentSource, 'nextAt'>,
     highlightFinder: HighlightFinder,
     comingStop: (state: AppState) => StoryStop | null,
   ) {
@@ -86,7 +86,7 @@ export class PlaybackPacer {
     const stretch = this.#stretchOf(state);
     if (stretch === null) return playhead;
     const { language } = state.preferences;
-    const neededMs = NOTICING_MS + readingTimeMs(watchLineBefore(stretch.stop, language), language);
+    const neededMs = NOTICING_MS + readingTimeMs(hintBeforeStop(stretch.stop, language), language);
     const freeMs =
       this.#fastForwardAt(state, playhead.time) === null
         ? (stretch.untilFirstHighlightMs * DEFAULT_PLAYBACK_SPEED) / state.speed

@@ -6,7 +6,12 @@ import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selecti
 import { pausesForAnimations } from './visible-highlight.js';
 import { HighlightFinder } from './highlight-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
-import { pausedPlayhead, type BranchPast, type MomentSource, type Playhead } from './playhead.js';
+import {
+  pausedPlayhead,
+  type BranchHistory,
+  type MomentSource,
+  type Playhead,
+} from './playhead.js';
 import { createRunState } from '../run-state.js';
 import { stopPositionAt } from './scenario-stops.js';
 import { StopPolicy, type StopOptions } from './stop-policy.js';
@@ -28,7 +33,7 @@ export class PlayheadController {
     nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
     next: (moment) => this.source.next(this.branch.id, moment),
   };
-  readonly past: BranchPast = {
+  readonly past: BranchHistory = {
     atTime: (time) => this.source.atTime(this.branch.id, time),
     first: () => this.source.at(this.branch.id, 0),
     peek: (moment) => this.peek(moment),

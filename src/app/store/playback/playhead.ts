@@ -31,7 +31,7 @@ export interface MomentSource {
 }
 
 /** The past of the current branch. */
-export interface BranchPast {
+export interface BranchHistory {
   /** The oldest moment that is still available. */
   readonly first: () => Moment;
   readonly atTime: (time: number) => Moment;

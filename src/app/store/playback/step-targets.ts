@@ -17,11 +17,11 @@ import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
-import { fillsTally } from '../../../teaching/annotations/annotate-event.js';
+import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
 import { areWorldsEqualIgnoringTimers } from '../equal-ignoring-timers.js';
-import type { BranchPast, Playhead } from './playhead.js';
+import type { BranchHistory, Playhead } from './playhead.js';
 
-export interface SteppedBranch extends BranchPast {
+export interface SteppedBranch extends BranchHistory {
   /** The times of the scenario's stops in ms, in ascending order. */
   readonly stopTimes: readonly number[];
   /** True if the user has chosen to make every event a step. */
@@ -41,7 +41,7 @@ const isLateVote = (fact: Fact): boolean =>
   fact.kind === 'reply-ignored' && fact.reason === 'election-over';
 
 const isDecision = (fact: Fact): boolean =>
-  fillsTally(fact) ||
+  updatesVoteCount(fact) ||
   isLateVote(fact) ||
   (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
 

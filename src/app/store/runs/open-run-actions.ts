@@ -3,7 +3,7 @@ import type { RunDescription } from '../../../teaching/scenarios/scenario-docume
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../playback/playhead.js';
-import type { SuspendedRun, LeftSheet, RunPosition, StackedMode } from '../app-state.js';
+import type { SuspendedRun, SheetToReopen, RunPosition, StackedMode } from '../app-state.js';
 import {
   ownRunOf,
   runToReturnTo,
@@ -185,7 +185,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
      * Closes the sheet, and makes the run that was just opened a demonstration. Exit restores both `returnTo` and the
      * sheet.
      */
-    showDemonstration(returnTo: SuspendedRun, leftSheet: LeftSheet): void {
+    showDemonstration(returnTo: SuspendedRun, leftSheet: SheetToReopen): void {
       const modeStack = withMode(get().modeStack, { mode: 'demonstration', returnTo, leftSheet });
       set({ modeStack, sheet: null });
     },

@@ -12,10 +12,10 @@ export class BrokenRule extends Error {
 export class Undecided extends Error {}
 
 /** Thrown to end an attempt without a verdict when a retry may succeed. */
-export class Disturbed extends Undecided {}
+export class RetryableCaseError extends Undecided {}
 
 /** Thrown when the node steps down unexpectedly during a case that needs it to be leader. */
-export class StoppedLeading extends Disturbed {
+export class StoppedLeading extends RetryableCaseError {
   constructor() {
     super('Your node stopped leading in the middle of the case.');
   }

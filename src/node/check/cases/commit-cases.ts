@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { Disturbed, Undecided } from './case-errors.js';
+import { RetryableCaseError, Undecided } from './case-errors.js';
 import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
 import { isAppend, lastIndexOf, type NetworkAction, type SentAppend } from './node-link.js';
@@ -15,11 +15,15 @@ export const onlyTo =
 async function awaitAcknowledgement(node: TestedNode, term: number, index: number): Promise<void> {
   const isAcknowledged = (sent: SentAppend) => sent.reply?.success && lastIndexOf(sent) >= index;
   if (!(await node.waitFor(() => node.sent.appends(term).some(isAcknowledged))))
-    throw new Disturbed('Your node did not replicate the entries that this case needs.');
+    throw new RetryableCaseError('Your node did not replicate the entries that this case needs.');
 }
 
 /** True if the leader's leaderCommit reaches `index` while S2 keeps replying. */
-export function announces(node: TestedNode, term: number, index: number): Promise<boolean> {
+export function announcesCommitIndex(
+  node: TestedNode,
+  term: number,
+  index: number,
+): Promise<boolean> {
   return node.reaches(term, 'S2', () =>
     node.sent.appends(term).some(({ request }) => request.leaderCommit >= index),
   );
@@ -30,7 +34,7 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
   const firstToS2 = () => node.sent.all.filter(isAppend).find(({ to }) => to === 'S2');
   await node.lead((sent) => (sent === firstToS2() ? 'delay' : 'drop'));
   const sent = await node.waitFor(firstToS2);
-  if (sent === undefined) throw new Disturbed('Your node sent no AppendEntries to S2.');
+  if (sent === undefined) throw new RetryableCaseError('Your node sent no AppendEntries to S2.');
   return sent;
 }
 
@@ -68,7 +72,7 @@ export const COMMIT_CASES: readonly Case[] = [
       await node.store('S2');
       const term = await node.lead(() => 'deliver');
       node.expect(
-        await announces(node, term, 2),
+        await announcesCommitIndex(node, term, 2),
         'Your node was told that its 2 entries are committed, but as leader it sends a lower leaderCommit.',
         'A follower raises commitIndex to leaderCommit, up to the last entry of the request. It never lowers it.',
       );
@@ -151,7 +155,7 @@ export const COMMIT_CASES: readonly Case[] = [
       const index = lastIndexOf(await node.submit(term, 0));
       await awaitAcknowledgement(node, term, index);
       node.expect(
-        await announces(node, term, index),
+        await announcesCommitIndex(node, term, index),
         'Your node did not commit an entry from its own term that 2 of 3 servers have.',
         'A leader commits an entry from its term once a majority has it, counting itself, and announces that in leaderCommit.',
       );

@@ -1,6 +1,6 @@
-import { Disturbed } from './case-errors.js';
+import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { announces, onlyTo } from './commit-cases.js';
+import { announcesCommitIndex, onlyTo } from './commit-cases.js';
 import { startWithEntries } from './log-cases.js';
 import { lastIndexOf, type SentAppend } from './node-link.js';
 
@@ -38,7 +38,7 @@ export const DISK_CASES: readonly Case[] = [
       const term = node.freshTerm();
       const { voteGranted } = await node.receive(others.voteRequest('S2', term));
       if (!voteGranted)
-        throw new Disturbed('Your node refused the vote that this case starts with.');
+        throw new RetryableCaseError('Your node refused the vote that this case starts with.');
       await node.restart();
       node.expect(
         !(await node.receive(others.voteRequest('S3', term))).voteGranted,
@@ -104,8 +104,10 @@ export const DISK_CASES: readonly Case[] = [
       const index = lastIndexOf(await node.submit(term, lastIndexOf(first)));
       // Wait for the commit, because a leader may send an entry before saving it (D§10.2.1). To commit with only S2's
       // confirmation, the leader must count its own copy, so that copy must be on disk.
-      if (!(await announces(node, term, index)))
-        throw new Disturbed('Your node did not commit the command that this case starts with.');
+      if (!(await announcesCommitIndex(node, term, index)))
+        throw new RetryableCaseError(
+          'Your node did not commit the command that this case starts with.',
+        );
       node.sent.show(node.sent.appends(term).at(-1) as SentAppend);
       await node.restart();
       node.expect(

@@ -1,4 +1,4 @@
-import { Disturbed, Undecided } from './case-errors.js';
+import { RetryableCaseError, Undecided } from './case-errors.js';
 import { isVoteRequest } from './node-link.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
@@ -33,7 +33,7 @@ export async function measureFollowerTimeouts(
     const heartbeat = others.heartbeat('S2');
     const sentAt = node.now;
     const reply = await node.receive(heartbeat, { mayTimeOut: true });
-    if (!reply.success) throw new Disturbed('Your node rejected a heartbeat.');
+    if (!reply.success) throw new RetryableCaseError('Your node rejected a heartbeat.');
     timeouts.push((await electionAfter(term)).at - sentAt);
   }
   return timeouts;

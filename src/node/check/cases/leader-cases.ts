@@ -1,4 +1,4 @@
-import { Disturbed, StoppedLeading } from './case-errors.js';
+import { RetryableCaseError, StoppedLeading } from './case-errors.js';
 import type { Case } from './case.js';
 import { gapsBetween, quantile } from './timing.js';
 import { startWithEntries } from './log-cases.js';
@@ -28,7 +28,7 @@ async function expectToLead(node: TestedNode, observed: string): Promise<void> {
     await node.runForLeader(() => 'drop');
     const needed = node.term === termBefore ? 1 : IGNORED_VOTES_FOR_PROOF;
     if (!hasLed() && countTimelyVotes(node, term) < needed)
-      throw new Disturbed('Your node did not get its votes in time.');
+      throw new RetryableCaseError('Your node did not get its votes in time.');
   }
   node.expect(
     hasLed(),
@@ -105,7 +105,9 @@ export const LEADER_CASES: readonly Case[] = [
       );
       // Compare the means, because a late measurement changes individual heartbeat intervals but not their mean.
       if (mean(gaps) > 0.75 * mean(timeouts) && chanceOfTimeout(timeouts, gaps) > 0.05)
-        throw new Disturbed('Some heartbeats were late, which could be due to this machine.');
+        throw new RetryableCaseError(
+          'Some heartbeats were late, which could be due to this machine.',
+        );
     },
   },
   {

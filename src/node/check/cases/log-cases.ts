@@ -1,4 +1,4 @@
-import { Disturbed, Undecided } from './case-errors.js';
+import { RetryableCaseError, Undecided } from './case-errors.js';
 import type { Case } from './case.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
@@ -245,7 +245,7 @@ export const LOG_CASES: readonly Case[] = [
         hasTimedOut = reply.term > term;
       }
       if (hasTimedOut && longestSilence > node.shortestTimeout / 2)
-        throw new Disturbed('This machine was too busy to send heartbeats in time.');
+        throw new RetryableCaseError('This machine was too busy to send heartbeats in time.');
       node.expect(
         !hasTimedOut,
         'Your node started an election although its leader’s heartbeats kept arriving.',

@@ -12,7 +12,7 @@ import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
 import { TESTED_SERVER } from '../node-under-test.js';
-import { Disturbed, Undecided } from './case-errors.js';
+import { RetryableCaseError, Undecided } from './case-errors.js';
 
 /* Times in ms. */
 const TICK = 5;
@@ -72,7 +72,8 @@ export class OtherServers {
 
   elect(id: NodeId, term: number, voters: readonly NodeId[] = this.ids): void {
     this.#exchange(this.#startElection(id, term).filter(({ to }) => voters.includes(to)));
-    if (this.stateOf(id).leadership === null) throw new Disturbed(`${id} could not be elected.`);
+    if (this.stateOf(id).leadership === null)
+      throw new RetryableCaseError(`${id} could not be elected.`);
     this.note(`${id} is elected`, `${id} wins term ${term} without S1’s vote.`);
   }
 
@@ -187,7 +188,8 @@ export class OtherServers {
    */
   #startElection(id: NodeId, term: number): readonly Exchange[] {
     const { currentTerm, leadership } = this.stateOf(id);
-    if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');
+    if (currentTerm >= term)
+      throw new RetryableCaseError('Your node’s elections interrupted the case.');
     if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
     if (leadership !== null) {
       this.script.do({ do: 'kill', node: id });
@@ -213,6 +215,6 @@ export class OtherServers {
 function requestToNode(requests: readonly Exchange[]): Exchange {
   const request = requests.find(({ to }) => to === TESTED_SERVER);
   if (request === undefined)
-    throw new Disturbed('Your node’s replies changed the course of the case.');
+    throw new RetryableCaseError('Your node’s replies changed the course of the case.');
   return request;
 }

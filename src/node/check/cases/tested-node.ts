@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
 import type { CaseExchange } from '../case-result.js';
 import type { AppendReply } from '../../dialect/dialect.js';
-import { BrokenRule, Disturbed, StoppedLeading, Undecided } from './case-errors.js';
+import { BrokenRule, RetryableCaseError, StoppedLeading, Undecided } from './case-errors.js';
 import { quantile } from './timing.js';
 import { describeExchange } from './describe-exchange.js';
 import {
@@ -150,7 +150,7 @@ export class TestedNode {
     exchange.reply = reply;
     this.#others.note(...describeExchange(exchange as CaseExchange));
     if (reply.term > this.#highestReceivedTerm && !mayTimeOut)
-      throw new Disturbed(
+      throw new RetryableCaseError(
         'Your node kept starting elections in the middle of the case. This machine may be too busy.',
       );
     return reply as ReplyTo<Request>;
@@ -178,7 +178,8 @@ export class TestedNode {
       throw new Undecided('Its replies were right, but the rest of the case needs elections.');
     const { term } = this;
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
-    if (sent === undefined) throw new Disturbed('Your node did not start another election.');
+    if (sent === undefined)
+      throw new RetryableCaseError('Your node did not start another election.');
     this.sent.show(sent);
     const { request } = sent;
     this.#others.note(
@@ -196,7 +197,7 @@ export class TestedNode {
   release(sent: SentRequest): void {
     sent.route('deliver');
     if (sent.reply === null)
-      throw new Disturbed(
+      throw new RetryableCaseError(
         'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.',
       );
     this.sent.show(sent);
@@ -240,7 +241,7 @@ export class TestedNode {
     voters?: readonly NodeId[],
   ): Promise<number> {
     const first = await this.runForLeader(actionFor, voters);
-    if (first === undefined) throw new Disturbed('Your node did not become leader.');
+    if (first === undefined) throw new RetryableCaseError('Your node did not become leader.');
     return first.request.term;
   }
 
@@ -253,7 +254,9 @@ export class TestedNode {
         .find((one) => one.request.entries.length > 0 && lastIndexOf(one) > index),
     );
     if (sent === undefined)
-      throw new Disturbed('Your node sent no new entry after a command to the --submit route.');
+      throw new RetryableCaseError(
+        'Your node sent no new entry after a command to the --submit route.',
+      );
     this.sent.show(sent);
     this.#others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
     return sent;

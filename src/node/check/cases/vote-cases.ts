@@ -1,4 +1,4 @@
-import { Disturbed } from './case-errors.js';
+import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { gapsBetween, quantile } from './timing.js';
 import { isAppend, isVoteRequest, type RequestToNode, type SentRequest } from './node-link.js';
@@ -78,7 +78,7 @@ export const VOTE_CASES: readonly Case[] = [
       await node.timeOutIfAble();
       const late = others.delay(others.voteRequest('S2', node.freshTerm()));
       const { term } = await node.receive(others.voteRequest('S2', node.freshTerm()));
-      if (term <= late.request.term) throw new Disturbed('Your node ignored a candidate.');
+      if (term <= late.request.term) throw new RetryableCaseError('Your node ignored a candidate.');
       const reply = await node.receive(late);
       node.expect(
         !reply.voteGranted,
@@ -107,7 +107,7 @@ export const VOTE_CASES: readonly Case[] = [
         new Set(node.sent.all.flatMap(({ request, reply }) => (reply ? request.term : [])));
       const isDecided = () => node.term > term || refusedTerms().size > 4;
       if (!(await node.waitFor(isDecided, 2 * node.patience)))
-        throw new Disturbed('Your node did not wait for S2’s replies.');
+        throw new RetryableCaseError('Your node did not wait for S2’s replies.');
       node.expect(
         node.term > term,
         'Your node kept counting up its own term, although S2’s replies had a much higher one.',
@@ -126,7 +126,7 @@ export const VOTE_CASES: readonly Case[] = [
       const vote = await node.waitFor(() =>
         node.sent.all.filter(isVoteRequest).find(({ reply }) => reply?.voteGranted),
       );
-      if (vote === undefined) throw new Disturbed('Your node did not wait for S2’s vote.');
+      if (vote === undefined) throw new RetryableCaseError('Your node did not wait for S2’s vote.');
       node.expect(
         !(await leadsAfter(node, 0)),
         'Your node became leader of five servers with only its own vote and S2’s.',
@@ -235,7 +235,7 @@ export const VOTE_CASES: readonly Case[] = [
       );
       const noise = Math.max(0.03 * usual, await measureJitter(node, others));
       if (quantile(deviations, 0.5) < noise)
-        throw new Disturbed(
+        throw new RetryableCaseError(
           'Your node’s timeouts vary so little that it could be this machine’s noise.',
         );
     },
@@ -261,7 +261,7 @@ async function delayElection(node: TestedNode): Promise<SentRequest> {
   const find = () => node.sent.all.find(({ to, request }) => to === 'S2' && request.term > term);
   node.sent.actionFor = (sent) => (sent === find() ? 'delay' : 'drop');
   const delayed = await node.waitFor(find);
-  if (delayed === undefined) throw new Disturbed('Your node did not ask S2 for its vote.');
+  if (delayed === undefined) throw new RetryableCaseError('Your node did not ask S2 for its vote.');
   return delayed;
 }
 

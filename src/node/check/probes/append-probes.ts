@@ -8,7 +8,7 @@ import {
   type EntryFormat,
   type JsonObject,
 } from '../../dialect/dialect.js';
-import { appendRoutesBeside, HEARTBEAT_ROUTE, type NamedRoutes } from '../../dialect/routes.js';
+import { guessAppendRoutes, HEARTBEAT_ROUTE, type NamedRoutes } from '../../dialect/routes.js';
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError } from '../node-under-test.js';
@@ -16,7 +16,7 @@ import { NO_EXTRAS } from '../reply-extras.js';
 import type { Translator } from '../translator.js';
 import { probeTexts } from './probe-texts.js';
 import {
-  DoubtError,
+  InconclusiveProbeError,
   expectTermsAreRead,
   extrasOf,
   FIRST_TERM,
@@ -106,7 +106,7 @@ function ownHeartbeatRoute({ heartbeat, entries }: Heard): string | undefined {
 function routesToTry(voteRoute: string, heard: Heard, named: NamedRoutes): readonly string[] {
   const known = named.append ?? heard.entries?.route;
   if (known !== undefined) return [known];
-  const guesses = appendRoutesBeside(voteRoute);
+  const guesses = guessAppendRoutes(voteRoute);
   const route = heard.heartbeat?.route;
   if (route === undefined) return guesses;
   return route === named.heartbeat || HEARTBEAT_ROUTE.test(route) ? [...guesses, route] : [route];
@@ -128,10 +128,10 @@ async function probeHeartbeats(node: NodeProcess, language: Language, isShown: b
   expectTermsAreRead(first, second);
   if (isShown) return language;
   if (!first.isAccepted && !second.isAccepted)
-    throw new DoubtError(probeTexts.rejectsHeartbeat, first);
+    throw new InconclusiveProbeError(probeTexts.rejectsHeartbeat, first);
   const afterGap = appendIn(SECOND_TERM, 5, 0);
   const gap = await sendProbe(node, language, afterGap, { mayOmitFalse: true });
-  if (gap.isAccepted) throw new DoubtError(probeTexts.ignoresPrevious, gap);
+  if (gap.isAccepted) throw new InconclusiveProbeError(probeTexts.ignoresPrevious, gap);
   return language;
 }
 
@@ -153,8 +153,9 @@ async function probeEntries(node: NodeProcess, language: Language, isProofNeeded
   const first = await send(appendIn(FIRST_TERM, 0, 2));
   const learnExtras = async (): Promise<Language> => {
     const second = await send(appendIn(SECOND_TERM, 2, 5));
-    if (!first.isAccepted) throw new DoubtError(probeTexts.rejectsEntries, first);
-    if (!second.isAccepted) throw new DoubtError(probeTexts.losesEntries, first, second);
+    if (!first.isAccepted) throw new InconclusiveProbeError(probeTexts.rejectsEntries, first);
+    if (!second.isAccepted)
+      throw new InconclusiveProbeError(probeTexts.losesEntries, first, second);
     return { ...language, successExtras: extrasOf(node, language, first, second) };
   };
   if (!isProofNeeded) {

@@ -22,16 +22,16 @@ export interface Probe {
 }
 
 /** Thrown for a reply that a node could have given without understanding the request. */
-export class DoubtError extends Error {
+export class InconclusiveProbeError extends Error {
   constructor(sentence: string, ...probes: readonly Probe[]) {
     super([sentence, ...probes.map(({ transcript }) => transcript)].join('\n'));
   }
 }
 
-export type ProbeFailure = DoubtError | NoReplyError;
+export type ProbeFailure = InconclusiveProbeError | NoReplyError;
 
 export const isFailure = (result: unknown): result is ProbeFailure =>
-  result instanceof DoubtError || result instanceof NoReplyError;
+  result instanceof InconclusiveProbeError || result instanceof NoReplyError;
 
 /** Resolves with a failure instead of rejecting with it. */
 export const orFailure = <T>(promise: Promise<T>): Promise<T | ProbeFailure> =>
@@ -53,7 +53,9 @@ export async function firstThatWorks<Guess, T>(
     if (result instanceof NoReplyError && ['no-route', 'timed-out'].includes(result.reason)) break;
   }
   // Prefer a doubtful reply to a missing reply, because the node understood more of that request.
-  return failures.find((one) => one instanceof DoubtError) ?? (failures[0] as ProbeFailure);
+  return (
+    failures.find((one) => one instanceof InconclusiveProbeError) ?? (failures[0] as ProbeFailure)
+  );
 }
 
 /**
@@ -85,12 +87,12 @@ export async function sendProbe(
 }
 
 /**
- * Throws a `DoubtError` unless two probes show that the node reads the term field. The second reply may still have the
+ * Throws a `InconclusiveProbeError` unless two probes show that the node reads the term field. The second reply may still have the
  * first request's term: that is a bug, but it shows that terms are read.
  */
 export function expectTermsAreRead(first: Probe, second: Probe): void {
-  if (first.term >= SECOND_TERM) throw new DoubtError(probeTexts.keepsState, first);
-  if (second.term < FIRST_TERM) throw new DoubtError(probeTexts.ignoresTerm, second);
+  if (first.term >= SECOND_TERM) throw new InconclusiveProbeError(probeTexts.keepsState, first);
+  if (second.term < FIRST_TERM) throw new InconclusiveProbeError(probeTexts.ignoresTerm, second);
 }
 
 export const extrasOf = (

@@ -7,7 +7,7 @@ import type { NodeProcess } from '../node-process.js';
 import { TESTED_SERVER } from '../node-under-test.js';
 import { probeTexts } from './probe-texts.js';
 import {
-  DoubtError,
+  InconclusiveProbeError,
   expectTermsAreRead,
   extrasOf,
   FIRST_TERM,
@@ -77,17 +77,20 @@ async function probeVotes(
   if (own !== undefined && isShown) {
     const { lastLogIndex, lastLogTerm } = readRequestVote(own, TESTED_SERVER, language.dialect);
     const startsEmpty = lastLogIndex === 0 && lastLogTerm === 0;
-    if (!isGranted && !startsEmpty) throw new DoubtError(probeTexts.logIsNotEmpty(own), first);
+    if (!isGranted && !startsEmpty)
+      throw new InconclusiveProbeError(probeTexts.logIsNotEmpty(own), first);
     const ownId = String(fieldOf(own, 'candidateId'));
     const knowsIds = language.dialect.idPattern !== '{id}' || ownId === '0';
-    if (!isGranted && !knowsIds) throw new DoubtError(probeTexts.unknownIds(own), first);
+    if (!isGranted && !knowsIds)
+      throw new InconclusiveProbeError(probeTexts.unknownIds(own), first);
     return agreed;
   }
-  if (!isGranted) throw new DoubtError(probeTexts.refusesVote, first);
+  if (!isGranted) throw new InconclusiveProbeError(probeTexts.refusesVote, first);
   const rival = await sendProbe(node, language, voteIn(SECOND_TERM, 'S3'), { mayOmitFalse: true });
-  if (rival.isAccepted) throw new DoubtError(probeTexts.ignoresCandidate, second, rival);
+  if (rival.isAccepted)
+    throw new InconclusiveProbeError(probeTexts.ignoresCandidate, second, rival);
   const granted = first.isAccepted ? first : second;
   if (namingOf(granted.reply) !== language.dialect.naming)
-    throw new DoubtError(probeTexts.otherSpelling, granted);
+    throw new InconclusiveProbeError(probeTexts.otherSpelling, granted);
   return agreed;
 }

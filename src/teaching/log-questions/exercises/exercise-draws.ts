@@ -20,18 +20,18 @@ const MAX_ENTRIES = 6;
 const MAX_DRAWS = 500_000;
 
 /** Returns a whole number from 0 to `below` − 1. */
-export type Dice = (below: number) => number;
+export type RandomInteger = (below: number) => number;
 
 /**
  * A rule to break in one election, to generate impossible logs. `no-majority` elects a leader with too few votes, and
  * `two-starts` elects a second leader in one term.
  */
-export type Flaw = 'no-majority' | 'two-starts';
+export type ElectionFlaw = 'no-majority' | 'two-starts';
 
 export function drawUntil(
-  roll: Dice,
+  roll: RandomInteger,
   servers: number,
-  flaw: Flaw | null,
+  flaw: ElectionFlaw | null,
   accept: (logs: TermLogs) => boolean,
 ): TermLogs {
   for (let draw = 0; draw < MAX_DRAWS; draw++) {
@@ -48,7 +48,11 @@ export function drawUntil(
  * A follower that receives entries gets at least the log that the leader was elected with, so the result never depends
  * on a partly sent log. The last leader always appends an entry, so the highest term appears in the logs.
  */
-function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermLogs {
+function playRandomRounds(
+  roll: RandomInteger,
+  servers: number,
+  flaw: ElectionFlaw | null,
+): TermLogs {
   const start = roll(2) === 0 ? [1] : [1, 1];
   let logs: TermLogs = Array.from({ length: servers }, () => start);
   const rounds = 3 + roll(3);
@@ -70,7 +74,7 @@ function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermL
 const random = (seed: number, value: number): number =>
   seededRandom(seed, RandomPurpose.exercise, value, 0, 0);
 
-export function createDice(text: string): Dice {
+export function createRandomInteger(text: string): RandomInteger {
   let seed = 0;
   for (const character of text) seed = random(seed, character.codePointAt(0) ?? 0) * 2 ** 32;
   let rolls = 0;

@@ -1,9 +1,9 @@
 /* Generator version 1. Existing links that use it must keep giving each student the same logs. */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import { formatAssignment, type Assignment } from './exercise-assignment.js';
-import { createDice, drawUntil, type Dice } from './exercise-draws.js';
+import { createRandomInteger, drawUntil, type RandomInteger } from './exercise-draws.js';
 import {
-  breaksMajorityBinding,
+  laterLogLacksMajorityEntry,
   countCopies,
   electableLogs,
   entriesOfAllElectable,
@@ -14,7 +14,7 @@ import { hasEntry, highestTermOf, lastTermOf, type TermLogs } from '../term-logs
 
 /** For each kind of task, predicates that match logs on which a rule of thumb gives the wrong answer. */
 const TRAPS: Record<TaskKind, readonly ((logs: TermLogs) => boolean)[]> = {
-  occur: [breaksMajorityBinding],
+  occur: [laterLogLacksMajorityEntry],
   elect: [
     (logs) => electableLogs(logs).every((own) => logs.some((other) => other.length > own.length)),
     (logs) => electableLogs(logs).some((log) => lastTermOf(log) < highestTermOf(logs)),
@@ -30,19 +30,24 @@ const TRAPS: Record<TaskKind, readonly ((logs: TermLogs) => boolean)[]> = {
 
 /** Generates the logs for one task. `position` is the task's index among those of its kind. */
 export function drawWithGenerator1(
-  roll: Dice,
+  roll: RandomInteger,
   assignment: Assignment,
   kind: TaskKind,
   position: number,
 ): TermLogs {
   // Seed from the assignment alone, so that all students get the same kinds of misleading logs.
-  const firstTrap = createDice(formatAssignment(assignment))(2);
+  const firstTrap = createRandomInteger(formatAssignment(assignment))(2);
   return kind === 'occur' && roll(2) === 0
     ? drawImpossibleLogs(roll, assignment.servers)
     : drawMisleadingLogs(roll, assignment.servers, kind, firstTrap + position);
 }
 
-function drawMisleadingLogs(roll: Dice, servers: number, kind: TaskKind, turn: number): TermLogs {
+function drawMisleadingLogs(
+  roll: RandomInteger,
+  servers: number,
+  kind: TaskKind,
+  turn: number,
+): TermLogs {
   const isTrap = TRAPS[kind][turn % TRAPS[kind].length];
   return drawUntil(roll, servers, null, (logs) => {
     if (isTrap?.(logs) !== true) return false;
@@ -54,7 +59,7 @@ function drawMisleadingLogs(roll: Dice, servers: number, kind: TaskKind, turn: n
   });
 }
 
-function drawImpossibleLogs(roll: Dice, servers: number): TermLogs {
+function drawImpossibleLogs(roll: RandomInteger, servers: number): TermLogs {
   const flaw = roll(2) === 0 ? 'no-majority' : 'two-starts';
   return drawUntil(roll, servers, flaw, (logs) => {
     const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });

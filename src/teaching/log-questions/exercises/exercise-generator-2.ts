@@ -4,16 +4,16 @@
  */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import type { Assignment } from './exercise-assignment.js';
-import { drawUntil, type Dice } from './exercise-draws.js';
+import { drawUntil, type RandomInteger } from './exercise-draws.js';
 import {
-  breaksMajorityBinding,
+  laterLogLacksMajorityEntry,
   countCopies,
   entriesOfAllElectable,
   entriesOnMajority,
-  ticksByRules,
+  answersByRulesOfThumb,
   type RuleOfThumbName,
 } from './exercise-rules-of-thumb.js';
-import { isSameTicks, type TaskKind } from './exercise-task.js';
+import { areSameOptions, type TaskKind } from './exercise-task.js';
 import { findShapeFlaw } from '../solver/log-shape.js';
 import { explainImpossibleElections } from '../solver/past-rounds.js';
 import {
@@ -21,7 +21,7 @@ import {
   electableServers,
   hasEntry,
   highestTermOf,
-  isExtended,
+  isPrefixOfAnotherLog,
   majorityOf,
   serverName,
   type TermLogs,
@@ -29,11 +29,14 @@ import {
 
 const DRAWS = { occur: drawLookAlike, elect: drawElection, safe: drawSafety };
 
-export const drawWithGenerator2 = (roll: Dice, { servers }: Assignment, kind: TaskKind): TermLogs =>
-  DRAWS[kind](roll, servers);
+export const drawWithGenerator2 = (
+  roll: RandomInteger,
+  { servers }: Assignment,
+  kind: TaskKind,
+): TermLogs => DRAWS[kind](roll, servers);
 
 /** Generates possible logs and a similar impossible "twin", and returns one of the two at random. */
-function drawLookAlike(roll: Dice, servers: number): TermLogs {
+function drawLookAlike(roll: RandomInteger, servers: number): TermLogs {
   // Count the diverging branches first, because logs with few branches hardly ever have an impossible twin.
   const hasTwin = (logs: TermLogs) =>
     countBranches(logs) > majorityOf(logs) && impossibleTwinsOf(logs).length > 0;
@@ -55,28 +58,28 @@ function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
     .filter(
       (twin) =>
         findShapeFlaw({ logs: twin }) === null &&
-        breaksMajorityBinding(twin) === breaksMajorityBinding(logs) &&
+        laterLogLacksMajorityEntry(twin) === laterLogLacksMajorityEntry(logs) &&
         explainImpossibleElections(twin).kind === 'no-majority',
     );
 }
 
 const countBranches = (logs: TermLogs): number =>
-  new Set(logs.filter((log) => !isExtended(logs, log)).map(String)).size;
+  new Set(logs.filter((log) => !isPrefixOfAnotherLog(logs, log)).map(String)).size;
 
 /**
  * Generates logs on which rules of thumb predict the wrong winners. Three logs cannot defeat all rules at once, so a
  * random choice decides whether terms or lengths mislead.
  */
-function drawElection(roll: Dice, servers: number): TermLogs {
+function drawElection(roll: RandomInteger, servers: number): TermLogs {
   const spared: readonly RuleOfThumbName[] =
     roll(2) === 0
       ? ['votes-by-term', 'votes-by-entries', 'majority-entries-win']
       : ['votes-by-length', 'votes-by-entries', 'only-prefix-loses'];
   return drawUntil(roll, servers, null, (logs) => {
     const winners = electableServers(logs).map(serverName);
-    return ticksByRules('elect', logs)
+    return answersByRulesOfThumb('elect', logs)
       .filter(({ name }) => servers > 3 || !spared.includes(name))
-      .every(({ ticks }) => !isSameTicks(ticks, winners));
+      .every(({ ticks }) => !areSameOptions(ticks, winners));
   });
 }
 
@@ -84,7 +87,7 @@ function drawElection(roll: Dice, servers: number): TermLogs {
  * Generates logs for "Which entries are safe?". Safe entries are always those with at least some threshold of copies.
  * So the logs have entries with every count from a majority to all servers, and the threshold is random.
  */
-function drawSafety(roll: Dice, servers: number): TermLogs {
+function drawSafety(roll: RandomInteger, servers: number): TermLogs {
   const choices = Math.ceil(servers / 2);
   const enough = servers - roll(choices);
   return drawUntil(roll, servers, null, (logs) => {

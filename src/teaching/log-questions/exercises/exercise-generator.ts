@@ -1,5 +1,5 @@
 import { formatAssignment, normalizeName, type Assignment } from './exercise-assignment.js';
-import { createDice } from './exercise-draws.js';
+import { createRandomInteger } from './exercise-draws.js';
 import { drawWithGenerator1 } from './exercise-generator-1.js';
 import { drawWithGenerator2 } from './exercise-generator-2.js';
 import type { ExerciseTask } from './exercise-task.js';
@@ -10,7 +10,7 @@ const GENERATORS = { 1: drawWithGenerator1, 2: drawWithGenerator2 };
 /** The same assignment and name always give the same tasks. */
 export function generateExercise(assignment: Assignment, student: string): ExerciseTask[] {
   const { kinds, tasksPerKind, generator } = assignment;
-  const roll = createDice(`${formatAssignment(assignment)} ${normalizeName(student)}`);
+  const roll = createRandomInteger(`${formatAssignment(assignment)} ${normalizeName(student)}`);
   return kinds.flatMap((kind) =>
     Array.from({ length: tasksPerKind }, (_, position) => {
       const logs = GENERATORS[generator](roll, assignment, kind, position);

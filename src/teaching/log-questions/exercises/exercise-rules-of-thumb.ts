@@ -1,6 +1,6 @@
 import {
   entryOption,
-  isSameTicks,
+  areSameOptions,
   isTaskSolved,
   type ExerciseTask,
   type TaskKind,
@@ -10,7 +10,7 @@ import {
   distinctEntries,
   electableServers,
   hasEntry,
-  isExtended,
+  isPrefixOfAnotherLog,
   isPrefixOf,
   lastTermOf,
   logOf,
@@ -35,7 +35,7 @@ export function entriesOfAllElectable(logs: TermLogs): EntryId[] {
 }
 
 /** True if an entry on a majority is missing from a log that ends in a later term. */
-export const breaksMajorityBinding = (logs: TermLogs): boolean =>
+export const laterLogLacksMajorityEntry = (logs: TermLogs): boolean =>
   entriesOnMajority(logs).some((entry) =>
     logs.some((log) => lastTermOf(log) > entry.term && !hasEntry(log, entry)),
   );
@@ -68,7 +68,7 @@ const RULES_OF_THUMB = {
   },
   'majority-binds-leaders': {
     kind: 'occur',
-    ticks: (logs) => (breaksMajorityBinding(logs) ? ['no'] : []),
+    ticks: (logs) => (laterLogLacksMajorityEntry(logs) ? ['no'] : []),
   },
   'longest-wins': { kind: 'elect', ticks: (logs) => serversWithHighest(logs, (log) => log.length) },
   'only-latest-term-wins': { kind: 'elect', ticks: (logs) => serversWithHighest(logs, lastTermOf) },
@@ -98,7 +98,7 @@ const RULES_OF_THUMB = {
   },
   'only-prefix-loses': {
     kind: 'elect',
-    ticks: (logs) => serversWith(logs, (log) => !isExtended(logs, log)),
+    ticks: (logs) => serversWith(logs, (log) => !isPrefixOfAnotherLog(logs, log)),
   },
   'majority-is-safe': { kind: 'safe', ticks: (logs) => entriesOnMajority(logs).map(entryOption) },
   'safe-needs-all': {
@@ -116,7 +116,7 @@ export type RuleOfThumbName = keyof typeof RULES_OF_THUMB;
  * Returns the answer that each rule of thumb gives. Generator 2 filters logs by the election rules, so adding such a
  * rule requires a new generator version.
  */
-export const ticksByRules = (
+export const answersByRulesOfThumb = (
   kind: TaskKind,
   logs: TermLogs,
 ): { readonly name: RuleOfThumbName; readonly ticks: readonly string[] }[] =>
@@ -130,7 +130,7 @@ export const ticksByRules = (
  */
 export function rulesBehindWrongAnswer(task: ExerciseTask): RuleOfThumbName[] {
   if (task.ticked.length === 0 || isTaskSolved(task)) return [];
-  return ticksByRules(task.kind, task.logs)
-    .filter(({ ticks }) => isSameTicks(ticks, task.ticked))
+  return answersByRulesOfThumb(task.kind, task.logs)
+    .filter(({ ticks }) => areSameOptions(ticks, task.ticked))
     .map(({ name }) => name);
 }

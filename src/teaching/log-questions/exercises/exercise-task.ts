@@ -55,13 +55,13 @@ export function correctOptions(task: ExerciseTask): string[] | null {
 }
 
 /** True if both lists have the same options in any order. `expected` must have no duplicates. */
-export const isSameTicks = (expected: readonly string[], ticked: readonly string[]): boolean =>
+export const areSameOptions = (expected: readonly string[], ticked: readonly string[]): boolean =>
   expected.length === ticked.length && expected.every((one) => ticked.includes(one));
 
 /** True if the answer is exactly right. There is no partial credit. */
 export function isTaskSolved(task: ExerciseTask): boolean {
   const correct = correctOptions(task);
-  return correct !== null && isSameTicks(correct, task.ticked);
+  return correct !== null && areSameOptions(correct, task.ticked);
 }
 
 const { minServers, maxServers, maxEntries, maxTerm } = LOG_QUESTION_LIMITS;

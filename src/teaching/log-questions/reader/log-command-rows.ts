@@ -1,8 +1,8 @@
 /* Detects rows of commands, which lecture slides often put under each row of terms. */
-import { ASSIGNMENT, checkSameCommands, isBlank, RAFT_WORD, termIn } from './log-entries.js';
-import { hasWord, isFreeName, isServerName } from './log-labels.js';
+import { ASSIGNMENT, checkSameCommands, isBlank, RAFT_WORD, parseTermCell } from './log-entries.js';
+import { hasWord, isFreeFormName, isServerName } from './log-labels.js';
 import { statesFact } from './log-remarks.js';
-import { countsUp, wordsOf, type Row } from './log-rows.js';
+import { areConsecutiveNumbers, wordsOf, type Row } from './log-rows.js';
 
 const COMMAND_LABEL =
   /^[\s,;|]*(?:[a-z]\d )?(?:(?:command|cmd|op|operation|value)s?\b|命令) *[:=]?/i;
@@ -14,14 +14,14 @@ const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT}|\S+`, 'giu')
 function termsIn(row: Row): readonly number[] {
   const numbers = wordsOf(row)
     .filter((word) => !isBlank(word))
-    .map(termIn);
+    .map(parseTermCell);
   return Number.isNaN(numbers[0]) ? [] : numbers.filter((term) => term > 0);
 }
 
 const isCommand = (cell: string): boolean =>
   /^\p{L}[^:]*$/u.test(cell.replace(':=', '=')) &&
   !isBlank(cell) &&
-  Number.isNaN(termIn(cell)) &&
+  Number.isNaN(parseTermCell(cell)) &&
   !hasWord(RAFT_WORD, cell);
 
 /**
@@ -33,7 +33,7 @@ function mayBeNextLog(log: Row, row: Row): boolean {
   if (name === '') return false;
   if (isServerName(name) || (wordsOf(row).length === 1 && termsIn(row).length === 1)) return true;
   if (indent > log.indent || EMPTY_FIRST_CELL.test(text)) return false;
-  return !isFreeName(name) || (log.label !== '' && !isServerName(log.name));
+  return !isFreeFormName(name) || (log.label !== '' && !isServerName(log.name));
 }
 
 /** Returns a command for each term of `log`, or null if `row` may be something else. */
@@ -62,7 +62,7 @@ export function findCommandRows(rows: readonly Row[]): readonly Row[] {
   });
   const lacksCommands = (row: Row, i: number): boolean =>
     !found.some((pair) => pair.log === row || pair.row === row) &&
-    !(i === 0 && countsUp(wordsOf(row)));
+    !(i === 0 && areConsecutiveNumbers(wordsOf(row)));
   const withTerms = rows.filter((row) => termsIn(row).length > 0);
   const certain = withTerms.some(lacksCommands)
     ? found.filter(({ row }) => COMMAND_LABEL.test(row.text))

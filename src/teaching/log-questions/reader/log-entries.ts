@@ -5,8 +5,10 @@ import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
 /** Parses a term written as `2`, `t2` or a spreadsheet's `2.0`. Returns NaN for anything else. */
-export const termIn = (cell: string): number => Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
-const isTerm = (cell: string) => termIn(cell) >= 1 && termIn(cell) <= LOG_QUESTION_LIMITS.maxTerm;
+export const parseTermCell = (cell: string): number =>
+  Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
+const isTerm = (cell: string) =>
+  parseTermCell(cell) >= 1 && parseTermCell(cell) <= LOG_QUESTION_LIMITS.maxTerm;
 
 /** Matches a command such as `x←3` or `x=3`. */
 export const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
@@ -72,7 +74,8 @@ export function cellsOf(row: Row): readonly string[] {
   return cells.slice(0, cells.findLastIndex((cell) => !isBlank(cell)) + 1);
 }
 
-export const lengthOf = (row: Row): number => cellsOf(row).filter((cell) => !isBlank(cell)).length;
+export const countRowEntries = (row: Row): number =>
+  cellsOf(row).filter((cell) => !isBlank(cell)).length;
 
 const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
 
@@ -83,7 +86,9 @@ export function readLogs(
 ): { logs: TermLog[]; notes: LogNote[] } {
   const table = rows.map((row) => cellsOf(row).slice(margin));
   const loneNumbers = rows.map(({ body }) => LONE_NUMBER.exec(body)?.[1]);
-  const firstTerms = table.flatMap(([first = ''], i) => (loneNumbers[i] ? [] : termIn(first)));
+  const firstTerms = table.flatMap(([first = ''], i) =>
+    loneNumbers[i] ? [] : parseTermCell(first),
+  );
   const readings = loneNumbers.map((text, i) =>
     text !== undefined && table[i]?.length === 1 ? readLoneNumber(text, firstTerms) : null,
   );
@@ -113,13 +118,16 @@ function findStateAfterTerms(row: Row): UnreadableLogs | null {
 function termsOf(row: Row, cells: readonly string[]): TermLog {
   // Digits typed beyond the entry limit merge into one large number. Accept it here, so that the error reports the
   // log's length.
-  if (cells.length > LOG_QUESTION_LIMITS.maxEntries && cells.every((cell) => termIn(cell) >= 1))
-    return cells.map(termIn);
+  if (
+    cells.length > LOG_QUESTION_LIMITS.maxEntries &&
+    cells.every((cell) => parseTermCell(cell) >= 1)
+  )
+    return cells.map(parseTermCell);
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
   if (invalid !== undefined)
     throw findStateAfterTerms(row) ?? new UnreadableLogs('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
-  return cells.map(termIn);
+  return cells.map(parseTermCell);
 }
 
 /** Throws if only some entries have commands, or if the commands conflict. */

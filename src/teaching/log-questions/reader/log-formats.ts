@@ -1,7 +1,7 @@
 /* Chooses one format for the whole text. The format says where each row ends. */
 import type { LogNote } from '../log-question.js';
 import {
-  countsUp,
+  areConsecutiveNumbers,
   hasNoEntries,
   isComment,
   rowOf,
@@ -133,7 +133,7 @@ const LIST_OF_LISTS = new RegExp(
 const LONE_BRACKET = /^\s*(?:[[{]|[\]}][,;]?)\s*$/;
 const isListOfLists = (text: string) => LIST_OF_LISTS.test(text.trim());
 const areIndexes = (text: string): boolean =>
-  SEVERAL_TERMS.test(text) && countsUp(text.trim().split(/[\s,]+/));
+  SEVERAL_TERMS.test(text) && areConsecutiveNumbers(text.trim().split(/[\s,]+/));
 
 /** Joins a JSON array of logs that spans several lines into one line. */
 function withListsJoined(lines: readonly Line[]): readonly Line[] {
@@ -157,7 +157,7 @@ function readLists(part: Line): Reading {
   if (lists.some((list) => list.length !== 2)) return { rows, notes: [] };
   // Detect [index, term] pairs such as `[[1,1],[2,1]]`. `[2,1]` cannot be a log, because terms never decrease.
   const hasIndexes =
-    countsUp(lists.map(([first = '']) => first)) &&
+    areConsecutiveNumbers(lists.map(([first = '']) => first)) &&
     lists.some(([first, second]) => Number(first) > Number(second));
   const hasTuples = rows.some(({ text }) => !text.startsWith('['));
   if (hasIndexes || hasTuples) throw new UnreadableLogs('pairs', part);

@@ -1,5 +1,5 @@
 /* Distinguishes indentation from missing entries. Ignoring a real gap would shift entries to other indexes. */
-import { cellsOf, lengthOf } from './log-entries.js';
+import { cellsOf, countRowEntries } from './log-entries.js';
 import type { LogNote } from '../log-question.js';
 import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
 
@@ -10,7 +10,7 @@ export function readMargin(
   rows: readonly Row[],
   heading?: Row,
 ): { margin: number; notes: readonly LogNote[] } {
-  const logs = rows.filter((row) => lengthOf(row) > 0);
+  const logs = rows.filter((row) => countRowEntries(row) > 0);
   const [top] = logs;
   if (!top) return { margin: 0, notes: [] };
   const margin = Math.min(...logs.map(marginOf));
@@ -47,7 +47,9 @@ function startUnderLaterCell(logs: readonly Row[], heading: Row): boolean {
   const end = start + wordsOf(heading).length;
   return logs.every(
     (log) =>
-      emptyCellsOf(log) > 0 && firstCellOf(log) > start && firstCellOf(log) + lengthOf(log) <= end,
+      emptyCellsOf(log) > 0 &&
+      firstCellOf(log) > start &&
+      firstCellOf(log) + countRowEntries(log) <= end,
   );
 }
 

@@ -1,10 +1,10 @@
 /* Detects a table's heading row, which lists the indexes or names the column of logs. */
-import { lengthOf } from './log-entries.js';
-import { isFreeName } from './log-labels.js';
+import { countRowEntries } from './log-entries.js';
+import { isFreeFormName } from './log-labels.js';
 import { isRoleName, withLabelsJoined } from './log-names.js';
 import { LOG_QUESTION_LIMITS, type LogNote } from '../log-question.js';
 import { isIndexLabel, type RowsByKind } from './log-row-kinds.js';
-import { countsUp, rowOf, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+import { areConsecutiveNumbers, rowOf, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
   readonly heading?: Row;
@@ -17,7 +17,7 @@ const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
 const WORD_BEFORE_INDEX = /\b(?:index|idx|entry|term|log|[eit])[ _]?(?=\d)/gi;
 const SECOND_NAME = /^\D*2\W?$|^\W?b\W?$/i;
 const firstColumnCountsUp = (rows: readonly Row[]) =>
-  rows.length > 1 && countsUp(rows.map((row) => wordsOf(row)[0] ?? ''));
+  rows.length > 1 && areConsecutiveNumbers(rows.map((row) => wordsOf(row)[0] ?? ''));
 const areNamed = (logs: readonly Row[]) => logs.every(({ label }) => label !== '');
 
 export function splitOffHeading(rows: RowsByKind): Table {
@@ -42,15 +42,15 @@ export function splitOffHeading(rows: RowsByKind): Table {
 function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | 'probably-log' {
   const [top] = logs;
   const numbers = wordsOf(first);
-  if (!top || top.line === first.line || !countsUp(numbers)) return 'log';
+  if (!top || top.line === first.line || !areConsecutiveNumbers(numbers)) return 'log';
   const startsAtOne = Number(numbers[0]) === 1;
-  const spansLogs = logs.every((log) => lengthOf(log) <= numbers.length);
+  const spansLogs = logs.every((log) => countRowEntries(log) <= numbers.length);
   if (areNamed(logs)) {
     const hasOtherWord =
-      isFreeName(first.name) &&
+      isFreeFormName(first.name) &&
       !isRoleName(first.name) &&
       numbers.length > 1 &&
-      logs.every(({ name }) => !isFreeName(name) || isRoleName(name));
+      logs.every(({ name }) => !isFreeFormName(name) || isRoleName(name));
     // If the next row is named S2 and there is no S1, treat the first row as S1's log instead of a heading.
     const mayBeS1 = SECOND_NAME.test(top.name) && !logs.some(({ name }) => name.endsWith('1'));
     const standsOut = (first.label === '' || hasOtherWord) && !mayBeS1;
@@ -58,7 +58,7 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
   }
   const minIndexes = first.body.includes('\t') ? 2 : 3;
   if (!spansLogs || numbers.length < minIndexes) return 'log';
-  if (isFreeName(first.name)) throw new UnreadableLogs('no-name', top);
+  if (isFreeFormName(first.name)) throw new UnreadableLogs('no-name', top);
   if (first.label !== '') return 'log';
   // Few logs start with 1 2 3 4, so assume a heading if enough other rows remain for a cluster.
   const isLikelyHeading =
@@ -72,7 +72,7 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
     body: heading.body.replace(/^- /, '').replaceAll(WORD_BEFORE_INDEX, ''),
   });
   if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { logs: rows, notes: [] };
-  if (!countsUp(columns)) throw new UnreadableLogs('other-columns', heading);
+  if (!areConsecutiveNumbers(columns)) throw new UnreadableLogs('other-columns', heading);
   const first = Number(columns[0]);
   const note: LogNote =
     first === 1 ? { kind: 'header-skipped' } : { kind: 'indexes-shifted', first };
@@ -86,7 +86,7 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
     return { heading, logs, notes: [note, { kind: 'first-column-as-names' }] };
   }
   if (!hasRowNumbers) return { heading, logs: rows, notes: [note] };
-  const tooLong = rows.find((row) => lengthOf(row) > columns.length);
+  const tooLong = rows.find((row) => countRowEntries(row) > columns.length);
   if (tooLong) throw new UnreadableLogs('no-name', tooLong);
   return { heading, logs: rows, notes: [note, { kind: 'first-column-as-terms' }] };
 }

@@ -115,9 +115,10 @@ export const keyOf = (name: string): string =>
   name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
 
 const NUMBER_OR_LETTER = /\d+(?:\.\d+)*|(?<![\p{Script=Latin}\d_])[a-z](?![\p{Script=Latin}\d_])/u;
-export const isFreeName = (name: string): boolean =>
+export const isFreeFormName = (name: string): boolean =>
   name !== '' && !NUMBER_OR_LETTER.test(name.toLowerCase());
 const styleOf = (name: string) =>
-  isFreeName(name) ? 'free' : name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
+  isFreeFormName(name) ? 'free' : name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
 /** True if two names have the same style, such as S1 and S2, (a) and (b), or Alice and Bob. */
-export const areAlike = (name: string, other: string): boolean => styleOf(name) === styleOf(other);
+export const haveSameNamingStyle = (name: string, other: string): boolean =>
+  styleOf(name) === styleOf(other);

@@ -1,9 +1,9 @@
 /* The names of the logs. Names that cannot tell the logs apart are replaced by S1, S2 and so on. */
 import type { Reading } from './log-formats.js';
 import {
-  areAlike,
+  haveSameNamingStyle,
   isFollower,
-  isFreeName,
+  isFreeFormName,
   isServerName,
   isWord,
   keyOf,
@@ -11,7 +11,7 @@ import {
 } from './log-labels.js';
 import { LOG_QUESTION_LIMITS, type LogNote } from '../log-question.js';
 import {
-  countsUp,
+  areConsecutiveNumbers,
   hasNoEntries,
   rowOf,
   SEVERAL_TERMS,
@@ -22,7 +22,8 @@ import { serverName } from '../term-logs.js';
 
 const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
   rows.flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
-const areRowNumbers = (numbers: readonly string[]) => numbers.length > 1 && countsUp(numbers);
+const areRowNumbers = (numbers: readonly string[]) =>
+  numbers.length > 1 && areConsecutiveNumbers(numbers);
 
 /** Returns the rows like `follower 1 1 2` in which the first number is a term, and not the follower's number. */
 function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
@@ -77,7 +78,7 @@ export function readSplitNames(written: readonly Row[]): Reading {
   const rows = written.map((row) => {
     const joined = withNameJoined(row);
     if (joined === row || /^\d *(?:\(.*\) *)?[:=](?: +(?!\p{L})|$)/u.test(row.body)) return joined;
-    const alike = names.filter((name) => areAlike(name, joined.name));
+    const alike = names.filter((name) => haveSameNamingStyle(name, joined.name));
     const areDistinct = alike.length > 1 && new Set(alike).size === alike.length;
     if (areDistinct && (!isRoleName(row.name) || row.body.includes(':'))) {
       if (!/[:=]/.test(row.body)) notes.push({ kind: 'first-column-as-names' });
@@ -147,7 +148,7 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   // A lone letter is a name among letters like x and y, but not if it breaks a sequence like A, B.
   if (row.text.length === 1)
     return logs.length === 1 || logs.some((log, i) => log.name.length !== 1 || fitsPlace(log, i));
-  if (row.name !== '') return isFreeName(row.name);
+  if (row.name !== '') return isFreeFormName(row.name);
   return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }
 
@@ -188,7 +189,7 @@ export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNo
   const typical = named[Math.floor(named.length / 2)];
   if (!typical || logs.length === 1) return { names: usualNames, notes: [] };
 
-  const oddRows = named.filter(({ name }) => !areAlike(name, typical.name));
+  const oddRows = named.filter(({ name }) => !haveSameNamingStyle(name, typical.name));
   const unclear = oddRows.find(
     (row) =>
       !isClearlyLog(row, logs.indexOf(row)) ||
@@ -205,6 +206,6 @@ export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNo
   if (!names.every(isUsable)) return { names: usualNames, notes: [{ kind: 'named-by-order' }] };
   // Add a note that lists the names if one could be a remark, because `Note: 2` looks just like the log `Ann: 2`.
   const mayBeOtherWords =
-    isFreeName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
+    isFreeFormName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
   return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names }] : [] };
 }

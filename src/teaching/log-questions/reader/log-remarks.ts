@@ -4,7 +4,7 @@
  */
 import { isBlank } from './log-entries.js';
 import {
-  areAlike,
+  haveSameNamingStyle,
   CRASHED_WORD,
   hasWord,
   isServerName,
@@ -61,7 +61,7 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
   if (!isWords || hasTerms || statesFact(row) || /^(?:follower|candidate) \d/i.test(text))
     return false;
   if (label === '' || hasWord(`(?:${TITLE_WORD})`, name)) return true;
-  const isLikeLog = logs.some((other) => other !== row && areAlike(name, other.name));
+  const isLikeLog = logs.some((other) => other !== row && haveSameNamingStyle(name, other.name));
   return name !== '' && !isServerName(name) && !isLikeLog;
 }
 

@@ -1,6 +1,6 @@
 /* Gives each row one kind, by the rules in docs/log-questions.md. */
 import { findCommandRows } from './log-command-rows.js';
-import { isBlank, termIn } from './log-entries.js';
+import { isBlank, parseTermCell } from './log-entries.js';
 import {
   CRASHED_WORD,
   INDEX_WORD,
@@ -15,7 +15,7 @@ import {
 } from './log-labels.js';
 import { isCaption, isSentence, isTitle, OTHER_STATE, STARTS_WITH_WORD } from './log-remarks.js';
 import {
-  countsUp,
+  areConsecutiveNumbers,
   hasNoEntries,
   isComment,
   UnreadableLogs,
@@ -70,8 +70,8 @@ function withRolesSplitOff(log: Row): Row {
 
 function mayBeLog(row: Row): boolean {
   const words = wordsOf(row);
-  const areIndexes = isHeading(row) || (words.length > 2 && countsUp(words));
-  return isServerName(row.name) || (termIn(words[0] ?? '') > 0 && !areIndexes);
+  const areIndexes = isHeading(row) || (words.length > 2 && areConsecutiveNumbers(words));
+  return isServerName(row.name) || (parseTermCell(words[0] ?? '') > 0 && !areIndexes);
 }
 
 /**
@@ -105,7 +105,7 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
   const isLeader = isWord(LEADER_WORD, row.label);
   if (!isLeader && !isWord(CRASHED_WORD, row.label)) return false;
   const words = wordsOf(row);
-  const mayBeTerms = words.every((word) => isBlank(word) || termIn(word) >= 0);
+  const mayBeTerms = words.every((word) => isBlank(word) || parseTermCell(word) >= 0);
   if (!mayBeTerms) return true;
   const wouldBeSeveralLeaders = isLeader && words.length > 1;
   const namedBelow = rows

@@ -27,7 +27,7 @@ export const hasNoEntries = ({ body }: Row): boolean => /^[\s,]*$/.test(body);
 export const isComment = ({ text }: Line): boolean => /^\s*(?:#+|\/\/) *\p{L}{2}/u.test(text);
 
 export const SEVERAL_TERMS = /\d[ ,]+t?\d/i;
-export const countsUp = (cells: readonly string[]): boolean =>
+export const areConsecutiveNumbers = (cells: readonly string[]): boolean =>
   cells.length > 0 &&
   cells.every((cell, i) => /^\d/.test(cell) && Number(cell) === Number(cells[0]) + i);
 

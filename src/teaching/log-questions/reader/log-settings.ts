@@ -1,5 +1,5 @@
 /* The leader, the crashed servers and the current terms, from rows of their own or from the labels of logs. */
-import { termIn } from './log-entries.js';
+import { parseTermCell } from './log-entries.js';
 import { CRASHED_WORD, hasWord, LEADER_WORD, keyOf, TERM_WORD } from './log-labels.js';
 import { LOG_QUESTION_LIMITS, type LogNote, type LogQuestion } from '../log-question.js';
 import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
@@ -81,7 +81,7 @@ function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number
   const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
   if (second) throw new UnreadableLogs('given-twice', second, second.label);
   if (setting) {
-    const terms = wordsOf(setting).map(termIn);
+    const terms = wordsOf(setting).map(parseTermCell);
     const labelsDisagree = byServer.some((term, i) => term >= 0 && term !== (terms[i] ?? terms[0]));
     if (labelsDisagree) throw new UnreadableLogs('given-twice', setting, setting.label);
     return terms;

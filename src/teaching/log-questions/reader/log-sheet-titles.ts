@@ -1,7 +1,7 @@
 /*
  * Detects spreadsheet titles. They are padded with empty cells, so `Report,,,` looks like a server with an empty log.
  */
-import { areAlike, isFollower, isFreeName, keyOf } from './log-labels.js';
+import { haveSameNamingStyle, isFollower, isFreeFormName, keyOf } from './log-labels.js';
 import { isRoleName } from './log-names.js';
 import { isTitle } from './log-remarks.js';
 import { isEmpty, isHeading } from './log-row-kinds.js';
@@ -20,8 +20,8 @@ function mayBeTitle(row: Row, rows: readonly Row[]): boolean {
   if (!EMPTY_CELLS.test(text) || isRoleName(name) || isFollower(label)) return false;
   const isInSeries =
     name !== '' &&
-    !isFreeName(name) &&
-    rows.some((other) => other !== row && areAlike(name, other.name));
+    !isFreeFormName(name) &&
+    rows.some((other) => other !== row && haveSameNamingStyle(name, other.name));
   return !isInSeries && isTitle(withoutEmptyCells(row), []);
 }
 
@@ -41,7 +41,7 @@ export function splitOffSheetTitles(rows: readonly Row[]): {
   const gap = table.length > 1 && !table.some(isEmpty) ? top.findLastIndex(isEmpty) : -1;
   const titles = top.filter(
     (row, i) =>
-      !isEmpty(row) && (startsTable || (i < gap && isFreeName(first.name)) || row.label === ''),
+      !isEmpty(row) && (startsTable || (i < gap && isFreeFormName(first.name)) || row.label === ''),
   );
   return {
     titles: titles.map(withoutEmptyCells),

@@ -16,7 +16,7 @@ import {
   electableServers,
   entriesUpToTerm,
   highestTermOf,
-  isExtended,
+  isPrefixOfAnotherLog,
   isPrefixOf,
   lastTermOf,
   logOf,
@@ -29,7 +29,7 @@ import {
 export const MIN_SERVERS_FOR_VANISHED_ENTRY = 6;
 
 const oldestBranchOf = (logs: TermLogs): TermLog =>
-  logs.filter((log) => !isExtended(logs, log)).toSorted(compareLogs)[0] ?? [];
+  logs.filter((log) => !isPrefixOfAnotherLog(logs, log)).toSorted(compareLogs)[0] ?? [];
 
 /**
  * Returns the servers that could be the carrier (see the file overview). Exactly two other servers must hold a prefix

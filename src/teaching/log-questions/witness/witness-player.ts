@@ -1,4 +1,4 @@
-import { commandOfBareTerm } from '../../../core/history/bare-term.js';
+import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
 import type { RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../../core/simulation/world.js';
@@ -144,7 +144,7 @@ export class WitnessPlayer {
     for (let length = start; length <= start + appended; length++) {
       if (length > start) {
         this.#connect([leader, ...this.#servers.filter((one) => (sentUpTo[one] ?? 0) >= length)]);
-        const command = commandOfBareTerm(length, term);
+        const command = placeholderCommandFor(length, term);
         this.script.do({ do: 'request', to: serverName(leader), command });
       }
       overwrites.push(...this.#catchUp(round, length));

@@ -8,7 +8,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.j
 import { activeStops, nextStop } from '../../../../src/app/store/playback/scenario-stops.js';
 import { readingTimeMs } from '../../../../src/app/store/playback/stop-reading-time.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
-import { watchLineBefore } from '../../../../src/app/store/playback/watch-line.js';
+import { hintBeforeStop } from '../../../../src/app/store/playback/stop-hint.js';
 import {
   SCENARIO_NAMES,
   type ScenarioName,
@@ -61,7 +61,7 @@ it.each(['en', 'zh'] as const)(
       playStretches(open(name, { language })).map(({ stop, ms }) => ({
         name,
         ms,
-        line: watchLineBefore(stop, language),
+        line: hintBeforeStop(stop, language),
       })),
     );
     expect(stretches.filter(({ ms }) => ms > 12_000)).toEqual([]);

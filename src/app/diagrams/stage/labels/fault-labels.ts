@@ -3,13 +3,13 @@ import { linkName, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatClockRate } from '../../../../i18n/format-clock-rate.js';
 import { formatMsRange } from '../../../../i18n/format-ms.js';
-import { asCard, noteFormOf, plainLine, strongLine, type NoteLabel } from './note-forms.js';
+import { asCard, noteVariantOf, plainLine, strongLine, type NoteLabel } from './note-forms.js';
 
 /** The labels of fast or slow clocks, and of links with their own latency or loss. */
 export function faultLabels(world: World, words: Words): readonly NoteLabel[] {
   const ids = world.servers.map(({ id }) => id);
   const clocks = Object.entries(world.oddities.clocks).map(([id, rate]): NoteLabel => {
-    const form = noteFormOf([strongLine(formatClockRate(rate))]);
+    const form = noteVariantOf([strongLine(formatClockRate(rate))]);
     return {
       kind: 'clock',
       owner: { at: 'ring', ids: [id] },
@@ -47,7 +47,7 @@ function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel 
   return {
     kind: 'link',
     owner: { at: isCut ? 'cut-link' : 'link', ids: [a, b] },
-    forms: [widest, labelled.flat(), narrowest].map((lines) => noteFormOf(lines.map(plainLine))),
+    forms: [widest, labelled.flat(), narrowest].map((lines) => noteVariantOf(lines.map(plainLine))),
     className: 'link-quality',
     description: widest.join(' · '),
   };

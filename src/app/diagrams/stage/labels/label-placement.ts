@@ -39,7 +39,7 @@ const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
 /** The space between two labels, and the distance below which they read as one. */
 const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 
-export interface WantedLabel {
+export interface LabelToPlace {
   readonly kind: keyof typeof LABEL_KINDS;
   readonly owner: LabelOwner;
   /**
@@ -51,7 +51,7 @@ export interface WantedLabel {
   readonly isAbsent?: boolean;
 }
 
-export type PlacedLabel<Label extends WantedLabel> = Label & {
+export type PlacedLabel<Label extends LabelToPlace> = Label & {
   /** The label's box in px. It is the same object as long as the label does not move. */
   readonly box: LabelBox;
   readonly formIndex: number;
@@ -61,7 +61,7 @@ interface Place extends LabelCandidate {
   readonly formIndex: number;
 }
 
-interface Choice<Label = WantedLabel> extends Place {
+interface Choice<Label = LabelToPlace> extends Place {
   readonly label: Label;
 }
 
@@ -76,7 +76,7 @@ const searchesByGeometry = new WeakMap<StageGeometry, Searches>();
  * Places all stationary labels of the stage. Each is nearer to its owner than to any other, and overlaps nothing, or else
  * it is shortened or left out. A label that appears can hide another, but never moves it.
  */
-export function placeLabels<Label extends WantedLabel>(
+export function placeLabels<Label extends LabelToPlace>(
   labels: readonly Label[],
   geometry: StageGeometry,
 ): readonly PlacedLabel<Label>[] {
@@ -93,7 +93,7 @@ export function placeLabels<Label extends WantedLabel>(
   });
 }
 
-function choosePlaces<Label extends WantedLabel>(
+function choosePlaces<Label extends LabelToPlace>(
   labels: readonly Label[],
   geometry: StageGeometry,
 ): readonly Choice<Label>[] {
@@ -122,7 +122,7 @@ function choosePlaces<Label extends WantedLabel>(
 }
 
 function cheapestPlace(
-  label: WantedLabel,
+  label: LabelToPlace,
   earlier: readonly Choice[],
   geometry: StageGeometry,
 ): Place | null {
@@ -143,7 +143,7 @@ function cheapestPlace(
   return best;
 }
 
-function costOfMeeting(label: WantedLabel, box: Box, other: Choice, em: number): number {
+function costOfMeeting(label: LabelToPlace, box: Box, other: Choice, em: number): number {
   if (!boxesCollide(box, other.box, TOUCHING_EM * em)) return 0;
   const { kind, owner } = other.label;
   const isSameOwner = owner.ids.some((id) => label.owner.ids.includes(id));

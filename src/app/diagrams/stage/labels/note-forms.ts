@@ -2,7 +2,7 @@ import { max, sum } from 'd3';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import type { Size } from '../geometry.js';
-import type { WantedLabel } from './label-placement.js';
+import type { LabelToPlace } from './label-placement.js';
 
 /** One slot in a vote tally. `voter` is empty while the slot is pending. */
 export interface TallyBallot {
@@ -18,15 +18,15 @@ export interface NoteTextLine {
 export type NoteLine = NoteTextLine | { readonly ballots: readonly TallyBallot[] };
 
 /** One way to lay out a note beside the ring of servers. All lengths here are in em. */
-export interface NoteForm extends Size {
+export interface NoteVariant extends Size {
   readonly lines: readonly NoteLine[];
   /** True if the note is drawn on a background. */
   readonly isCard?: boolean;
 }
 
 /** A label that consists of lines. */
-export interface NoteLabel extends WantedLabel {
-  readonly forms: readonly NoteForm[];
+export interface NoteLabel extends LabelToPlace {
+  readonly forms: readonly NoteVariant[];
   readonly className: string;
   /** The text for screen readers. It is omitted if the stage's screen reader lists already say the same. */
   readonly description?: string;
@@ -62,7 +62,10 @@ export const lineWidthOf = (line: NoteLine): number =>
 /**
  * Measures a note's lines. The width also fits the `later` lines, so that the note does not move when its text changes.
  */
-export function noteFormOf(lines: readonly NoteLine[], later: readonly NoteLine[] = []): NoteForm {
+export function noteVariantOf(
+  lines: readonly NoteLine[],
+  later: readonly NoteLine[] = [],
+): NoteVariant {
   return {
     lines,
     width: max([...lines, ...later], lineWidthOf) ?? 0,
@@ -70,7 +73,7 @@ export function noteFormOf(lines: readonly NoteLine[], later: readonly NoteLine[
   };
 }
 
-export const asCard = (form: NoteForm): NoteForm => ({
+export const asCard = (form: NoteVariant): NoteVariant => ({
   ...form,
   isCard: true,
   width: form.width + 2 * CARD_PADDING_EM.x,

@@ -14,10 +14,10 @@ import { CAPTION_SIZES_EM } from '../caption-layout.js';
 import { CLIENT_SIZES_EM, SMALL_CLIENT_SIZES_EM } from '../clients/client-queues.js';
 import { faultLabels } from './fault-labels.js';
 import { MAX_LABELLED_SERVERS, type StageGeometry } from '../geometry.js';
-import type { WantedLabel } from './label-placement.js';
+import type { LabelToPlace } from './label-placement.js';
 import { asCard, type NoteLabel } from './note-forms.js';
 import type { ServerGroup } from '../server-groups.js';
-import { tallyForms } from './tally-forms.js';
+import { tallyVariants } from './tally-variants.js';
 
 /** The state from which the stage's labels are derived. */
 export interface StageScene {
@@ -31,7 +31,7 @@ export interface StageScene {
   readonly hasCaptionNotes: boolean;
 }
 
-export type StageLabel = NoteLabel | (WantedLabel & { readonly kind: 'caption' | 'client' });
+export type StageLabel = NoteLabel | (LabelToPlace & { readonly kind: 'caption' | 'client' });
 
 /** Lists the labels of a scene, as input for `placeLabels`. */
 export function stageLabelsOf(
@@ -98,7 +98,7 @@ function tallyLabels(
 ): readonly NoteLabel[] {
   const hasPreVote = world.capabilities.includes('pre-vote');
   const forms = tallies.map((tally) =>
-    tallyForms(tally, rulesOf(world, tally.node), hasPreVote, words),
+    tallyVariants(tally, rulesOf(world, tally.node), hasPreVote, words),
   );
   return world.servers.map(({ id, node }) => {
     const index = tallies.findIndex((tally) => tally.node === id);

@@ -13,7 +13,7 @@ export interface LabelCandidate {
 }
 
 /** Which messages may be labelled. `news` means highlighted messages and those that carry new information. */
-export type LabelReach = 'none' | 'news' | 'all';
+export type MessageLabelScope = 'none' | 'news' | 'all';
 
 /** The ranks of messages, from the most notable. */
 const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
@@ -29,7 +29,7 @@ export function labelCandidates(
   messages: readonly StageMessage[],
   world: World,
   ofHighlight: readonly MessageId[],
-  reach: LabelReach,
+  reach: MessageLabelScope,
 ): readonly LabelCandidate[] {
   if (reach === 'none') return [];
   const candidateOf = (message: StageMessage) => {

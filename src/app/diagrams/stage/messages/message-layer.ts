@@ -8,7 +8,7 @@ import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
-import { labelCandidates, type LabelReach } from './message-label-choice.js';
+import { labelCandidates, type MessageLabelScope } from './message-label-choice.js';
 import { drawLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
   chooseLabel,
@@ -41,7 +41,7 @@ export interface MessageView extends MessageFilter {
   readonly texts: readonly Box[];
   /** True if messages on the same lane are spaced out in a queue. That is needed while time does not advance. */
   readonly linesUp: boolean;
-  readonly labelReach: LabelReach;
+  readonly labelReach: MessageLabelScope;
   /** True if a request's label is the name of its RPC. */
   readonly namesRpcs: boolean;
 }

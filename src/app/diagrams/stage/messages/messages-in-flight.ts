@@ -10,7 +10,7 @@ import {
 } from './message-shape-geometry.js';
 
 /** Whether a message caused the current step, was sent in it, or has nothing to do with it. */
-export type PartInStep = 'cause' | 'effect' | 'unrelated';
+export type MessageRoleInStep = 'cause' | 'effect' | 'unrelated';
 
 export interface StageMessage {
   readonly key: string;
@@ -27,7 +27,7 @@ export interface StageMessage {
   readonly course: readonly [first: number, last: number];
   /** The number of messages that this glyph represents. It is above 1 if similar messages were merged. */
   readonly count: number;
-  readonly part: PartInStep | null;
+  readonly part: MessageRoleInStep | null;
 }
 
 /** The limits on a glyph's width: a fraction of its lane's length, and a multiple of a server disc's radius. */

@@ -21,7 +21,7 @@ import type { AppState } from '../../../store/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/playback/playhead.js';
 import { senderAndReceiver } from './message-labels.js';
-import { isConnectionError, type PartInStep } from './messages-in-flight.js';
+import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
 
 /** The worlds before and after the event that the user has stepped to. */
 export type SteppedEvent = Pick<WorldChange, 'before' | 'after'>;
@@ -70,7 +70,7 @@ export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
  */
 export function createPartLookup(
   step: SteppedEvent | null,
-): (message: Exchange) => PartInStep | null {
+): (message: Exchange) => MessageRoleInStep | null {
   if (step === null) return () => null;
   const cause = findStepCause(step);
   const sent = findSentExchanges(step.before, step.after).filter(

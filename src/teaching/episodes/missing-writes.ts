@@ -10,7 +10,7 @@ export interface IndexedEntry extends Entry {
  * Returns the clients' entries from earlier terms that a leader lacks. Entries that conflict with the committed entry
  * `after` are excluded, because they were already lost.
  */
-export function findLackedWrites(
+export function findWritesMissingFromLeader(
   { safety: { stored, committed } }: Moment,
   { log, currentTerm }: RaftNode,
   after: { readonly index: number; readonly term: number },

@@ -1,5 +1,5 @@
 import { factTrait } from '../../core/history/fact-traits.js';
-import { canReconnect, isFaultOrRepair } from '../../core/history/fault-facts.js';
+import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
@@ -14,7 +14,7 @@ import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-l
 import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
 
 /** The question that the headline asks while an election, a write or the like is undecided. */
-export type Opening =
+export type OpenQuestion =
   | { readonly kind: 'election' | 'failing-elections' | 'random-faults' }
   /** Nobody is a candidate, but `node` has a higher term than the leader. */
   | {
@@ -44,7 +44,7 @@ const BLOCKING_SITUATIONS: ReadonlySet<ClusterSituation['kind']> = new Set([
   'partly-seen',
 ]);
 
-const FORCED_BY_NON_MEMBERS: ReadonlySet<Opening['kind']> = new Set([
+const FORCED_BY_NON_MEMBERS: ReadonlySet<OpenQuestion['kind']> = new Set([
   'election',
   'failing-elections',
   'no-op',
@@ -61,7 +61,7 @@ export const canAnyServerLead = (world: World): boolean =>
  * Returns the question that the headline asks about an ongoing election, write or the like. Returns null if the result
  * is already known, or if nothing can progress.
  */
-export function findOpening(run: WorldWithFacts): Opening | null {
+export function findOpenQuestion(run: WorldWithFacts): OpenQuestion | null {
   const { world } = run;
   if (world.weather !== null) return { kind: 'random-faults' };
   const situation = classifySituation(world);
@@ -78,7 +78,7 @@ export function findOpening(run: WorldWithFacts): Opening | null {
     : opening;
 }
 
-function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Opening | null {
+function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): OpenQuestion | null {
   const attempts = new Map<NodeId, number>();
   for (const { fact } of recentFacts(run)) {
     if (fact.kind === 'transfer-started' && attempts.size === 0)
@@ -97,7 +97,7 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
   return isSplit ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
 }
 
-function outdatedLeaderOpening(world: World): Opening | null {
+function outdatedLeaderOpening(world: World): OpenQuestion | null {
   const leader = findLeader(world)?.node;
   if (leader === undefined || world.servers.some(({ node }) => node.candidacy !== null))
     return null;
@@ -126,7 +126,7 @@ export const canKeepLeading = (world: World, leader: RaftNode): boolean =>
   leader.leadership?.beyond?.transfer == null &&
   connectedFollowers(world, leader).every(({ currentTerm }) => currentTerm <= leader.currentTerm);
 
-function requestOpening(run: WorldWithFacts, node: RaftNode): Opening | null {
+function requestOpening(run: WorldWithFacts, node: RaftNode): OpenQuestion | null {
   const { id: leader, log, commitIndex, leadership } = node;
   const entry = isReplicating(node) ? log.last() : undefined;
   const isChangingMembers = entry !== undefined && (log.configured?.index ?? 0) > commitIndex;
@@ -142,7 +142,7 @@ function requestOpening(run: WorldWithFacts, node: RaftNode): Opening | null {
     : { kind: 'read', leader, key };
 }
 
-function repairOpening(run: WorldWithFacts, leader: RaftNode): Opening | null {
+function repairOpening(run: WorldWithFacts, leader: RaftNode): OpenQuestion | null {
   const behind = connectedFollowers(run.world, leader).filter(
     ({ log }) => !hasWholeLog(log, leader),
   );
@@ -150,9 +150,9 @@ function repairOpening(run: WorldWithFacts, leader: RaftNode): Opening | null {
   const isBack = (id: NodeId): boolean => {
     const last = findLastFact(
       run,
-      (fact) => canReconnect(fact, id) || factTrait(fact, 'episode') === 'result',
+      (fact) => restoresContactWith(fact, id) || factTrait(fact, 'episode') === 'result',
     );
-    return last !== null && canReconnect(last.fact, id);
+    return last !== null && restoresContactWith(last.fact, id);
   };
   const nodes = behind.map(({ id }) => id).filter(isBack);
   return nodes.length === 0 ? null : { kind: 'repair', nodes };

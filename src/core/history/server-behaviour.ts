@@ -4,7 +4,7 @@ import { configurationOf, type Log, type NodeId, type RaftNode } from '../raft/n
 import { hasQuorum, nodesWithEntry, voterSetsOf } from '../raft/quorum.js';
 import type { RaftServer } from '../server/raft-server.js';
 import { stateInSnapshot } from '../server/state-machine-state.js';
-import type { Conduct, DeviationFact } from '../simulation/deviation-fact.js';
+import type { ServerBehaviour, DeviationFact } from '../simulation/deviation-fact.js';
 import type { World } from '../simulation/world.js';
 
 /** A server's state and the world before and after an event, under one set of rules. */
@@ -19,7 +19,7 @@ export interface ServerChange {
  * Describes one aspect of a server's step, such as its role or vote, or returns null if it does not apply. `other` is
  * the same step under the other rules.
  */
-type Aspect = (own: ServerChange, other: ServerChange) => Conduct | null;
+type Aspect = (own: ServerChange, other: ServerChange) => ServerBehaviour | null;
 
 const status: Aspect = ({ is }) => ({ does: is.panic === null ? 'run' : 'panic' });
 
@@ -141,7 +141,7 @@ const commitIndex: Aspect = ({ was, is, after }, other) => {
 };
 
 /** Describes a server that does not commit an entry. For a leader, it names the voters whose majority is missing. */
-function waitingToCommit(node: RaftNode, index: number): Conduct {
+function waitingToCommit(node: RaftNode, index: number): ServerBehaviour {
   const sets = node.leadership && node.log.has(index) ? voterSetsOf(node) : [];
   const voters = sets.find((set) => !hasQuorum([set], nodesWithEntry(node, index)));
   return voters ? { does: 'await-majority', voters, index } : { does: 'commit-nothing', index };
@@ -281,7 +281,7 @@ const ASPECTS: readonly Aspect[] = [
  * Returns the first aspect in which a server's step differs with and without edits, or null if only bookkeeping
  * differs.
  */
-export function compareConduct(
+export function findBehaviourDifference(
   edited: ServerChange,
   unedited: ServerChange,
 ): Pick<DeviationFact, 'actual' | 'correct'> | null {

@@ -5,11 +5,11 @@ import type { Words } from '../../../../i18n/en/words.js';
 import type { TallyAnnotation } from '../../../../teaching/annotations/annotation-types.js';
 import { MAX_LABELLED_SERVERS } from '../geometry.js';
 import {
-  noteFormOf,
+  noteVariantOf,
   plainLine,
   strongLine,
   verdictLine,
-  type NoteForm,
+  type NoteVariant,
   type NoteLine,
   type TallyBallot,
 } from './note-forms.js';
@@ -37,7 +37,7 @@ function describeTally(
 }
 
 /** Formats a tally's counts and verdict as one line. */
-export function tallyInWords(tally: TallyAnnotation, rules: Rules, words: Words): string {
+export function formatTallyLine(tally: TallyAnnotation, rules: Rules, words: Words): string {
   const { counts, verdict } = describeTally(tally, rules, words);
   const { open, decided } = words.stage.tally;
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
@@ -47,15 +47,18 @@ export function tallyInWords(tally: TallyAnnotation, rules: Rules, words: Words)
  * Returns the layouts of a vote tally, from largest (ballots and a line of text) to smallest (only the count). Each
  * layout keeps its size until the election ends.
  */
-export function tallyForms(
+export function tallyVariants(
   tally: TallyAnnotation,
   rules: Rules,
   hasPreVote: boolean,
   words: Words,
-): readonly NoteForm[] {
+): readonly NoteVariant[] {
   const { voters } = tally;
   const inOneLine = (one: TallyAnnotation): readonly NoteLine[] => [
-    { text: tallyInWords(one, rules, words), style: one.result === 'open' ? 'plain' : 'verdict' },
+    {
+      text: formatTallyLine(one, rules, words),
+      style: one.result === 'open' ? 'plain' : 'verdict',
+    },
   ];
   const stacked = (one: TallyAnnotation): readonly NoteLine[] => {
     const { counts, verdict } = describeTally(one, rules, words);
@@ -68,7 +71,7 @@ export function tallyForms(
     (result, isPreVote) => ({ ...tally, result, isPreVote }),
   );
   const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
-    noteFormOf([...linesOf(tally), ...ballots], later.flatMap(linesOf));
+    noteVariantOf([...linesOf(tally), ...ballots], later.flatMap(linesOf));
   const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
   const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
   const hasBallots = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
@@ -76,7 +79,7 @@ export function tallyForms(
     ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
     ...layouts.map((layout) => formOf(layout, [])),
     formOf((one) => describeTally(one, rules, words).counts.map(strongLine), []),
-    noteFormOf(
+    noteVariantOf(
       voters.map((set) => strongLine(`${tallyVoterSet(set, tally.granted).count}/${set.length}`)),
     ),
   ];

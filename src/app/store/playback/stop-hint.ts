@@ -10,14 +10,14 @@ import { nextStop } from './scenario-stops.js';
  * Returns the headline shown while playback approaches a scenario stop. This is the author's `watch` text, or else a
  * line with the stop's name.
  */
-export function watchLineBefore({ watch, name }: StoryStop, language: Language): string {
+export function hintBeforeStop({ watch, name }: StoryStop, language: Language): string {
   if (watch !== undefined) return localizeText(watch, language);
   const words = betweenStopsWords[language];
   return name === undefined ? words.unnamed : words.next(localizeText(name, language));
 }
 
 /** The headline while the run plays to the next stop; null if no stop follows. */
-export function watchLineOf(state: AppState, { language }: Words): string | null {
+export function nextStopHint(state: AppState, { language }: Words): string | null {
   const stop = nextStop(state);
-  return stop && watchLineBefore(stop, language);
+  return stop && hintBeforeStop(stop, language);
 }

@@ -1,5 +1,5 @@
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
-import type { Opening } from '../../teaching/episodes/opening.js';
+import type { OpenQuestion } from '../../teaching/episodes/open-question.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
 
@@ -7,7 +7,7 @@ import { withShortCommand } from './phrase-parts.js';
  * Returns the question that the headline asks while an outcome is pending, such as "Who takes over?". The question uses
  * "it" only for something that the preceding action sentence has named.
  */
-export function openingPhrases(opening: Opening, action: LatestAction | null) {
+export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction | null) {
   const takenBy = action?.request?.takenBy ?? null;
   const count = action?.repeats.length ?? 0;
   switch (opening.kind) {
@@ -48,5 +48,5 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
 }
 
 /** Returns the reason for the headline's question. Only the question about an outdated leader needs a reason. */
-export const openingReasons = (opening: Opening) =>
+export const openQuestionReasons = (opening: OpenQuestion) =>
   opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];

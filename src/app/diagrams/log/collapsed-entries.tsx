@@ -16,7 +16,7 @@ interface Props extends IndexRange {
 }
 
 /** Renders collapsed entries as one box. It is grey if they are from several terms. */
-export function LogFold({ node, log, from, to, state, widthEm, onOpen }: Props) {
+export function CollapsedEntries({ node, log, from, to, state, widthEm, onOpen }: Props) {
   const words = useWords().log;
   const [first, last] = [log.at(from).term, log.at(to).term];
   const count = to - from + 1;

@@ -16,7 +16,7 @@ import { openBundledRecording } from './open-recording.js';
 import { openScenario } from './open-scenario.js';
 
 /** A place to which a search result leads. */
-export type Place =
+export type SearchDestination =
   | ScenarioPlace
   | { readonly question: QuestionName }
   | { readonly lesson: LessonName }
@@ -42,7 +42,10 @@ export function showAnswer(raftarium: Raftarium, question: QuestionName): void {
   raftarium.showDemonstration(suspended, { sheet: 'scenarios', openQuestion: question });
 }
 
-export async function openPlace(raftarium: Raftarium, place: Place): Promise<void> {
+export async function openSearchDestination(
+  raftarium: Raftarium,
+  place: SearchDestination,
+): Promise<void> {
   if ('scenario' in place) {
     openStop(raftarium, place);
   } else if ('question' in place) {
