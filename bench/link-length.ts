@@ -1,5 +1,5 @@
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
-import { DEFAULT_PLAYBACK_SPEED } from '../src/app/store/playback/playback-speeds.js';
+import { DEFAULT_PLAYBACK_SPEED } from '../src/app/store/state/playback-speeds.js';
 import type { ScenarioDocument } from '../src/teaching/scenarios/scenario-document.js';
 import { encodeRunLink } from '../src/formats/run-link.js';
 import type { Measurement } from './measurements.js';

@@ -2,15 +2,15 @@ import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from './i18n/languages.js';
-import { SAVE_FAILED_EVENT } from './app/store/browser-storage.js';
+import { SAVE_FAILED_EVENT } from './app/store/util/browser-storage.js';
 import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from './app/store/runs/default-run.js';
-import { readPreferences, writePreferences } from './app/store/preferences.js';
+import { readPreferences, writePreferences } from './app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from './app/store/store.js';
 import {
   findInvalidUrlOptions,
   parseUrlOptions,
   type HideablePagePart,
-} from './app/store/url-options.js';
+} from './app/store/state/url-options.js';
 import { createAnnouncer, type ScreenReaderAnnouncer } from './app/ui/screen-reader-announcer.js';
 import { RequestInputProvider } from './app/features/client/request-input.js';
 import { AppProvider } from './app/ui/app-context.js';

@@ -32,6 +32,20 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** Each part of `src/app/store` imports only from the parts before it. */
+const STORE_PARTS: readonly string[] = [
+  'util',
+  'state',
+  'modes',
+  'playback',
+  'undo',
+  'actions',
+  'store.ts',
+  'runs',
+  'live-cluster',
+  'console-api.ts',
+];
+
 interface Import {
   readonly file: string;
   readonly target: string;
@@ -42,6 +56,7 @@ interface Import {
 
 const groupOf = (file: string): string => file.split('/')[1] ?? '';
 const folderOf = (file: string): string => file.split('/')[2] ?? '';
+const storePartOf = (file: string): string => /^src\/app\/store\/([^/]+)/.exec(file)?.[1] ?? '';
 const featureOf = (file: string) => /^src\/app\/features\/([^/]+)/.exec(file)?.[1];
 
 /** The source without comments and strings, which can contain any word. */
@@ -114,6 +129,17 @@ describe('the imports in src', () => {
     const wrong = inside.filter(
       ({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)),
     );
+    expect(wrong.map(named)).toEqual([]);
+  });
+
+  it('within the store follow the order of its parts', () => {
+    expect(new Set(files.map(storePartOf).filter(Boolean))).toEqual(new Set(STORE_PARTS));
+    const wrong = imports
+      .filter(({ file }) => storePartOf(file) !== '')
+      .filter(
+        ({ file, target }) =>
+          STORE_PARTS.indexOf(storePartOf(target)) > STORE_PARTS.indexOf(storePartOf(file)),
+      );
     expect(wrong.map(named)).toEqual([]);
   });
 

@@ -3,7 +3,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import {
   DEFAULT_PLAYBACK_SPEED,
   PLAYBACK_SPEEDS,
-} from '../../src/app/store/playback/playback-speeds.js';
+} from '../../src/app/store/state/playback-speeds.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { recordFrames, findFrameMismatches } from './support/frame-consistency.js';

@@ -12,7 +12,7 @@ import {
   saveFreeTextAnswer,
 } from '../../src/app/features/lesson/progress-storage.js';
 import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage-sync.js';
-import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
+import { readPreferences, writePreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import {

@@ -2,7 +2,7 @@ import { vi } from 'vitest';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { saveBrowserTab } from '../../src/app/navigation/save-browser-tab.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
-import { readPreferences } from '../../src/app/store/preferences.js';
+import { readPreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { MemoryStorage } from './memory-storage.js';
 

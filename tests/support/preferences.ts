@@ -1,4 +1,4 @@
-import type { Preferences } from '../../src/app/store/preferences.js';
+import type { Preferences } from '../../src/app/store/state/preferences.js';
 
 /** The settings of a returning visitor. */
 export const returningVisitorPreferences: Preferences = {

@@ -1,5 +1,5 @@
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import type { AppState } from '../../src/app/store/app-state.js';
+import type { AppState } from '../../src/app/store/state/app-state.js';
 import { currentStop } from '../../src/app/store/playback/scenario-stops.js';
 import { readingTimeMs } from '../../src/app/store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../src/app/store/store.js';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { droppedSetupParts } from '../../src/app/features/log-questions/continued-setup.js';
 import { continueFromLogs } from '../../src/app/features/log-questions/open-witness.js';
 import { toRunDocument } from '../../src/app/store/runs/run-document.js';
-import { withInitialLogs } from '../../src/app/store/runs/setup-of.js';
+import { withInitialLogs } from '../../src/app/store/state/setup-of.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { parseRunDocument } from '../../src/core/history/run-file-json.js';
 import { Run } from '../../src/core/history/run.js';

@@ -8,7 +8,7 @@ import {
 import { openLessonByName } from '../../src/app/features/lesson/open-lesson.js';
 import { countLessonSteps } from '../../src/app/features/lesson/step-lookup.js';
 import { showAnswer } from '../../src/app/features/scenarios/open-search-destination.js';
-import type { AppState } from '../../src/app/store/app-state.js';
+import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';

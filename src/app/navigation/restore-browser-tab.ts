@@ -4,7 +4,7 @@ import { parseRunFile } from '../../formats/run-file.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { loadWithProgress } from '../store/runs/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../store/runs/run-document.js';
-import { LESSON_EDITOR_OPEN } from '../store/drafts.js';
+import { LESSON_EDITOR_OPEN } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../../core/history/run.js';
 import { findReopenProblems } from '../../formats/run-file.js';
-import { visibleExerciseCode } from '../store/modes/log-sheet-actions.js';
-import type { AppState } from '../store/app-state.js';
+import { visibleExerciseCode } from '../store/actions/log-sheet-actions.js';
+import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { overlayHashOf } from '../urls/overlay-hash.js';

@@ -1,6 +1,6 @@
 import { formatRunFile } from '../../formats/run-file.js';
-import type { SuspendedRun } from '../store/app-state.js';
-import { ownRunOf } from '../store/modes/suspended-run.js';
+import type { SuspendedRun } from '../store/state/app-state.js';
+import { ownRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
 import { suspendedRunDocument, toRunDocument } from '../store/runs/run-document.js';
@@ -9,7 +9,7 @@ import {
   type SavedBrowserTab,
   type StoredOwnRuns,
 } from '../store/runs/saved-browser-tab.js';
-import { LESSON_EDITOR_OPEN } from '../store/drafts.js';
+import { LESSON_EDITOR_OPEN } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { detourToStore } from './stored-detour.js';

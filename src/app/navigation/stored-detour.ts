@@ -1,7 +1,7 @@
 import { detourStartOf, isOnDetour } from '../store/modes/detour.js';
 import { parseRunFile, formatRunFile } from '../../formats/run-file.js';
 import { toRunDocument } from '../store/runs/run-document.js';
-import { lessonProgressOf, type PanelTab } from '../store/app-state.js';
+import { lessonProgressOf, type PanelTab } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { StoredDetour } from '../store/runs/saved-browser-tab.js';
 import { loadLesson } from '../features/lesson/lazy.js';

@@ -1,5 +1,5 @@
 import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../i18n/languages.js';
-import type { Theme } from '../store/preferences.js';
+import type { Theme } from '../store/state/preferences.js';
 import { useApp, useWords, useAppState } from '../ui/app-context.js';
 
 export function AppearanceSettings() {

@@ -1,4 +1,4 @@
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { controlsDisplayOf } from '../store/modes/story-layout.js';

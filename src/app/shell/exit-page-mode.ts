@@ -1,5 +1,5 @@
 import { loadNavigation } from '../navigation/lazy.js';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import { describesSameContent } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';

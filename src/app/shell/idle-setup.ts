@@ -1,5 +1,5 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
 import { isEmbedded } from '../ui/is-embedded.js';

@@ -29,11 +29,11 @@ import {
 } from '../features/presenter/presenter-window-lifecycle.js';
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
-import { lessonProgressOf } from '../store/app-state.js';
+import { lessonProgressOf } from '../store/state/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
 import { chooseHeadlineKind } from '../diagrams/headline/headline-kind.js';
 import { PartitionHeadline } from '../features/faults/lazy.js';
-import { senderOfDroppableMessages } from '../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../store/playback/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';

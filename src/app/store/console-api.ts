@@ -4,7 +4,7 @@ import { enFileProblems } from '../../i18n/en/file-problems.js';
 import { formatFileProblem } from '../../i18n/catalogs/file-problems.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
-import { yieldToBrowser } from './time-slicing.js';
+import { yieldToBrowser } from './util/time-slicing.js';
 import type { Raftarium } from './store.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import type { PlainReplicatedState } from '../../core/server/state-machine-state.js';

@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import { loadedWords, type Language } from '../../i18n/languages.js';
 import type { Words } from '../../i18n/en/words.js';
 import type { World } from '../../core/simulation/world.js';
-import { activeToolTab, type AppState } from '../store/app-state.js';
+import { activeToolTab, type AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from './screen-reader-announcer.js';
-import { areWorldsEqualIgnoringTimers } from '../store/equal-ignoring-timers.js';
+import { areWorldsEqualIgnoringTimers } from '../store/util/equal-ignoring-timers.js';
 import type { FrameLoop } from './frame-loop.js';
 
 /** Available to every component: the store, the frame loop, and the announcer for screen readers. */

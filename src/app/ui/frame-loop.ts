@@ -1,4 +1,4 @@
-import type { Playhead } from '../store/playback/playhead.js';
+import type { Playhead } from '../store/state/playhead.js';
 import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,

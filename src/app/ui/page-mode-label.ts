@@ -1,7 +1,7 @@
 import type { Words } from '../../i18n/en/words.js';
 import { LESSON_NAMES } from '../../teaching/scenarios/lesson-loaders.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode } from '../store/modes/page-modes.js';
 
 /** The name of the innermost mode; null in free play. For a run with a title, this is its kind, such as "Lesson". */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { SheetName } from '../store/app-state.js';
+import type { SheetName } from '../store/state/app-state.js';
 import { useApp, useAppState } from './app-context.js';
 
 export function SheetToggleButton({

@@ -1,5 +1,5 @@
 import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import { useAppState } from './app-context.js';
 
 /** The highlighted event and its causes, if they are on the visible branch; otherwise null. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import { useAppState } from './app-context.js';
 
 /** Selects plain data, which keeps its identity while its content stays the same. */

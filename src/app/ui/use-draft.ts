@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import type { DraftKey } from '../store/drafts.js';
+import type { DraftKey } from '../store/state/drafts.js';
 import { useApp } from './app-context.js';
 
 /** Like `useState`, but the value outlasts the component and a reload. Undefined means that there is no draft. */

@@ -5,7 +5,7 @@ import {
   type StoryItem,
   type StoryStop,
 } from '../../teaching/story/story-items.js';
-import type { AppState } from '../store/app-state.js';
+import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { activeStops, storyTime } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';

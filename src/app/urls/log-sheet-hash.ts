@@ -1,4 +1,4 @@
-import type { LogSheet } from '../store/modes/log-sheet.js';
+import type { LogSheet } from '../store/state/log-sheet.js';
 import { LOGS_HASH_PREFIX } from './page-urls.js';
 
 /**

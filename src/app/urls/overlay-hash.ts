@@ -1,6 +1,6 @@
-import type { AppState } from '../store/app-state.js';
-import { visibleLogSheet } from '../store/modes/log-sheet-actions.js';
-import { visibleQuestion } from '../store/view-actions.js';
+import type { AppState } from '../store/state/app-state.js';
+import { visibleLogSheet } from '../store/actions/log-sheet-actions.js';
+import { visibleQuestion } from '../store/actions/view-actions.js';
 import { formatLogSheetHash } from './log-sheet-hash.js';
 import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
 

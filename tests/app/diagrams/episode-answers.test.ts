@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { currentEpisode } from '../../../src/app/store/current-episode.js';
+import { currentEpisode } from '../../../src/app/store/state/current-episode.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';

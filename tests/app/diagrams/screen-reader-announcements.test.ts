@@ -3,8 +3,8 @@ import { en as enPage } from '../../../src/i18n/en/words.js';
 import { announcementWords } from '../../../src/i18n/catalogs/screen-reader-announcements.js';
 import { zh as zhPage } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
-import { DEFAULT_PLAYBACK_SPEED } from '../../../src/app/store/playback/playback-speeds.js';
-import type { AppState } from '../../../src/app/store/app-state.js';
+import { DEFAULT_PLAYBACK_SPEED } from '../../../src/app/store/state/playback-speeds.js';
+import type { AppState } from '../../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   describeShortcutEffects,

@@ -6,7 +6,7 @@ import {
   GREETING_RUN_ORIGIN,
 } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { currentGreetingStep } from '../../../src/app/store/current-episode.js';
+import { currentGreetingStep } from '../../../src/app/store/state/current-episode.js';
 import type { GreetingStep } from '../../../src/teaching/episodes/greeting-step.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

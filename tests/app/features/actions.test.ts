@@ -10,7 +10,7 @@ import {
   makeLeaderAction,
   serverFaultActions,
 } from '../../../src/app/features/actions/selection-actions.js';
-import { createInitialState } from '../../../src/app/store/initial-state.js';
+import { createInitialState } from '../../../src/app/store/state/initial-state.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { momentAfterCommand } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';

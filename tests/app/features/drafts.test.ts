@@ -18,7 +18,7 @@ import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.j
 import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
 import { LOGS_DRAFT } from '../../../src/app/features/log-questions/open-log-sheet.js';
 import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
-import { textDraftKey, type DraftKey } from '../../../src/app/store/drafts.js';
+import { textDraftKey, type DraftKey } from '../../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RunDescription } from '../../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../../support/memory-storage.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Preferences } from '../../../src/app/store/preferences.js';
+import type { Preferences } from '../../../src/app/store/state/preferences.js';
 import { formatIframeCode } from '../../../src/app/features/share/iframe-code.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

@@ -24,7 +24,7 @@ import {
   resumeLectureFromHash,
 } from '../../../src/app/features/presenter/lecture-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { lessonProgressOf } from '../../../src/app/store/app-state.js';
+import { lessonProgressOf } from '../../../src/app/store/state/app-state.js';
 
 const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 

@@ -30,8 +30,8 @@ import {
 } from '../../../src/app/features/log-questions/type-in-log.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
-import { visibleLogSheet } from '../../../src/app/store/modes/log-sheet-actions.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/modes/log-sheet.js';
+import { visibleLogSheet } from '../../../src/app/store/actions/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/state/log-sheet.js';
 import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';

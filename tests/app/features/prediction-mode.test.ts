@@ -11,9 +11,9 @@ import {
   submitPrediction,
   togglePredictionMode,
 } from '../../../src/app/features/predict/prediction-mode.js';
-import { predictionAtPlayhead } from '../../../src/app/store/prediction-at-playhead.js';
+import { predictionAtPlayhead } from '../../../src/app/store/state/prediction-at-playhead.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { predictionStateOf } from '../../../src/app/store/app-state.js';
+import { predictionStateOf } from '../../../src/app/store/state/app-state.js';
 
 /** A run at real speed with predictions switched on. */
 function startPredicting(): Raftarium {

@@ -4,8 +4,8 @@ import { currentHeadline } from '../../../src/app/diagrams/headline/current-head
 import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-kind.js';
 import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
-import { lessonProgressOf, type SuspendedRun } from '../../../src/app/store/app-state.js';
-import { ownRunOf } from '../../../src/app/store/modes/suspended-run.js';
+import { lessonProgressOf, type SuspendedRun } from '../../../src/app/store/state/app-state.js';
+import { ownRunOf } from '../../../src/app/store/playback/suspended-run.js';
 import { isOnDetour } from '../../../src/app/store/modes/detour.js';
 import { isFreePlay } from '../../../src/app/store/modes/mode-stack.js';
 import type { Raftarium } from '../../../src/app/store/store.js';

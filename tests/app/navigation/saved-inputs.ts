@@ -19,7 +19,7 @@ import {
   saveChallengeScore,
 } from '../../../src/app/features/scenarios/challenge-scores.js';
 import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
-import { readPreferences, writePreferences } from '../../../src/app/store/preferences.js';
+import { readPreferences, writePreferences } from '../../../src/app/store/state/preferences.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { pick } from './page-actions.js';

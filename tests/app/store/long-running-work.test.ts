@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { parseRunFile } from '../../../src/formats/run-file.js';
 import { decodeRunLink } from '../../../src/formats/run-link.js';
 import { openRunDocumentWithProgress } from '../../../src/app/store/runs/run-document.js';
-import { runInTimeSlices } from '../../../src/app/store/time-slicing.js';
+import { runInTimeSlices } from '../../../src/app/store/util/time-slicing.js';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';

@@ -9,7 +9,7 @@ import {
 import {
   animationTimeScaleAt,
   quietPeriodSpeed,
-} from '../../../src/app/store/playback/playback-speeds.js';
+} from '../../../src/app/store/state/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';

@@ -23,7 +23,7 @@ import { createWorld } from '../../../src/core/simulation/world.js';
 import {
   DEFAULT_PLAYBACK_SPEED,
   PLAYBACK_SPEEDS,
-} from '../../../src/app/store/playback/playback-speeds.js';
+} from '../../../src/app/store/state/playback-speeds.js';
 import { COMMAND_EXAMPLES } from '../../support/command-examples.js';
 import {
   arbitraryDocument,

@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { headlineEventOf } from './current-headline.js';
 

@@ -1,5 +1,5 @@
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
-import { senderOfDroppableMessages } from '../../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';

@@ -1,7 +1,7 @@
-import { predictionStateOf, type AppState } from '../../store/app-state.js';
+import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
-import { visibleSenderNote } from '../../store/view-actions.js';
+import { visibleSenderNote } from '../../store/actions/view-actions.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;

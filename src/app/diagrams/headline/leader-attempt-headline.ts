@@ -6,7 +6,7 @@ import { hasElectableLog, leaderAheadOf } from '../../../teaching/episodes/leade
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
 import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.js';
 
 /**

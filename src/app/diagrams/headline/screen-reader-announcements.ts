@@ -5,8 +5,12 @@ import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
 import { currentPageMode, countActivePageModes } from '../../store/modes/page-modes.js';
-import { formatSpeed } from '../../store/playback/playback-speeds.js';
-import { predictionStateOf, type AppState, type UndoableAction } from '../../store/app-state.js';
+import { formatSpeed } from '../../store/state/playback-speeds.js';
+import {
+  predictionStateOf,
+  type AppState,
+  type UndoableAction,
+} from '../../store/state/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';

@@ -1,7 +1,7 @@
 import type { RaftNode } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';

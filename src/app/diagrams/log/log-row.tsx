@@ -10,7 +10,7 @@ import type {
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
 import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
-import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';

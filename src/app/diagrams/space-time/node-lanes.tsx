@@ -3,7 +3,7 @@ import type { RolePeriod } from '../../../core/history/timeline.js';
 import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
 import type { PersistentList } from '../../../core/util/persistent-list.js';
 import { termColorClass } from '../../ui/formatting.js';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import { timerWedgeShape, type LaneLayout } from './space-time-layout.js';
 
 interface Props {

@@ -7,7 +7,7 @@ import {
   type SpaceTimeData,
 } from '../../../teaching/explain/space-time-data.js';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Size } from '../../ui/use-element-size.js';
 
 /** The positions of the lanes. All lengths are in px, from the upper left corner of the picture beside the names. */

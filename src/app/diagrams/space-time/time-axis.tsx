@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { ScaleLinear } from 'd3';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import { formatMs } from '../../ui/formatting.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 

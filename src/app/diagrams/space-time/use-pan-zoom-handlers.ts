@@ -1,6 +1,6 @@
 import { pointer } from 'd3';
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { panTimeWindow, fullTimelineLengthMs, zoomTimeWindow } from '../timeline/time-window.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, type RefObject } from 'react';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import { useApp } from '../../ui/app-context.js';
 import { skipUnchanged } from '../../ui/frame-loop.js';
 import { useKeepPlayheadInView } from '../timeline/use-keep-playhead-in-view.js';

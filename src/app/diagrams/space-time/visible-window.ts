@@ -1,4 +1,4 @@
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 /** Em per ms. At this scale, a message of 10 to 25 ms is legible. */

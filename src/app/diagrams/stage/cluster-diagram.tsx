@@ -19,7 +19,7 @@ import { layOutStage } from './stage-layout.js';
 import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
-import { plannedPartitionGroupsOf } from '../../store/app-state.js';
+import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { useHighlight } from '../../ui/use-highlight.js';
 import { ServerBands } from './server-bands.js';

@@ -4,7 +4,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
-import type { Playhead } from '../../store/playback/playhead.js';
+import type { Playhead } from '../../store/state/playhead.js';
 import { writeText, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import {
   findNodePlacement,

@@ -8,7 +8,7 @@ import {
 import { findUnseenLeader } from '../../../teaching/explain/situations/unseen-leader.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
-import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';

@@ -2,7 +2,7 @@ import type { World } from '../../../core/simulation/world.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { findNetworkSides, type NetworkSide } from '../../../teaching/annotations/network-sides.js';
-import { plannedPartitionGroupsOf } from '../../store/app-state.js';
+import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';

@@ -1,4 +1,4 @@
-import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/app-state.js';
+import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
 import { timelineLengthFor } from './timeline-layout.js';

@@ -1,6 +1,6 @@
 import { scaleLinear, type ScaleLinear } from 'd3';
 import { SMALL_TEXT_EM } from '../../ui/text-width.js';
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 
 import type { Size } from '../../ui/use-element-size.js';
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { useApp } from '../../ui/app-context.js';
 import { skipUnchanged, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 

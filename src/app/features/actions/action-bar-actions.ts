@@ -2,9 +2,9 @@ import { crashedNodeOf } from '../../../core/history/fault-facts.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
-import { currentGreetingStep } from '../../store/current-episode.js';
+import { currentGreetingStep } from '../../store/state/current-episode.js';
 import { findOutcome } from '../../../teaching/episodes/outcome.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { currentPageMode } from '../../store/modes/page-modes.js';
 import type { Action, ActionName } from './action.js';
 

@@ -1,7 +1,7 @@
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
-import type { LiveClusterSource } from '../../store/live-cluster-source.js';
+import type { LiveClusterSource } from '../../store/state/live-cluster-source.js';
 
 export type ActionName = keyof Words['actions']['names'];
 

@@ -1,7 +1,7 @@
 import { Suspense, useCallback, useEffect, useLayoutEffect, useState } from 'react';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import { visibleClients } from '../../diagrams/stage/clients/use-visible-clients.js';
-import type { AppState, DiagramSelection } from '../../store/app-state.js';
+import type { AppState, DiagramSelection } from '../../store/state/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { SelectionMenu } from './lazy.js';
 

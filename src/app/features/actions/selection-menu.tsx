@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import type { DiagramSelection } from '../../store/app-state.js';
+import type { DiagramSelection } from '../../store/state/app-state.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import {
   useApp,

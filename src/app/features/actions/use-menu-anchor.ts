@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import type { Box } from '../../diagrams/stage/geometry.js';
-import type { DiagramSelection } from '../../store/app-state.js';
+import type { DiagramSelection } from '../../store/state/app-state.js';
 import { placeMenuBeside } from './menu-placement.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 

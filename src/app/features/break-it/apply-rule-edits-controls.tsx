@@ -6,7 +6,7 @@ import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { openRerunWithoutBug } from '../bug-lab/rerun-without-bug.js';
 import { useBugLabWords, useViolationProofWords } from '../bug-lab/words.js';

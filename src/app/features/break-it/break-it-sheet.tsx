@@ -9,7 +9,7 @@ import {
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { SHOWN_RULES_DRAFT, TYPED_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';

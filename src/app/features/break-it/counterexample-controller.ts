@@ -5,7 +5,7 @@ import type {
   ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
 import type { Raftarium } from '../../store/store.js';
-import { yieldToBrowser, startTimeSlice } from '../../store/time-slicing.js';
+import { yieldToBrowser, startTimeSlice } from '../../store/util/time-slicing.js';
 import { runSearchJob, type SearchProgressUpdate } from './counterexample-search-job.js';
 
 /** The query of a search, and its results so far. */

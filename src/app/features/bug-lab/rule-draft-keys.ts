@@ -3,7 +3,7 @@ import {
   boundedStringValidator,
   optionalFieldsValidator,
 } from '../../../core/history/json-validators.js';
-import type { DraftKey } from '../../store/drafts.js';
+import type { DraftKey } from '../../store/state/drafts.js';
 
 /** Accepts any text for a rule, since it may be half typed. */
 const validate = optionalFieldsValidator<Record<string, string>>(

@@ -1,4 +1,4 @@
-import type { TimeWindow } from '../../store/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Size } from '../../ui/use-element-size.js';
 import type { LaneLayout } from '../../diagrams/space-time/space-time-layout.js';
 import type { ComparisonChartData } from './comparison-chart-data.js';

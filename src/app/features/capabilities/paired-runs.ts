@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Origin } from '../../../core/simulation/world.js';
-import type { Preferences } from '../../store/preferences.js';
+import type { Preferences } from '../../store/state/preferences.js';
 import { createRaftarium } from '../../store/store.js';
 import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
 import { collectChartData } from './comparison-chart-data.js';

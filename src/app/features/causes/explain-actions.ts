@@ -10,7 +10,7 @@ import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findOutcome } from '../../../teaching/episodes/outcome.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { headlineEventOf } from '../../diagrams/headline/current-headline.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';

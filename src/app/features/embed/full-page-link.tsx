@@ -5,7 +5,7 @@ import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { createShareLink } from '../share/use-share-link.js';
-import { visibleExerciseCode } from '../../store/modes/log-sheet-actions.js';
+import { visibleExerciseCode } from '../../store/actions/log-sheet-actions.js';
 
 /** A link that opens the embedded run, lesson or exercise in a new tab. A run opens at the current moment. */
 export function OpenFullPageLink() {

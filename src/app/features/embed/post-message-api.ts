@@ -1,7 +1,7 @@
 import { loadedWords } from '../../../i18n/languages.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import type { ConsoleApi } from '../../store/console-api.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { currentHeadline } from '../../diagrams/headline/current-headline.js';
 import { describeVerdict } from '../../diagrams/headline/describe-verdict.js';

@@ -1,11 +1,11 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
-import { PLAYBACK_SPEEDS } from '../../store/playback/playback-speeds.js';
+import { PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';
-import { choiceDraftKey } from '../../store/drafts.js';
+import { choiceDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';

@@ -1,9 +1,9 @@
 import type { Moment } from '../../../core/history/moment.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../store/playback/highlight-finder.js';
 import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
-import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playback/playhead.js';
+import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/state/playhead.js';
 import {
   activeStops,
   followsStops,

@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from '../../../i18n/languages.js';
-import { visibleLogSheet } from '../../store/modes/log-sheet-actions.js';
-import type { Preferences } from '../../store/preferences.js';
+import { visibleLogSheet } from '../../store/actions/log-sheet-actions.js';
+import type { Preferences } from '../../store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../store/store.js';
 import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { AppProvider } from '../../ui/app-context.js';

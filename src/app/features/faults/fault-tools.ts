@@ -2,7 +2,7 @@ import {
   findPartitionGroups,
   moveToNextPartitionGroup,
 } from '../../../core/simulation/partition-groups.js';
-import type { Tool } from '../../store/app-state.js';
+import type { Tool } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Activates a tool, and switches to the cluster view because tools only work there. */

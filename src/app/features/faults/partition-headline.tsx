@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { plannedPartitionGroupsOf } from '../../store/app-state.js';
+import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { useFaultWords } from './words.js';

@@ -6,7 +6,7 @@ import { canLead } from '../../../core/raft/quorum.js';
 import { wasNeverReached, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import { displayedTimerOf, formatTimeLeft } from '../../diagrams/stage/timer-display.js';

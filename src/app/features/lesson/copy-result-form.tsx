@@ -2,7 +2,7 @@ import { Copy } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { formatResultLine, type LessonResult } from '../../../formats/lesson-result.js';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';

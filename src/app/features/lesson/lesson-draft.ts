@@ -7,8 +7,8 @@ import {
   type RunDescription,
   type ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
-import { lessonToolOf } from '../../store/app-state.js';
-import { textDraftKey, type DraftKey } from '../../store/drafts.js';
+import { lessonToolOf } from '../../store/state/app-state.js';
+import { textDraftKey, type DraftKey } from '../../store/state/drafts.js';
 import { isFreePlay } from '../../store/modes/mode-stack.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';

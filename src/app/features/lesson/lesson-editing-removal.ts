@@ -1,4 +1,4 @@
-import { toUndoPoint, withNewAction } from '../../store/undo/undo-history.js';
+import { toUndoPoint, withNewAction } from '../../store/state/undo-history.js';
 import type { Raftarium } from '../../store/store.js';
 import {
   findClosedLessonDraft,

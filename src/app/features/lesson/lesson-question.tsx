@@ -13,9 +13,9 @@ import {
 } from './progress-storage.js';
 import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js';
 import { useLessonWords, useLocalizer } from './words.js';
-import { lessonProgressOf } from '../../store/app-state.js';
+import { lessonProgressOf } from '../../store/state/app-state.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-import { checkboxDraftKey } from '../../store/drafts.js';
+import { checkboxDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 
 /**

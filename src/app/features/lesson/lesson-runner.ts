@@ -23,7 +23,7 @@ import {
   type QuestionPauseTiming,
   type LessonProgress,
   type Tool,
-} from '../../store/app-state.js';
+} from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { isAwaitingQuizAnswer } from '../../store/modes/is-awaiting-quiz-answer.js';
 import {

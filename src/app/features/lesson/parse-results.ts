@@ -5,7 +5,7 @@ import { encodeRunLink } from '../../../formats/run-link.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { runInTimeSlices } from '../../store/time-slicing.js';
+import { runInTimeSlices } from '../../store/util/time-slicing.js';
 import type { CheckedSubmission, OriginalChallenge } from './analyze-student-results.js';
 
 /** The result lines found in the teacher's pasted text. */

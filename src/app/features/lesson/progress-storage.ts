@@ -5,7 +5,7 @@ import {
   type MultipleChoiceQuestion,
 } from '../../../teaching/scenarios/lesson-questions.js';
 import { includesLesson, lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
-import { readStoredFields, writeStored } from '../../store/browser-storage.js';
+import { readStoredFields, writeStored } from '../../store/util/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { countLessonSteps } from './step-lookup.js';
 

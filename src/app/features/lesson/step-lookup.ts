@@ -4,7 +4,7 @@ import {
   computeStepRanges,
   type LessonStepRange,
 } from '../../../teaching/scenarios/lesson-step-ranges.js';
-import type { AppState, LessonProgress } from '../../store/app-state.js';
+import type { AppState, LessonProgress } from '../../store/state/app-state.js';
 
 /** A step, the index of the lesson part that contains it, and its range of events in that part's run. */
 export interface LocatedLessonStep {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { AssignmentResults } from './assignment-results.js';
 import { findIntactCopy, groupByAssignment } from './class-summary.js';

@@ -4,7 +4,7 @@ import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/n
 import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';

@@ -1,6 +1,6 @@
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { World } from '../../../core/simulation/world.js';
-import { ownRunOf } from '../../store/modes/suspended-run.js';
+import { ownRunOf } from '../../store/playback/suspended-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**

@@ -13,7 +13,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
-import { choiceValidator, type DraftKey } from '../../store/drafts.js';
+import { choiceValidator, type DraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import {
   enumValidator,

@@ -17,7 +17,7 @@ import {
 } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../../../teaching/log-questions/exercises/exercise-generator.js';
 import { TASK_KINDS } from '../../../teaching/log-questions/exercises/exercise-task.js';
-import { readStored, writeStored } from '../../store/browser-storage.js';
+import { readStored, writeStored } from '../../store/util/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.exercises';
 

@@ -10,7 +10,7 @@ import {
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { SubmitResultForm } from '../lesson/lazy.js';
 import { useOtherTabSave } from '../../ui/use-other-tab-save.js';

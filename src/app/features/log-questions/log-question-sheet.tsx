@@ -12,7 +12,7 @@ import {
   LOG_ANSWER_NAMES,
   type LogAnswerName,
   type LogSheet,
-} from '../../store/modes/log-sheet.js';
+} from '../../store/state/log-sheet.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
-import type { LogSheet } from '../../store/modes/log-sheet.js';
+import type { LogSheet } from '../../store/state/log-sheet.js';
 import { useApp } from '../../ui/app-context.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';

@@ -7,9 +7,9 @@ import {
   type LogQuestion,
 } from '../../../teaching/log-questions/log-question.js';
 import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/modes/log-sheet.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/state/log-sheet.js';
 import type { Raftarium } from '../../store/store.js';
-import type { DraftKey } from '../../store/drafts.js';
+import type { DraftKey } from '../../store/state/drafts.js';
 import {
   boundedStringValidator,
   listValidator,

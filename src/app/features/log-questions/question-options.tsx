@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import { writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
 import { useLogSheetWords } from './words.js';

@@ -4,7 +4,7 @@ import {
 } from '../../../teaching/explain/members/voter-change.js';
 import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
 import { membershipChangeWords } from '../../../i18n/catalogs/membership-change.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
 export const useMembershipChangeWords = (): MembershipChangeWords =>

@@ -1,5 +1,5 @@
 import { ChevronUp } from 'lucide-react';
-import { PLAYBACK_SPEEDS } from '../../store/playback/playback-speeds.js';
+import { PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';

@@ -1,6 +1,6 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.js';
-import type { UndoableAction } from '../../store/app-state.js';
+import type { UndoableAction } from '../../store/state/app-state.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 
 /**

@@ -2,7 +2,7 @@ import { useWords, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
 import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/messages/message-labels.js';
-import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
+import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';
 
 /**

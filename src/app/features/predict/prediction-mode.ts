@@ -15,8 +15,8 @@ import {
   type PredictionState,
   type Tool,
   type PendingQuestion,
-} from '../../store/app-state.js';
-import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
+} from '../../store/state/app-state.js';
+import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadMembers } from '../members/lazy.js';
 

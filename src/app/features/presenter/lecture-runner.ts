@@ -1,7 +1,7 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/modes/detour.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../store/playback/step-targets.js';
 import type { Raftarium } from '../../store/store.js';

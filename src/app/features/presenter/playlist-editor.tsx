@@ -12,7 +12,7 @@ import { useScenarioWords } from '../scenarios/words.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
-import { choiceDraftKey, type DraftKey } from '../../store/drafts.js';
+import { choiceDraftKey, type DraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { boundedStringValidator, listValidator } from '../../../core/history/json-validators.js';
 import {

@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../../store/browser-storage.js';
+import { readStored, writeStored } from '../../store/util/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.class';
 

@@ -6,7 +6,7 @@ import { locateLessonStep } from '../lesson/step-lookup.js';
 import { useLocalizer } from '../lesson/words.js';
 import { RunDescriptionCard } from '../scenarios/run-description-card.js';
 import { LecturePlaylistView, NextPlaylistItemTitle } from './playlist-view.js';
-import { lessonProgressOf } from '../../store/app-state.js';
+import { lessonProgressOf } from '../../store/state/app-state.js';
 
 /** Notes on the current scenario or lesson step, and on what follows in the lecture. */
 export function PresenterNotes() {

@@ -1,4 +1,4 @@
-import { readStoredFields, writeStored } from '../../store/browser-storage.js';
+import { readStoredFields, writeStored } from '../../store/util/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.challenges';
 

@@ -7,7 +7,7 @@ import { descriptionWithOutline } from '../../../teaching/story/scenario-outline
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import { openRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey } from '../../store/state/drafts.js';
 
 export const SEARCH_DRAFT = textDraftKey('scenarios.search');
 

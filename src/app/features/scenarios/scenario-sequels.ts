@@ -4,7 +4,7 @@ import {
   isBuiltInChallenge,
   SCENARIOS_BY_TOPIC,
 } from '../../../teaching/scenarios/scenario-names.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { openRelatedScenario } from './open-related-scenario.js';

@@ -21,7 +21,7 @@ import {
 import { TimingFields } from './timing-fields.js';
 import { isFreePlay } from '../../store/modes/mode-stack.js';
 import { openLastVisitRun, readLastVisitRun } from '../../store/runs/last-visit-run.js';
-import { withInitialLogs } from '../../store/runs/setup-of.js';
+import { withInitialLogs } from '../../store/state/setup-of.js';
 import './cluster-setup.css';
 
 /** The Setup form, which edits a draft of the cluster's size, timing and Raft variant. */

@@ -19,7 +19,7 @@ import {
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
 import type { Origin, World } from '../../../core/simulation/world.js';
-import type { DraftKey } from '../../store/drafts.js';
+import type { DraftKey } from '../../store/state/drafts.js';
 
 /** The choices in Setup. They have no effect until they are confirmed. */
 export interface SetupDraft {

@@ -1,4 +1,4 @@
-import { setupOf } from '../../store/runs/setup-of.js';
+import { setupOf } from '../../store/state/setup-of.js';
 import type { Raftarium } from '../../store/store.js';
 
 export const randomSeed = (): number => Math.floor(Math.random() * 1_000_000);

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Origin } from '../../../core/simulation/world.js';
 import { runCrashTrials, type Trial } from '../../../teaching/timeouts/crash-trials.js';
-import { runInTimeSlices } from '../../store/time-slicing.js';
+import { runInTimeSlices } from '../../store/util/time-slicing.js';
 import { runOriginOfDraft, type SetupDraft } from './setup-draft.js';
 
 interface DraftTrials {

@@ -4,7 +4,7 @@ import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
-import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../store/playback/playback-speeds.js';
+import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';

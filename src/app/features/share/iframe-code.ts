@@ -1,4 +1,4 @@
-import type { Preferences } from '../../store/preferences.js';
+import type { Preferences } from '../../store/state/preferences.js';
 
 /** The HTML code of a frame that shows a run in another page, with the current language, theme and mode. */
 export function formatIframeCode(

@@ -4,8 +4,8 @@ import { liveClusterWords } from '../../../i18n/catalogs/live-cluster.js';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import type { ShareWords } from '../../../i18n/en/share.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
-import { lessonProgressOf } from '../../store/app-state.js';
-import { visibleQuestion } from '../../store/view-actions.js';
+import { lessonProgressOf } from '../../store/state/app-state.js';
+import { visibleQuestion } from '../../store/actions/view-actions.js';
 import {
   useApp,
   useAppState,
@@ -16,7 +16,7 @@ import {
 } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
-import { checkboxDraftKey } from '../../store/drafts.js';
+import { checkboxDraftKey } from '../../store/state/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import '../../ui/check.css';
 import { formatIframeCode } from './iframe-code.js';

@@ -4,8 +4,8 @@ import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import type { Origin } from '../../../core/simulation/world.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
-import type { AppState } from '../../store/app-state.js';
-import { textDraftKey, type DraftKey } from '../../store/drafts.js';
+import type { AppState } from '../../store/state/app-state.js';
+import { textDraftKey, type DraftKey } from '../../store/state/drafts.js';
 
 /**
  * Returns the storage key for the note that the user is writing about a run. The key is a checksum of the run, so the

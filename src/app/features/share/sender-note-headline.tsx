@@ -1,5 +1,5 @@
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { visibleSenderNote } from '../../store/view-actions.js';
+import { visibleSenderNote } from '../../store/actions/view-actions.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import './share-form.css';

@@ -1,6 +1,6 @@
 import { Suspense, useId, useState } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { visibleQuestion, visibleSenderNote } from '../../store/view-actions.js';
+import { visibleQuestion, visibleSenderNote } from '../../store/actions/view-actions.js';
 import {
   useApp,
   useAppState,

@@ -1,12 +1,12 @@
 import { Suspense } from 'react';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
-import { senderOfDroppableMessages } from '../../store/drop-offer.js';
+import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';

@@ -1,7 +1,7 @@
-import { activeToolTab, type AppState } from '../../store/app-state.js';
+import { activeToolTab, type AppState } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
-import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
+import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import { controlsDisplayOf } from '../../store/modes/story-layout.js';
 import { storyNeedsUserInput } from '../panel/story-tab.js';
 

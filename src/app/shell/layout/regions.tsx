@@ -1,7 +1,7 @@
 import { useRef, type ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
-import { activeToolTab, lessonProgressOf, type AppState } from '../../store/app-state.js';
+import { activeToolTab, lessonProgressOf, type AppState } from '../../store/state/app-state.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';

@@ -8,7 +8,7 @@ import { MembershipPanel } from '../../features/members/lazy.js';
 import { PredictionPanel } from '../../features/predict/lazy.js';
 import { RunDescriptionCard } from '../../features/scenarios/lazy.js';
 import { TraceReportPanel } from '../../features/trace-report/lazy.js';
-import { activeToolTab, type AppState } from '../../store/app-state.js';
+import { activeToolTab, type AppState } from '../../store/state/app-state.js';
 import { useActiveToolTab, useAppState, useIsRecorded } from '../../ui/app-context.js';
 
 /** True if the Story asks the user to choose or to do something. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { effectiveStoryFilter, type StoryFilter } from '../../../teaching/story/story-filter.js';
-import type { AppState } from '../../store/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { useAppState, useNodeIds } from '../../ui/app-context.js';
 import { useScenarioStops } from '../../ui/use-story-items.js';
 

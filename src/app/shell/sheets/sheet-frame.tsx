@@ -16,7 +16,7 @@ import {
 } from '../../features/log-questions/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
-import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
+import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';

@@ -1,7 +1,7 @@
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
-import type { Playhead } from '../playback/playhead.js';
-import type { DetourStart, AppState } from '../app-state.js';
+import type { Playhead } from '../state/playhead.js';
+import type { DetourStart, AppState } from '../state/app-state.js';
 
 /**
  * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the

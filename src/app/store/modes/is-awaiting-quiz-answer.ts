@@ -1,5 +1,5 @@
 import { currentLessonStep } from './lesson-view.js';
-import { lessonProgressOf, predictionStateOf, type AppState } from '../app-state.js';
+import { lessonProgressOf, predictionStateOf, type AppState } from '../state/app-state.js';
 
 /**
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.

@@ -2,7 +2,7 @@ import type { TimedCommand } from '../../../core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
-import { lessonProgressOf, type AppState } from '../app-state.js';
+import { lessonProgressOf, type AppState } from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 
 /** Returns the current lesson step, or undefined outside a lesson and while the learner is on another branch. */

@@ -1,4 +1,4 @@
-import type { AppState, StackedMode } from '../app-state.js';
+import type { AppState, StackedMode } from '../state/app-state.js';
 
 type ModeStack = AppState['modeStack'];
 type ModeName = StackedMode['mode'];

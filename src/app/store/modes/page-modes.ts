@@ -1,4 +1,4 @@
-import type { AppState, StackedMode } from '../app-state.js';
+import type { AppState, StackedMode } from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
 import { describesSameContent } from './same-content.js';

@@ -1,5 +1,5 @@
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 
 /**
  * The panel's visibility. It is 'fixed' if the panel is always there, and 'shown' or 'hidden' if the user can toggle

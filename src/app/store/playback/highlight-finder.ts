@@ -20,8 +20,8 @@ import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/annotations/
 import { highlightOfServers } from '../../../teaching/annotations/highlight-servers.js';
 import type { Highlight, AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
-import type { AppState } from '../app-state.js';
-import type { BranchHistory, Playhead } from './playhead.js';
+import type { AppState } from '../state/app-state.js';
+import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { canBeStep } from './step-targets.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 

@@ -1,7 +1,7 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 import { animationPauseMs, pausesForAnimations } from './visible-highlight.js';
 import {
   evenFastForward,
@@ -14,14 +14,14 @@ import {
   animationTimeScaleAt,
   DEFAULT_PLAYBACK_SPEED,
   quietPeriodSpeed,
-} from './playback-speeds.js';
+} from '../state/playback-speeds.js';
 import {
   type BranchHistory,
   isQuietPeriod,
   type MomentSource,
   type PlaybackSpeeds,
   type Playhead,
-} from './playhead.js';
+} from '../state/playhead.js';
 import { readingTimeMs } from './stop-reading-time.js';
 import { hintBeforeStop } from './stop-hint.js';
 

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Branch, RunSource } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
-import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selection.js';
+import { updateSelectionAfterEvent, messageSelectionAt } from '../state/update-selection.js';
 import { pausesForAnimations } from './visible-highlight.js';
 import { HighlightFinder } from './highlight-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
@@ -11,11 +11,11 @@ import {
   type BranchHistory,
   type MomentSource,
   type Playhead,
-} from './playhead.js';
-import { createRunState } from '../run-state.js';
+} from '../state/playhead.js';
+import { createRunState } from '../state/run-state.js';
 import { stopPositionAt } from './scenario-stops.js';
 import { StopPolicy, type StopOptions } from './stop-policy.js';
-import type { AppState, SuspendedRun } from '../app-state.js';
+import type { AppState, SuspendedRun } from '../state/app-state.js';
 
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the

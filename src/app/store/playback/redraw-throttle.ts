@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { areWorldsEqualIgnoringTimers } from '../equal-ignoring-timers.js';
+import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 
 /** Minimum time between two redraws of the panels while the run plays, in real ms, on average. */
 export const REDRAW_INTERVAL_MS = 150;

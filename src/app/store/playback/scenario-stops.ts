@@ -1,7 +1,7 @@
 import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
 import type { ScenarioOutline, StoryStop } from '../../../teaching/story/story-items.js';
-import type { AppState } from '../app-state.js';
-import type { Playhead } from './playhead.js';
+import type { AppState } from '../state/app-state.js';
+import type { Playhead } from '../state/playhead.js';
 
 type OpenRun = Pick<AppState, 'runDescription' | 'branch' | 'liveSource'>;
 

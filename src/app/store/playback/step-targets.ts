@@ -18,8 +18,8 @@ import type { World } from '../../../core/simulation/world.js';
 import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
 import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
-import { areWorldsEqualIgnoringTimers } from '../equal-ignoring-timers.js';
-import type { BranchHistory, Playhead } from './playhead.js';
+import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
+import type { BranchHistory, Playhead } from '../state/playhead.js';
 
 export interface SteppedBranch extends BranchHistory {
   /** The times of the scenario's stops in ms, in ascending order. */

@@ -3,7 +3,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 import { nextStop } from './scenario-stops.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { StoryStop } from '../../../teaching/story/story-items.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations } from './visible-highlight.js';
 import { nextStop } from './scenario-stops.js';
 

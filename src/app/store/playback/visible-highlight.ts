@@ -5,9 +5,9 @@ import {
   type AnnotatedEvent,
   type DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
-import { animationTimeScaleAt } from './playback-speeds.js';
+import { animationTimeScaleAt } from '../state/playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
 /**

@@ -1,9 +1,9 @@
 import { verdictsOf, type Verdict } from '../../../i18n/describe/verdicts.js';
-import type { AppState } from '../app-state.js';
+import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations, visibleHighlight } from './visible-highlight.js';
 import { hasOpenLessonQuestion, isAwaitingQuizAnswer } from '../modes/is-awaiting-quiz-answer.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
-import { animationTimeScaleAt } from './playback-speeds.js';
+import { animationTimeScaleAt } from '../state/playback-speeds.js';
 
 /**
  * Returns whether to hide the servers' verdicts beside the logs. They are hidden while they could reveal a question's

@@ -3,7 +3,7 @@
  * copies the old value to `sessionStorage`, so that the previous visit's run stays available in that tab.
  */
 import { parseRunFile } from '../../../formats/run-file.js';
-import { readStored, writeStored } from '../browser-storage.js';
+import { readStored, writeStored } from '../util/browser-storage.js';
 import type { Raftarium } from '../store.js';
 import { openRunDocumentWithProgress } from './run-document.js';
 

@@ -1,5 +1,5 @@
-import { runInTimeSlices } from '../time-slicing.js';
-import type { LoadProgress } from '../app-state.js';
+import { runInTimeSlices } from '../util/time-slicing.js';
+import type { LoadProgress } from '../state/app-state.js';
 import type { Raftarium } from '../store.js';
 
 /**

@@ -7,7 +7,7 @@ import {
 } from '../../../external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../../external/trace-replay/moment-builder.js';
 import { shortenServerNames } from '../../../external/trace-replay/short-server-names.js';
-import { runInTimeSlices } from '../time-slicing.js';
+import { runInTimeSlices } from '../util/time-slicing.js';
 import {
   parseTraceWithProgress,
   type TraceInputFile,

@@ -12,11 +12,11 @@ import type {
   RunDescription,
   ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
-import { visibleSenderNote } from '../view-actions.js';
+import { visibleSenderNote } from '../actions/view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
-import type { Playhead } from '../playback/playhead.js';
+import type { Playhead } from '../state/playhead.js';
 import type { Raftarium } from '../store.js';
-import { lessonProgressOf, type SuspendedRun, type RunPosition } from '../app-state.js';
+import { lessonProgressOf, type SuspendedRun, type RunPosition } from '../state/app-state.js';
 import { findDiskProblems } from '../../../core/safety/disk-problems.js';
 
 /** Serializes the current run with the position in it, or the current lesson. */

@@ -1,5 +1,5 @@
-import type { LeaderAttempt, LessonProgress } from '../app-state.js';
-import { readStored, writeStored } from '../browser-storage.js';
+import type { LeaderAttempt, LessonProgress } from '../state/app-state.js';
+import { readStored, writeStored } from '../util/browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
 /** The `sessionStorage` key under which the tab's run is saved. */

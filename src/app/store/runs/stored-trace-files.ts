@@ -2,7 +2,7 @@ import type { BranchData, Run } from '../../../core/history/run.js';
 import type { Trace } from '../../../external/traces/trace.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import { deflateToBase64Url } from '../../../formats/deflate-base64url.js';
-import { yieldToBrowser } from '../time-slicing.js';
+import { yieldToBrowser } from '../util/time-slicing.js';
 import type { Raftarium } from '../store.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
 

@@ -1,8 +1,8 @@
-import type { SuspendedRun, UndoHistory } from '../app-state.js';
-import { runToReturnTo, captureRun, resumeRun } from '../modes/suspended-run.js';
+import type { SuspendedRun, UndoHistory } from '../state/app-state.js';
+import { runToReturnTo, captureRun, resumeRun } from '../playback/suspended-run.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { EMPTY_UNDO_HISTORY, toUndoPoint } from './undo-history.js';
+import { EMPTY_UNDO_HISTORY, toUndoPoint } from '../state/undo-history.js';
 import type { UndoRecorder } from './undo-recorder.js';
 
 export function createUndoActions(controller: PlayheadController, recorder: UndoRecorder) {

@@ -5,10 +5,10 @@
  */
 import type { Run } from '../../../core/history/run.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
-import type { SuspendedRun } from '../app-state.js';
-import { captureRun } from '../modes/suspended-run.js';
+import type { SuspendedRun } from '../state/app-state.js';
+import { captureRun } from '../playback/suspended-run.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { toUndoPoint, withNewAction } from './undo-history.js';
+import { toUndoPoint, withNewAction } from '../state/undo-history.js';
 
 /**
  * Records every edit of the open run for Undo. The run reports its edits itself, so a feature can only group and name

@@ -7,7 +7,7 @@ import { createRaftarium, type Raftarium } from '../../../../src/app/store/store
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { Run } from '../../../../src/core/history/run.js';
-import { createRunState, pickRunState } from '../../../../src/app/store/run-state.js';
+import { createRunState, pickRunState } from '../../../../src/app/store/state/run-state.js';
 import { sampleSize } from '../../../support/sample.js';
 
 const openFreePlay = (): Raftarium =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
 import { STARTER_SCENARIOS } from '../../../../src/app/features/scenarios/gallery-sections.js';
 import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
-import type { AppState } from '../../../../src/app/store/app-state.js';
+import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleHighlight } from '../../../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import { activeStops, nextStop } from '../../../../src/app/store/playback/scenario-stops.js';

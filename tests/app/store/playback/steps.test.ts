@@ -6,7 +6,7 @@ import type { Origin } from '../../../../src/core/simulation/world.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { hasChangedCell, variableRowsOf } from '../../../../src/teaching/explain/variable-table.js';
 import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
-import { STEP_ANIMATION_MS } from '../../../../src/app/store/playback/step-animation.js';
+import { STEP_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
 import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';

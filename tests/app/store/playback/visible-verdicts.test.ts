@@ -5,7 +5,7 @@ import {
   performLessonAction,
 } from '../../../../src/app/features/lesson/lesson-runner.js';
 import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
-import type { AppState } from '../../../../src/app/store/app-state.js';
+import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
 import { locateLessonStep } from '../../../../src/app/features/lesson/step-lookup.js';
 import { en } from '../../../../src/i18n/en/words.js';

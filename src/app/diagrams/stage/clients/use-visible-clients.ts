@@ -3,7 +3,7 @@ import {
   type TrackedClientRequest,
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
-import type { AppState } from '../../../store/app-state.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */

@@ -5,7 +5,7 @@ import {
   findServerEvent,
   visibleTallies,
 } from '../../../../teaching/annotations/server-annotations.js';
-import type { AppState } from '../../../store/app-state.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { followsStops } from '../../../store/playback/scenario-stops.js';
 import { useWords } from '../../../ui/app-context.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';

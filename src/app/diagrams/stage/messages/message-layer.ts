@@ -2,7 +2,7 @@ import { select } from 'd3';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
-import type { Playhead } from '../../../store/playback/playhead.js';
+import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';

@@ -1,5 +1,5 @@
 import { least } from 'd3';
-import type { Playhead } from '../../../store/playback/playhead.js';
+import type { Playhead } from '../../../store/state/playhead.js';
 import type { Raftarium } from '../../../store/store.js';
 import type { Point } from '../geometry.js';
 import type { PlacedStageMessage } from './message-placement.js';

@@ -17,9 +17,9 @@ import {
   isNamedTarget,
   type WorldChange,
 } from '../../../../teaching/annotations/annotation-types.js';
-import type { AppState } from '../../../store/app-state.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
-import type { Playhead } from '../../../store/playback/playhead.js';
+import type { Playhead } from '../../../store/state/playhead.js';
 import { senderAndReceiver } from './message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
 

@@ -6,7 +6,7 @@ import {
 } from '../../../../teaching/explain/members/voter-change.js';
 import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { newestVoterSet } from '../../../../core/raft/configuration.js';
-import type { AppState } from '../../../store/app-state.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import {
   useApp,
   useWorldIgnoringTimers,

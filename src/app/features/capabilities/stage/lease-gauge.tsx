@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
 import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { findServer } from '../../../../core/simulation/world.js';
-import type { Playhead } from '../../../store/playback/playhead.js';
+import type { Playhead } from '../../../store/state/playhead.js';
 import { useApp, useCatalogWords } from '../../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';

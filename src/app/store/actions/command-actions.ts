@@ -1,0 +1,172 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
+import { pausesForAnimations } from '../playback/visible-highlight.js';
+import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from '../modes/detour.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { setActiveTool } from './active-tool.js';
+import {
+  lessonToolOf,
+  type ClientRequestStatus,
+  type LeaderAttempt,
+  type Tool,
+} from '../state/app-state.js';
+import type { UndoRecorder } from '../undo/undo-recorder.js';
+import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
+import {
+  scheduleLeaderAttempt,
+  skipToResult,
+  unfinishedLeaderAttempt,
+  cancelLeaderAttempt,
+} from './leader-attempt.js';
+import {
+  commandToCampaign,
+  resumeLeaderPlan,
+  startLeaderPlan,
+} from '../../../teaching/episodes/leader-plan.js';
+import { findElectionResultEvent } from '../../../teaching/episodes/lost-election.js';
+
+/** The commands that cancel an unfinished Make leader, because they ask for a different election. */
+const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
+  'time-out',
+  'transfer',
+  'meet',
+  'cluster',
+]);
+
+export function createCommandActions(
+  controller: PlayheadController,
+  recorder: UndoRecorder,
+  play: () => void,
+) {
+  const { getState: get, setState: set } = controller.store;
+  const { stopPolicy } = controller;
+
+  /**
+   * Carries out a command at the playhead. If the playhead is in the past, the command starts a new branch. A scripted
+   * run always branches, so that the script can continue unchanged afterwards.
+   */
+  function carryOut(command: SimulationCommand): void {
+    const { liveSource, tool, presenting } = get();
+    // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
+    // because it is beside the cluster.
+    if (!presenting && get().isPanelExpanded) set({ isPanelExpanded: false });
+    if (liveSource !== null) {
+      liveSource.dispatch(command);
+      return;
+    }
+    if (tool?.onCommand?.(command) === true) return;
+    const { run, branch, playhead } = controller;
+    const { moment: before, time } = playhead;
+    const state = { ...get(), branch };
+    const startsDetour = isScriptedRun(state) && !isOnDetour(state);
+    const targetBranch = startsDetour ? run.fork(branch.id, before.world.events) : branch;
+    const nextBranch = run.addAction(targetBranch.id, before, { at: Math.floor(time), command });
+    const moment = nextBranch.tip;
+    const forked = nextBranch.id !== branch.id;
+    if (startsDetour || (forked && !isScriptedRun(state)))
+      set(withDetourStart(get(), detourStartAt(state, playhead)));
+    controller.branch = nextBranch;
+    const startsHighlight = get().playing && pausesForAnimations(get());
+    controller.playhead = { moment, time, ...(startsHighlight && { highlightProgress: 0 }) };
+    set({ showsGreeting: false });
+    const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
+    if (requestFact !== undefined) {
+      const { call, node } = requestFact;
+      set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
+    }
+    controller.recordMoment(moment, before);
+    controller.publish();
+    if (forked) controller.publishBranches();
+    if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
+  }
+
+  /**
+   * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
+   * where possible.
+   */
+  function dispatchAll(commands: readonly SimulationCommand[]): void {
+    if (commands.length === 0) return;
+    recorder.asOneAction(commands, () => {
+      const attempt = cancelLeaderAttempt(controller);
+      for (const command of commands) carryOut(command);
+      if (attempt === null) return;
+      const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
+      const plan = isOverruled
+        ? null
+        : resumeLeaderPlan(controller.playhead.moment.world, attempt.node);
+      if (plan !== null) scheduleLeaderAttempt(controller, attempt.node, plan);
+      if (stopPolicy.pausesAtElectionResult && unfinishedLeaderAttempt(controller) === null)
+        controller.pause();
+    });
+  }
+
+  function startAttempt(node: NodeId): void {
+    const { run, branch, playhead } = controller;
+    const { moment, time } = playhead;
+    const plan = startLeaderPlan(
+      moment.world,
+      node,
+      (command) =>
+        run.copy().addAction(branch.id, moment, { at: Math.floor(time), command }).tip.world,
+    );
+    const first = plan?.first ?? commandToCampaign(moment.world, node);
+    carryOut(first);
+    const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
+    if (isTakenByLesson) return;
+    scheduleLeaderAttempt(
+      controller,
+      node,
+      plan ?? {
+        actions: [],
+        resultEvent: findElectionResultEvent(controller.playhead.moment, node),
+      },
+    );
+  }
+
+  return {
+    dispatchAll,
+
+    /**
+     * Tries to make a simulated server the leader. If the server cannot win, it runs for election once and loses. A
+     * paused run plays until the result.
+     */
+    makeLeader(node: NodeId): void {
+      recorder.asOneAction('make-leader', () => {
+        if (cancelLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
+          controller.pause();
+        startAttempt(node);
+      });
+      // In manual mode, jump to the result instead of playing, because playing would end that mode.
+      if (get().tool?.name === 'by-hand') return skipToResult(controller);
+      const playsToResult = !get().playing && unfinishedLeaderAttempt(controller) !== null;
+      if (playsToResult) play();
+      stopPolicy.pausesAtElectionResult = playsToResult;
+    },
+
+    /** Continues Make leader on the open branch after a reload, which gives the branches new IDs. */
+    restoreLeaderAttempt(attempt: LeaderAttempt): void {
+      set({ leaderAttempt: { ...attempt, branch: controller.branch.id } });
+    },
+
+    dispatch: (command: SimulationCommand): void => dispatchAll([command]),
+
+    sendClientRequest(command: string, to: NodeId = CURRENT_LEADER_ALIAS): void {
+      this.dispatch({ do: 'request', to, command });
+    },
+
+    /** Shows the user's request to real processes, and its result. */
+    setClientRequest(clientRequest: ClientRequestStatus): void {
+      set({ clientRequest });
+    },
+
+    /** Activates a tool. Pass null to clear it. */
+    setTool(tool: Tool | null): void {
+      if (tool?.name === 'by-hand') controller.pause();
+      // Clear the history, so that Undo cannot leave the lesson's step.
+      if (tool?.name === 'lesson') set({ undoHistory: EMPTY_UNDO_HISTORY });
+      setActiveTool(controller, tool);
+      // Publish again, because the tool may highlight something else.
+      controller.publish();
+    },
+  };
+}

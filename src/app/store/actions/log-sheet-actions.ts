@@ -1,0 +1,37 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { AppState } from '../state/app-state.js';
+import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../state/log-sheet.js';
+
+export function createLogSheetActions({ getState: get, setState: set }: StoreApi<AppState>) {
+  return {
+    /** Opens the sheet, or changes its content. */
+    showLogSheet(logSheet: LogSheet): void {
+      set({ logSheet, sheet: 'logs', isPanelExpanded: false });
+    },
+
+    showExercise(exerciseCode: string): void {
+      set({ exerciseCode, sheet: 'exercise', isPanelExpanded: false });
+    },
+
+    /** A clicker's step: reveals the first hidden answer, or hides the last visible one. */
+    stepLogAnswers(direction: 1 | -1): void {
+      const { logSheet } = get();
+      if (logSheet === null) return;
+      const isHidden = (name: LogAnswerName) => logSheet.hidden.includes(name);
+      const toggled =
+        direction === 1
+          ? LOG_ANSWER_NAMES.find(isHidden)
+          : LOG_ANSWER_NAMES.findLast((name) => !isHidden(name));
+      const hidden = LOG_ANSWER_NAMES.filter((name) => isHidden(name) !== (name === toggled));
+      set({ logSheet: { ...logSheet, hidden } });
+    },
+  };
+}
+
+/** The sheet's content while the sheet is open; otherwise null. */
+export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null =>
+  sheet === 'logs' ? logSheet : null;
+
+/** The code of the open exercise; otherwise null. */
+export const visibleExerciseCode = ({ sheet, exerciseCode }: AppState): string | null =>
+  sheet === 'exercise' ? exerciseCode : null;

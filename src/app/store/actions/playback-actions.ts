@@ -1,0 +1,207 @@
+/*
+ * Plays a run in real time. On each frame, `tick` gets the speed from `PlaybackPacer`, and `advancePlayhead` converts
+ * the elapsed real time to simulated time and plays the events that are due. The simulated clock waits during highlight
+ * animations and at scenario stops. A question or a safety violation can pause playback.
+ *
+ * The playhead is kept in `PlayheadController`, outside the store. React renders only when the playhead is published to
+ * the store, which is throttled, so the store's moment can be a few events behind.
+ */
+import type { Moment } from '../../../core/history/moment.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { setActiveTool, delegateToTool } from './active-tool.js';
+import type { ViewActions } from './view-actions.js';
+import { stopReadingTimeMs } from '../playback/stop-reading-time.js';
+import { isRunPausedBySheet } from '../modes/page-modes.js';
+import { advancePlayhead, type PlayedEvent, type Playhead } from '../state/playhead.js';
+import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/redraw-throttle.js';
+import { startTimeSlice } from '../util/time-slicing.js';
+import { adjacentSpeed } from '../state/playback-speeds.js';
+import { unfinishedLeaderAttempt } from './leader-attempt.js';
+
+const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
+  'violation',
+  'question',
+  'election-result',
+]);
+
+export function createPlaybackActions(controller: PlayheadController, viewActions: ViewActions) {
+  const { getState: get, setState: set } = controller.store;
+  const { stopPolicy: stops } = controller;
+  const redraws = createRedrawThrottle();
+
+  /** The remaining real time, in ms, for which playback waits at the current stop. */
+  let lingerMs = 0;
+
+  const isLingering = () => lingerMs > 0 && get().isAtStop;
+
+  /** For each open menu, the function that closes it. */
+  const openMenus = new Set<() => void>();
+
+  /**
+   * Returns whether playback is waiting while the user chooses from a menu or draws a partition. It never waits for
+   * that with real servers.
+   */
+  function isClockHeld(): boolean {
+    const { liveSource, tool } = get();
+    return liveSource === null && (openMenus.size > 0 || tool?.name === 'partition');
+  }
+
+  /** Plays the run. This closes menus, and ends manual control. */
+  function play(): void {
+    for (const close of openMenus) close();
+    if (delegateToTool(controller, (tool) => tool.onAdvance?.('play'))) return;
+    if (get().tool?.name === 'by-hand') setActiveTool(controller, null);
+    viewActions.restoreTabIfPresenting();
+    stops.pausesAtNextStop = false;
+    stops.pausesAtElectionResult = false;
+    lingerMs = 0;
+    set({ playing: true, pausedWhileHidden: false });
+  }
+
+  /**
+   * Plays the next event, and reports any reason to interrupt playback. A safety violation is such a reason, unless the
+   * next stop's text explains it.
+   */
+  function playEvent(
+    before: Moment,
+    stop: StoryStop | null,
+    isOutOfTime: () => boolean,
+  ): PlayedEvent {
+    const { moments } = controller;
+    if (moments.nextAt(before) > (stop?.at ?? Infinity))
+      return { moment: before, interruptedBy: 'scenario-stop' };
+    const question = get().tool?.stopAt?.(before);
+    if (question === 'before') return { moment: before, interruptedBy: 'question' };
+    const attempt = stops.pausesAtElectionResult ? unfinishedLeaderAttempt(controller) : null;
+    const moment = moments.next(before);
+    const isSafe = controller.recordMoment(moment, before);
+    const isExplained = stop?.title !== undefined && stops.endsAtStop;
+    if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
+    if (question === 'after') return { moment, interruptedBy: 'question' };
+    if (moment.world.events === attempt?.resultEvent)
+      return { moment, interruptedBy: 'election-result' };
+    return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
+  }
+
+  function arriveAtStop(stop: StoryStop): void {
+    controller.playhead = { moment: controller.playhead.moment, time: stop.at };
+    lingerMs = stopReadingTimeMs(stop, get().preferences.language);
+    if (stops.pausesAt(stop)) controller.pause();
+    else controller.publish();
+  }
+
+  /**
+   * Publishes the playhead to the panels, if the throttle allows it. Otherwise, the diagrams stay at the earlier
+   * playhead `drawn`, so that they agree with the outdated panels.
+   */
+  function redrawPanels(now: number, drawn: Playhead): void {
+    if (differOnlyInAnimatedParts(get().moment, controller.playhead.moment)) {
+      controller.holdPlayhead(null);
+      if (redraws.isDue(now)) controller.publish();
+    } else if (redraws.tryRedraw(now)) controller.publish();
+    else controller.holdPlayhead(drawn);
+  }
+
+  return {
+    /** Advances a playing run. `now` is the time of the frame in ms. */
+    tick(realMs: number, now: number): void {
+      const { playing, speed, followsLive, liveSource, comparison } = get();
+      // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
+      if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld()) return;
+      if (isLingering()) {
+        lingerMs -= realMs;
+        return;
+      }
+      const { moments, pacer, visiblePlayhead } = controller;
+      const stop = stops.comingStop(get());
+      const from = get().isAtStop
+        ? pacer.leaveStop(get(), controller.playhead)
+        : controller.playhead;
+      const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
+      const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
+      const isOutOfTime = startTimeSlice();
+      const { interruptedBy, ...playhead } = advancePlayhead(
+        from,
+        elapsedMs,
+        pacer.speedsAt(get(), from.time),
+        moments,
+        (before) => playEvent(before, stop, isOutOfTime),
+      );
+      controller.playhead = playhead;
+      const { moment, time, highlightProgress } = playhead;
+      if (highlightProgress !== undefined) {
+        if (moment !== get().moment) controller.publish();
+        return;
+      }
+      const hasReachedStop = stop !== null && time >= stop.at && moments.nextAt(moment) > stop.at;
+      if (hasReachedStop && interruptedBy !== 'violation') {
+        arriveAtStop(stop);
+        return;
+      }
+      controller.publishStop();
+      const isPastEnd = time > end;
+      if (isPastEnd) controller.playhead = { moment, time: end };
+      const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
+      if (hasCaughtUp && !followsLive) set({ followsLive: true });
+      const hasEnded = isPastEnd && liveSource === null;
+      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) controller.pause();
+      else redrawPanels(now, visiblePlayhead);
+    },
+
+    play,
+    isLingering,
+    isClockHeld,
+
+    /** Stops the clock without changing `playing`, until the returned function is called. */
+    holdClockForMenu(close: () => void): () => void {
+      openMenus.add(close);
+      // Publish the playhead first. The store can be a few events behind, and the menu must offer the actions that are
+      // possible now.
+      if (get().playing) controller.publish();
+      return () => void openMenus.delete(close);
+    },
+
+    /** Continues playing from an earlier playhead of this branch. */
+    playFrom(playhead: Playhead): void {
+      controller.moveTo(playhead);
+      play();
+    },
+
+    /**
+     * Shows the current moment as it would look during playback. This is used to render the frames of an exported clip.
+     */
+    showAsPlaying(position: Omit<Playhead, 'moment'>): void {
+      controller.playhead = { moment: controller.playhead.moment, ...position };
+      set({ playing: true });
+      controller.publish();
+    },
+
+    playToNextStop(): void {
+      play();
+      stops.pausesAtNextStop = true;
+    },
+
+    pause: () => controller.pause(),
+
+    togglePlayback(): void {
+      if (get().playing) controller.pause();
+      else play();
+    },
+
+    pauseWhileHidden(): void {
+      const { playing, liveSource } = get();
+      if (!playing || liveSource !== null) return;
+      controller.pause();
+      set({ pausedWhileHidden: true });
+    },
+
+    setSpeed(speed: number): void {
+      set({ speed, followsLive: get().followsLive && speed >= 1 });
+    },
+
+    stepSpeed(steps: number): void {
+      this.setSpeed(adjacentSpeed(get().speed, steps));
+    },
+  };
+}

@@ -1,0 +1,60 @@
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { findLandmarkEvent, type LandmarkEventKind } from '../playback/landmark-events.js';
+import { advancePlayheadTo } from '../state/playhead.js';
+import { startTimeSlice } from '../util/time-slicing.js';
+
+/** Actions that move the playhead to any time or event. They all pause the run. */
+export function createSeekActions(controller: PlayheadController) {
+  const { setState: set } = controller.store;
+
+  return {
+    /** Moves the playhead by this many simulated ms, but never before the start. */
+    seekBy(ms: number): void {
+      const { playhead, source, branch } = controller;
+      const time = Math.max(0, Math.min(playhead.time + ms, controller.maxTime));
+      if (ms > 0) controller.moveTo(advancePlayheadTo(playhead, time, controller.moments));
+      else controller.moveTo({ moment: source.atTime(branch.id, time), time });
+    },
+
+    /** Moves the playhead towards a time in ms, as far as possible without blocking the page. */
+    advanceTowards(time: number): void {
+      const { playhead, moments, maxTime } = controller;
+      const until = Math.min(time, maxTime);
+      controller.moveTo(advancePlayheadTo(playhead, until, moments, startTimeSlice()));
+    },
+
+    /** Seeks to a simulated time in ms, and shows the first-visit introduction. */
+    showGreetingAt(time: number): void {
+      this.seekBy(time - controller.playhead.time);
+      set({ showsGreeting: true });
+    },
+
+    /** Goes to a time in ms, within the existing part of the branch. */
+    seekTime(ms: number): void {
+      const moment = controller.source.atTime(controller.branch.id, Math.max(0, ms));
+      const end = Math.max(moment.world.time, controller.latestBranch.tip.world.time);
+      controller.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
+    },
+
+    /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */
+    seekEvent: (events: number) => controller.goToEvent(events),
+
+    /** Goes to a time in ms that lies between an event and the next one. */
+    seekAfterEvent(events: number, time: number): void {
+      controller.goToEvent(events);
+      controller.moveTo({ ...controller.playhead, time });
+    },
+
+    seekStart: () => controller.goToEvent(0),
+
+    seekEnd: () => controller.goToEvent(controller.latestBranch.tip.world.events),
+
+    /** Goes to the next or previous landmark. Returns false if there is none. */
+    jumpToLandmark(landmark: LandmarkEventKind, direction: 1 | -1): boolean {
+      const { events } = controller.playhead.moment.world;
+      const target = findLandmarkEvent(controller.latestBranch, landmark, events, direction);
+      if (target !== null) controller.goToEvent(target);
+      return target !== null;
+    },
+  };
+}

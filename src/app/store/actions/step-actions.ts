@@ -1,0 +1,170 @@
+import type { Moment } from '../../../core/history/moment.js';
+import { lessonProgressOf, type Tool } from '../state/app-state.js';
+import type { BranchActions } from './branch-actions.js';
+import { delegateToTool } from './active-tool.js';
+import { isOnDetour, stepBackEndsDetour } from '../modes/detour.js';
+import type { ViewActions } from './view-actions.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import type { Playhead } from '../state/playhead.js';
+import { activeStops } from '../playback/scenario-stops.js';
+import { animatedPlayhead, STEP_ANIMATION_MS } from '../state/step-animation.js';
+import {
+  findNextStep,
+  findPreviousStep,
+  isEarlier,
+  type SteppedBranch,
+} from '../playback/step-targets.js';
+
+/** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
+const FIRST_FRAME_MS = 16;
+
+/** Actions that move the playhead by one step or one event. They all pause the run. */
+export function createStepActions(
+  controller: PlayheadController,
+  viewActions: ViewActions,
+  branchActions: BranchActions,
+) {
+  const { getState: get, setState: set } = controller.store;
+  /**
+   * Maps the playhead after each step to the playhead before it. A step back can then return to exactly where the user
+   * had paused.
+   */
+  const stepOrigins = new WeakMap<Playhead, Playhead>();
+  let canAnimate: (() => boolean) | undefined;
+  let animatedMs = 0;
+
+  const steppedBranch = (): SteppedBranch => ({
+    ...controller.past,
+    // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
+    stopTimes: get().tool === null ? activeStops(get()).map(({ at }) => at) : [],
+    stopsAtEveryEvent: get().preferences.everyEvent,
+  });
+
+  function stepForward(): void {
+    // Pausing finishes the highlight animation, so that a step back does not return to the middle of it.
+    if (get().playing) controller.pause();
+    const origin = controller.playhead;
+    const target = findNextStep(origin, steppedBranch());
+    if (!isEarlier(origin, target)) return;
+    // Deselect a message whose exchange has ended. Otherwise, Inspect would show that message above the changes made by
+    // an unrelated event.
+    const { selection, tab } = get();
+    if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
+      set({ selection: null, baseTab: tab });
+    advanceTo(target);
+    stepOrigins.set(controller.playhead, origin);
+    if (!tryAnimateFrom(origin)) controller.pause();
+  }
+
+  function stepBack(): void {
+    const origin = controller.playhead;
+    const target = stepOrigins.get(origin) ?? findPreviousStep(origin, steppedBranch());
+    if (stepBackEndsDetour({ ...get(), branch: controller.branch }, target.moment.world.events)) {
+      branchActions.endDetour();
+      return;
+    }
+    controller.moveTo(target);
+    tryAnimateFrom(origin);
+  }
+
+  /** Advances event by event, unless a question or a safety violation comes before the target. */
+  function advanceTo({ moment, time }: Playhead): void {
+    while (controller.playhead.moment.world.events < moment.world.events)
+      if (!advanceOneEvent()) return;
+    controller.playhead = { moment: controller.playhead.moment, time };
+  }
+
+  /**
+   * Plays the next event. If a tool such as Predict asks about that event, the playhead stops just before it instead.
+   * Returns false if the run should not advance further.
+   */
+  function advanceOneEvent(): boolean {
+    const { moment: before, time } = controller.playhead;
+    // Call `set` only if the value changes. A step can pass hundreds of events, and every `set` runs all selectors.
+    if (get().showsGreeting) set({ showsGreeting: false });
+    const stop = get().tool?.stopAt?.(before) ?? null;
+    if (stop === 'before') {
+      controller.playhead = {
+        moment: before,
+        time: Math.max(time, controller.moments.nextAt(before)),
+      };
+      return false;
+    }
+    const moment = controller.moments.next(before);
+    const isSafe = controller.recordMoment(moment, before);
+    controller.playhead = { moment, time: Math.max(time, moment.world.time) };
+    return isSafe && stop === null && moment !== before;
+  }
+
+  /** Animates the way from `origin` to the playhead. Returns false if no time passes, or if motion is not wanted. */
+  function tryAnimateFrom(origin: Playhead): boolean {
+    const target = controller.playhead;
+    if (origin.time === target.time || canAnimate?.() !== true) return false;
+    const [start, end] = origin.time < target.time ? [origin, target] : [target, origin];
+    const moments: [Moment, ...Moment[]] = [start.moment];
+    for (let { moment } = start; controller.moments.nextAt(moment) < end.time;) {
+      moment = controller.peek(moment);
+      moments.push(moment);
+    }
+    const stepAnimation = { moments, from: origin.time, to: target.time };
+    animatedMs = FIRST_FRAME_MS;
+    controller.holdPlayhead(animatedPlayhead(stepAnimation, animatedMs));
+    set({ stepAnimation, pausedWhileHidden: false });
+    return true;
+  }
+
+  /** Shows the result of the step that is being animated, if there is one. */
+  function finishStepAnimation(): void {
+    if (get().stepAnimation !== null) controller.publish();
+  }
+
+  return {
+    finishStepAnimation,
+
+    /** Enables step animations whenever `condition` holds. Until a frame loop calls this, steps are immediate. */
+    animateStepsWhile(condition: () => boolean): void {
+      canAnimate = condition;
+    },
+
+    advanceStepAnimation(realMs: number): void {
+      const { stepAnimation, playing } = get();
+      if (stepAnimation === null) return;
+      animatedMs += realMs;
+      if (playing || animatedMs >= STEP_ANIMATION_MS) finishStepAnimation();
+      else controller.holdPlayhead(animatedPlayhead(stepAnimation, animatedMs));
+    },
+
+    /**
+     * Plays the next event and pauses. If a tool such as Predict asks about that event, the playhead stops just before
+     * it instead.
+     */
+    stepEvent(): void {
+      advanceOneEvent();
+      controller.pause();
+    },
+
+    /** Returns the moment to which the next step leads. */
+    peekNextStep: (): Moment => findNextStep(controller.playhead, steppedBranch()).moment,
+
+    stepBackEvent(): void {
+      controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
+    },
+
+    /** Goes to the next or the previous step, unless a lesson or a lecture handles the press itself. */
+    stepOver(direction: 1 | -1): void {
+      finishStepAnimation();
+      const stepIn = (tool: Tool) =>
+        direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
+      if (delegateToTool(controller, stepIn)) return;
+      const { tool, presenting, lecture } = get();
+      // Do not advance the lecture from here during a lesson, because the lesson opens the next item itself after its
+      // last step.
+      const isInLessonOrDetour =
+        lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
+      if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
+      viewActions.restoreTabIfPresenting();
+      if (direction === 1) stepForward();
+      else stepBack();
+    },
+  };
+}

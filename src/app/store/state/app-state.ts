@@ -1,0 +1,415 @@
+import type { Branch } from '../../../core/history/run-source.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type {
+  DecisionOutcome,
+  PredictionQuestion,
+} from '../../../teaching/explain/predictions/prediction-question.js';
+import type { ValidationProblem } from '../../../core/history/validation-problem.js';
+import type { LoadWarnings } from '../../../teaching/scenarios/load-warnings.js';
+import type { Run } from '../../../core/history/run.js';
+import type { NodePerspectiveGetter } from '../../../teaching/explain/knowledge/node-perspective.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
+import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
+import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
+import type {
+  Highlight,
+  DeletionAnnotation,
+} from '../../../teaching/annotations/annotation-types.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { ClientReply } from '../../../core/server/raft-server.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
+import type { LogSheet } from './log-sheet.js';
+import type { UserActionName } from '../../../i18n/command-labels.js';
+import type { Preferences } from './preferences.js';
+import type { StepAnimation } from './step-animation.js';
+import type { Playhead } from './playhead.js';
+import type { LiveClusterSource } from './live-cluster-source.js';
+import type { SavedBranches } from '../../../core/history/mutable-branch.js';
+
+/** The selected element. A message stays selected after its arrival, in its last state. */
+export type DiagramSelection =
+  | { readonly kind: 'node'; readonly id: NodeId }
+  /** The clients beside a node. */
+  | { readonly kind: 'clients'; readonly node: NodeId }
+  /** The link between two nodes, in both directions. `from` is the first of the two. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: 'message'; readonly exchange: Exchange; readonly hasEnded: boolean };
+
+/** The user's last request and its result. */
+export interface ClientRequestStatus {
+  readonly call: number;
+  readonly command: string;
+  readonly node: NodeId;
+  readonly answer: ClientReply | { readonly failure: ExchangeFailure } | null;
+}
+
+/**
+ * An interactive mode, such as a lesson or Predict. Its handlers can intercept presses in the diagram, commands and
+ * playback.
+ */
+export type Tool =
+  | LessonTool
+  | (ToolHandlers & ToolData & { readonly suspendedLesson?: LessonTool });
+
+export interface LessonTool extends ToolHandlers {
+  readonly name: 'lesson';
+  readonly lessonProgress: LessonProgress;
+}
+
+type ToolData =
+  | { readonly name: 'by-hand' }
+  | { readonly name: 'members'; readonly isQuiz?: boolean }
+  | { readonly name: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly name: 'predict'; readonly prediction: PredictionState };
+
+interface ToolHandlers {
+  readonly onNodePress?: (id: NodeId) => void;
+  readonly onMessagePress?: (exchange: Exchange) => void;
+  /** True if links are only drawn, and cannot be pressed. */
+  readonly ignoresLinks?: boolean;
+  /**
+   * Decides whether playback pauses for a question about the next event. `moment` is the state just before that event.
+   */
+  readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
+  /** Returns what to highlight at a moment, instead of that moment's event. */
+  readonly highlightTargetAt?: (moment: Moment) => HighlightTarget | undefined;
+  /** The action of a number key; null for the default action. */
+  readonly actionForDigit?: (digit: number) => (() => void) | null;
+  /** Handles a command from the user. False if the command should be carried out as usual. */
+  readonly onCommand?: ((command: SimulationCommand) => boolean) | undefined;
+  /** Handles play and a step forward. False if the run should continue as usual. */
+  readonly onAdvance?: (how: 'play' | 'step') => boolean;
+  /** Handles a step back. False if the run should go back as usual. */
+  readonly onStepBack?: () => boolean;
+  /** Called after a command has started a detour. */
+  readonly onDetourStart?: () => void;
+  /** Continues after the user returned from a detour. */
+  readonly onDetourEnd?: () => void;
+}
+
+/**
+ * The learner's position and answers in a lesson. It is saved in session storage during a detour, so the field names
+ * must not change.
+ */
+export interface LessonProgress {
+  /** The number of the step from 0, counted through all runs of the lesson. */
+  readonly step: number;
+  /** The id of the branch that the lesson plays. On any other branch, the learner is experimenting. */
+  readonly path: number;
+  /** The index of the chosen answer for each step, or null if the answer was revealed without a choice. */
+  readonly said: Readonly<Record<number, number | null>>;
+}
+
+/**
+ * When playback pauses for a question: before the event to ask, or after the event to show the answer. Null means that
+ * it does not pause.
+ */
+export type QuestionPauseTiming = 'before' | 'after' | null;
+
+/** The last prediction question, and the number of answers and correct ones. */
+export interface PredictionState {
+  readonly pending: PendingQuestion | null;
+  readonly answerCount: number;
+  readonly correctCount: number;
+  /**
+   * The `questionKey` of each correctly answered question. Questions with these keys are skipped for the rest of the
+   * run, even if they are about another node.
+   */
+  readonly masteredQuestions: readonly string[];
+  readonly run: Run | null;
+}
+
+/** A question with its moment and the user's answer. */
+export interface PendingQuestion {
+  readonly question: PredictionQuestion;
+  readonly moment: Moment;
+  /** The user's prediction. It is 'shown' if they revealed the outcome instead, and null while the question is open. */
+  readonly answer: DecisionOutcome | 'shown' | null;
+}
+
+/** The node whose view of the cluster is shown, and the function that computes this view. */
+export interface NodeViewpoint {
+  readonly node: NodeId;
+  readonly computeView: NodePerspectiveGetter;
+}
+
+export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
+
+/** A sheet fills the page below the top bar, and pauses the run. */
+export type SheetName =
+  | 'lessons'
+  | 'make'
+  | 'class'
+  | 'results'
+  | 'scenarios'
+  | 'break-it'
+  | 'challenges'
+  | 'connect'
+  | 'logs'
+  | 'assign'
+  | 'exercise'
+  | 'setup'
+  | 'help';
+
+/** A sequence of lessons and scenarios that a lecturer presents. */
+export interface Lecture {
+  /** The names of its items, in order. */
+  readonly items: readonly string[];
+  /** The index of the current item. */
+  readonly at: number;
+  /**
+   * Opens the next or previous lecture item if a step in this direction would leave the current item. Returns whether
+   * the step was handled.
+   */
+  readonly stepToItem: (direction: 1 | -1) => boolean;
+  /** Opens the item at a position, if there is one. */
+  readonly openItem: (at: number) => void;
+  /** The slide that replaces the headline: a scenario's description at its start, or the end of the lecture. */
+  readonly slideAt: (state: AppState) => 'title' | 'end' | null;
+}
+
+/** A range of time, in simulated ms. */
+export type TimeWindow = readonly [from: number, to: number];
+
+export type MainViewName = 'cluster' | 'space-time';
+
+export type LogViewName = 'logs' | 'values';
+
+/** A note that the sender of a link attached to one moment of a branch. */
+export interface SenderNote {
+  readonly text: string;
+  readonly branch: number;
+  readonly events: number;
+}
+
+/** The position and panel tab to which Exit returns after a detour, which is a branch on which the user experiments. */
+export interface DetourStart {
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly tab: PanelTab;
+}
+
+/** A position in a simulated run, with everything needed to return to it. */
+export interface RunPosition {
+  readonly run: Run;
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly speed: number;
+  readonly runDescription: RunDescription | null;
+}
+
+/**
+ * A saved state of a run and its view, captured when a mode suspends the run or an action changes it. Exit and Undo
+ * restore it.
+ */
+export interface SuspendedRun {
+  readonly position: RunPosition;
+  readonly state: RunState &
+    Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'view' | 'logView'>;
+  readonly branches: SavedBranches;
+}
+
+/** An entry of the mode stack: an active mode, and the state to which Exit returns from it. */
+export type StackedMode =
+  /**
+   * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
+   * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
+   */
+  | { readonly mode: 'content'; readonly returnTo: SuspendedRun | null }
+  /** The run shows the effect of changed rules. */
+  | { readonly mode: 'counterexample'; readonly returnTo: SuspendedRun }
+  /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
+  | {
+      readonly mode: 'demonstration';
+      readonly returnTo: SuspendedRun;
+      readonly leftSheet: SheetToReopen;
+    }
+  | { readonly mode: 'detour'; readonly returnTo: DetourStart }
+  | { readonly mode: 'live'; readonly returnTo: SuspendedRun };
+
+/** The sheet that started a demonstration run, and that Exit reopens. */
+export interface SheetToReopen {
+  readonly sheet: SheetName;
+  readonly openQuestion?: QuestionName;
+}
+
+export interface UndoableAction {
+  readonly name: UserActionName;
+  readonly before: SuspendedRun;
+  /**
+   * The state just before the user undid this action, which Redo restores. It is missing if the action was never
+   * undone.
+   */
+  readonly after?: SuspendedRun;
+  /** Reverses and repeats an action that did not edit the run. The run then stays as it is. */
+  readonly change?: { readonly undo: () => void; readonly redo: () => void };
+}
+
+/** The Undo and Redo stacks. Each of the two commands moves the last action of one stack to the other. */
+export interface UndoHistory {
+  readonly done: readonly UndoableAction[];
+  readonly undone: readonly (UndoableAction & { readonly after: SuspendedRun })[];
+}
+
+/**
+ * A use of the Make leader action. It covers a branch's events from the user's last action to the election's result.
+ */
+export interface LeaderAttempt {
+  readonly node: NodeId;
+  readonly branch: number;
+  readonly firstEvent: number;
+  readonly resultEvent: number;
+}
+
+/** The progress of opening a run, from 0 to 1. */
+export interface LoadProgress {
+  readonly fraction: number;
+}
+
+/**
+ * The fields that belong to the open run. They are reset when another run opens, and restored when a suspended run
+ * resumes.
+ */
+export interface RunState {
+  /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
+  readonly runDescription: RunDescription | null;
+  /**
+   * The active modes, each with the state to which Exit returns. It is empty in free play. A suspended run keeps its
+   * own stack.
+   */
+  readonly modeStack: readonly StackedMode[];
+  /** The opening moment of a scenario, at which its description is the headline. */
+  readonly describedMoment: Moment | null;
+  /** The scenarios that the user watched before this one by following the suggestion at each end, oldest first. */
+  readonly earlierScenarios: readonly ScenarioName[];
+  /**
+   * True once the user has asked for the action row and the panel, which scenarios, presenter mode and embeds hide at
+   * first.
+   */
+  readonly areControlsRequested: boolean;
+  readonly selection: DiagramSelection | null;
+  /** The highlighted event and its causes, on any branch. */
+  readonly causalChain: CausalChain | null;
+  /** The node whose view of the cluster is shown, or null in the normal view. */
+  readonly viewpoint: NodeViewpoint | null;
+  readonly tool: Tool | null;
+  readonly clientRequest: ClientRequestStatus | null;
+  /** The visible part of the timeline in ms; null for the whole run. */
+  readonly timeWindow: TimeWindow | null;
+  /** The warnings from opening the run, such as ignored fields. They stay until the user dismisses them. */
+  readonly loadNotes: LoadWarnings | null;
+  readonly senderNote: SenderNote | null;
+  readonly leaderAttempt: LeaderAttempt | null;
+  readonly undoHistory: UndoHistory;
+}
+
+export interface AppState extends RunState {
+  /** The moment that the panels show. The playhead can be a few events ahead. */
+  readonly moment: Moment;
+  /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
+  readonly highlight: Highlight | null;
+  /** True while playback pauses for the highlight animation. */
+  readonly isAnimatingHighlight: boolean;
+  /** The step that is being animated; null if there is none. */
+  readonly stepAnimation: StepAnimation | null;
+  /** True if the playing scenario skips the current highlight without showing it. */
+  readonly isHighlightSkipped: boolean;
+  /** True while the playing scenario fast-forwards through routine events. */
+  readonly isFastForwarding: boolean;
+  /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
+  readonly struckOutEntries: readonly DeletionAnnotation[];
+  /** The current branch, including its events after `moment`. */
+  readonly branch: Branch;
+  /** All branches, as of the last change to their list or names. */
+  readonly branches: readonly Branch[];
+  readonly view: MainViewName;
+  readonly logView: LogViewName;
+  /** True if the logs' cells are wide enough for the newest command. This is only known after rendering. */
+  readonly cellsShowCommands: boolean;
+  readonly playing: boolean;
+  /** True while the first-visit introduction is shown. The visitor's first action ends it. */
+  readonly showsGreeting: boolean;
+  /**
+   * The last scenario stop that the playhead has reached. It cannot be derived from `moment`, since a stop can lie
+   * between events.
+   */
+  readonly lastStop: StoryStop | null;
+  /** True while the playhead stands exactly at `lastStop`. */
+  readonly isAtStop: boolean;
+  /** The capability whose comparison is shown instead of the run, or null. */
+  readonly comparison: CapabilityName | null;
+  /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
+  readonly logSheet: LogSheet | null;
+  /** The code of the assignment that the exercise sheet shows, as written in the assignment's link. */
+  readonly exerciseCode: string;
+  /** The frequently asked question that is expanded in the Scenarios sheet, or null. */
+  readonly openQuestion: QuestionName | null;
+  /** The real processes on the page, or null for a simulated run. */
+  readonly liveSource: LiveClusterSource | null;
+  /** True if the playhead stays at the latest event of the real nodes. */
+  readonly followsLive: boolean;
+  /** Simulated ms per real ms. */
+  readonly speed: number;
+  readonly tab: PanelTab;
+  /**
+   * The panel tab that the user chose. The visible `tab` can differ temporarily, to show an element's details or an
+   * event's causes.
+   */
+  readonly baseTab: PanelTab;
+  readonly sheet: SheetName | null;
+  /** True if the user has expanded the panel, which a narrow page otherwise collapses to one line. */
+  readonly isPanelExpanded: boolean;
+  /**
+   * How the page is embedded. It is 'parts' if the URL lists the parts to show, whether or not the page is in an
+   * iframe.
+   */
+  readonly embedding: 'none' | 'frame' | 'parts';
+  /** The content that an iframe's URL opened. It is null outside an iframe, or if the URL names no content. */
+  readonly embeddedContent: Pick<AppState, 'runDescription' | 'sheet' | 'comparison'> | null;
+  readonly presenting: boolean;
+  /** What was open when presenter mode began; null if that was the user's own run. */
+  readonly beforePresenting: Pick<AppState, 'runDescription' | 'liveSource'> | null;
+  /** The lecturer's second window, with controls and notes. */
+  readonly presenterWindow: WindowProxy | null;
+  readonly lecture: Lecture | null;
+  readonly pausedWhileHidden: boolean;
+  /** The reasons why a link or file could not be opened, until the user closes them. */
+  readonly problems: readonly ValidationProblem[];
+  /** The progress of a run that takes a while to open. */
+  readonly loadProgress: LoadProgress | null;
+  /** The addresses with which the Connect sheet opens. */
+  readonly attachOffer: string;
+  /**
+   * The last recording or changed scenario that the user has left. The user's own run is never stored here, because
+   * Exit and Undo restore that run.
+   */
+  readonly previousRun: SuspendedRun | null;
+  readonly preferences: Preferences;
+}
+
+const TOOLS_WITH_TAB = ['by-hand', 'predict', 'members'] as const;
+
+/** The active tool's name, if that tool offers choices in the panel. */
+export function activeToolTab({ tool }: AppState): (typeof TOOLS_WITH_TAB)[number] | null {
+  return TOOLS_WITH_TAB.find((name) => name === tool?.name) ?? null;
+}
+
+/** The tool of the current lesson, also while another tool takes its place. */
+export const lessonToolOf = (tool: Tool | null): LessonTool | undefined =>
+  tool?.name === 'lesson' ? tool : tool?.suspendedLesson;
+
+export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined =>
+  lessonToolOf(tool)?.lessonProgress;
+
+export const predictionStateOf = (tool: Tool | null): PredictionState | undefined =>
+  tool?.name === 'predict' ? tool.prediction : undefined;
+
+export const plannedPartitionGroupsOf = (
+  tool: Tool | null,
+): readonly (readonly NodeId[])[] | undefined =>
+  tool?.name === 'partition' ? tool.groups : undefined;

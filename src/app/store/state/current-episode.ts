@@ -1,0 +1,20 @@
+import { reportEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
+import { greetingStepOf, type GreetingStep } from '../../../teaching/episodes/greeting-step.js';
+import type { AppState } from './app-state.js';
+
+/**
+ * Returns the episode, such as a write or an election, that the headline describes. If a message decides the episode,
+ * the outcome is withheld until that message's animation ends. A command starts the next episode without such a delay.
+ */
+export function currentEpisode({
+  moment,
+  highlight,
+  isAnimatingHighlight,
+}: AppState): EpisodeReport {
+  const isDeciding = isAnimatingHighlight && moment.world.event.kind === 'message';
+  return reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
+}
+
+/** Returns the current step of the first-visit introduction, or null if it is not shown. */
+export const currentGreetingStep = (state: AppState): GreetingStep | null =>
+  state.showsGreeting ? greetingStepOf(currentEpisode(state).episode, state.moment.world) : null;

@@ -1,0 +1,47 @@
+import type { Moment } from '../../../core/history/moment.js';
+import { startsNewCluster } from '../../../core/simulation/world.js';
+import type { DiagramSelection, AppState } from './app-state.js';
+
+type EventDependentState = Pick<AppState, 'selection' | 'clientRequest' | 'causalChain'>;
+
+/** Updates the selected message, the user's request and the highlighted causes after one more event. */
+export function updateSelectionAfterEvent(
+  state: EventDependentState,
+  moment: Moment,
+): EventDependentState {
+  const { world } = moment;
+  const { selection, causalChain } = state;
+  const isPastEffect = causalChain !== null && world.events > causalChain.effect;
+  return {
+    selection: selection?.kind === 'message' ? messageSelectionAt(moment, selection) : selection,
+    clientRequest: updateClientRequest(moment, state.clientRequest),
+    causalChain: isPastEffect ? null : causalChain,
+  };
+}
+
+function updateClientRequest(
+  { world }: Moment,
+  request: AppState['clientRequest'],
+): AppState['clientRequest'] {
+  if (startsNewCluster(world)) return null;
+  if (request?.answer !== null) return request;
+  const replyFact = world.event.facts.find(
+    (fact) => fact.kind === 'client-answered' && fact.call === request.call,
+  );
+  return replyFact?.kind === 'client-answered' ? { ...request, answer: replyFact.answer } : request;
+}
+
+type MessageSelection = Extract<DiagramSelection, { kind: 'message' }>;
+
+/** Updates a selected message for a moment. It sets `hasEnded` once the message is no longer in flight. */
+export function messageSelectionAt(
+  { world }: Moment,
+  selection: MessageSelection,
+): MessageSelection {
+  const current = world.exchanges.find(({ id }) => id === selection.exchange.id);
+  if (current === undefined)
+    return selection.hasEnded ? selection : { ...selection, hasEnded: true };
+  return current === selection.exchange && !selection.hasEnded
+    ? selection
+    : { ...selection, exchange: current, hasEnded: false };
+}
