@@ -6,7 +6,7 @@ export const enShare = {
   localLink: {
     warning: 'This link opens only on this computer.',
     advice:
-      'To share it, put Raftarium on a website and create the link there. See “Publish the page” in CONTRIBUTING.md.',
+      'To share it, put Raftarium on a website and create the link there. See “Publish the page” in docs/lessons.md.',
   },
   byHand: 'This page cannot use the clipboard. The text is selected, so you can copy it yourself.',
   copied: 'Copied. The link opens this run at this point.',

@@ -7,7 +7,7 @@ export const zhShare: ShareWords = {
   localLink: {
     warning: '这个链接只能在这台电脑上打开。',
     advice:
-      '如需分享，请先把 Raftarium 发布到网站，再在那里生成链接。步骤见 CONTRIBUTING.md 的“Publish the page”一节。',
+      '如需分享，请先把 Raftarium 发布到网站，再在那里生成链接。步骤见 docs/lessons.md 的“Publish the page”一节。',
   },
   byHand: '页面无法使用剪贴板。文字已选中，请手动复制。',
   copied: '已复制。打开链接就会看到这次运行的这一刻。',
