@@ -104,7 +104,7 @@ test('The verdict appears after the headline only when the logs are hidden', asy
   app,
   page,
 }) => {
-  const verdict = page.locator('.headline').getByText('term 1 = term 1');
+  const verdict = page.locator('.headline').getByText('entry 1 has term 1 in both logs');
   for (const [parts, visible] of [
     ['sentence,log', false],
     ['sentence,stage', true],
