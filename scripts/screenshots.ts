@@ -1,0 +1,87 @@
+/** Regenerates the screenshots of the README, the manual and the getting-started guide from the built page. */
+import { chromium, type Locator } from '@playwright/test';
+import { preview } from 'vite';
+import {
+  followStep,
+  GUIDE_STEPS,
+  watchIntroduction,
+} from '../tests/browser/support/getting-started-steps.js';
+import { RaftariumPage } from '../tests/browser/support/raftarium-page.js';
+import { findChromium, launchOptions } from './browser.mjs';
+
+/** The manual's `page.png` is a labelled copy of this picture. */
+const PICTURE_TO_LABEL = 'commit.png';
+
+const executablePath = findChromium();
+if (executablePath === null)
+  throw new Error('Screenshots need Chromium or Chrome. Install one, or set CHROMIUM_PATH.');
+
+const browser = await chromium.launch({ ...launchOptions, executablePath });
+const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
+try {
+  const page = await browser.newPage({
+    baseURL: server.resolvedUrls?.local[0] ?? '',
+    viewport: { width: 1200, height: 640 },
+    locale: 'en',
+    serviceWorkers: 'block',
+  });
+  const app = new RaftariumPage(page);
+  await watchIntroduction(app);
+  for (const step of GUIDE_STEPS) {
+    await followStep(app, step);
+    if (step.picture !== undefined) await saveScreenshot(app, step.picture);
+    if (step.picture === PICTURE_TO_LABEL) await saveLabelledScreenshot(app);
+  }
+} finally {
+  await browser.close();
+  await server.close();
+}
+
+async function saveScreenshot({ page }: RaftariumPage, file: string): Promise<void> {
+  const path = `docs/images/${file}`;
+  await page.mouse.move(0, 0);
+  await page.screenshot({
+    path,
+    animations: 'disabled',
+    style: ':focus { outline: none !important }',
+  });
+  console.log(path);
+}
+
+/** Saves `page.png`, in which each area of the page has the name that the manual uses. */
+async function saveLabelledScreenshot(app: RaftariumPage): Promise<void> {
+  const { page } = app;
+  await labelArea(page.locator('.bar'), 'top bar', 'top: 5px; left: 47%');
+  await labelArea(app.headlineRegion, 'headline', 'top: 3px; right: 8px');
+  await labelArea(app.cluster.locator('..'), 'cluster', 'top: 6px; right: 8px');
+  await labelArea(app.actions, 'actions', 'bottom: 100%; right: 8px');
+  await labelArea(app.log.locator('..'), 'logs', 'top: 3px; left: 45%');
+  await labelArea(app.panel.locator('..'), 'panel', 'top: 3px; left: 45%');
+  await labelArea(page.getByRole('slider').locator('..'), 'timeline', 'top: 3px; right: 8px');
+  await saveScreenshot(app, 'page.png');
+  await page.locator('.area-frame').evaluateAll((frames) => {
+    for (const frame of frames) frame.remove();
+  });
+}
+
+/** Draws a frame with a name around an area. `position` is the CSS that places the name in the frame. */
+async function labelArea(area: Locator, name: string, position: string): Promise<void> {
+  await area.evaluate(
+    (element, label) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      const colour = '#7b2cbf';
+      const frame = document.createElement('div');
+      frame.className = 'area-frame';
+      frame.style.cssText = `position: fixed; z-index: 1000; box-sizing: border-box;
+      left: ${x + 1}px; top: ${y + 1}px; width: ${width - 2}px; height: ${height - 2}px;
+      border: 2px solid ${colour}; border-radius: 8px`;
+      const tag = document.createElement('b');
+      tag.textContent = label.name;
+      tag.style.cssText = `position: absolute; ${label.position}; padding: 0 10px; border-radius: 6px;
+      background: ${colour}; color: white; font-size: 17px; line-height: 26px`;
+      frame.append(tag);
+      document.body.append(frame);
+    },
+    { name, position },
+  );
+}

@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from './support/fixtures.js';
+import { followStep, GUIDE_STEPS, watchIntroduction } from './support/getting-started-steps.js';
+import { RaftariumPage } from './support/raftarium-page.js';
+
+test('a first-time visitor sees every headline that the getting-started guide quotes', async ({
+  page,
+}) => {
+  const guide = readFileSync('docs/getting-started.md', 'utf8');
+  const quotes = [...guide.matchAll(/“(.+?)”/g)].map(([, quote]) => quote);
+  expect(quotes).toEqual(GUIDE_STEPS.map(({ headline }) => headline));
+
+  // The `app` fixture saves preferences, which a first-time visitor does not have.
+  const app = new RaftariumPage(page);
+  await watchIntroduction(app);
+  // A reader lets the page play for a while, so the later steps must also work in the past.
+  await app.advance(2000);
+  for (const step of GUIDE_STEPS) await test.step(step.headline, () => followStep(app, step));
+
+  for (const id of ['S1', 'S2', 'S3']) await expect(app.entries(id)).toHaveCount(3);
+});
+
+test('the three things that the README suggests work during playback', async ({ page }) => {
+  const app = new RaftariumPage(page);
+  const slowPlayback = { timeout: 90_000 };
+  await watchIntroduction(app);
+
+  await app.action('crashLeader').click();
+  await expect(app.feed).toContainText('is elected leader of term 2', slowPlayback);
+  await app.sendCommand('SET y = 2');
+  for (const id of ['S1', 'S2']) await expect(app.entries(id)).toHaveCount(2, slowPlayback);
+  await expect(app.entries('S3')).toHaveCount(1);
+  await app.actions.getByRole('button', { name: 'Restart S3' }).click();
+  await expect(app.entries('S3')).toHaveCount(2, slowPlayback);
+});
