@@ -19,7 +19,7 @@ import { startFrameLoop } from './app/ui/frame-loop.js';
 import { PointedNameProvider } from './app/ui/use-pointed-name.js';
 import { runWhenIdle } from './app/ui/idle.js';
 import { isEmbedded } from './app/ui/is-embedded.js';
-import { startGreeting } from './app/diagrams/headline/start-greeting.js';
+import { startFirstVisitGreeting } from './app/diagrams/headline/start-greeting.js';
 import { hasRunToOpen } from './app/urls/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
@@ -76,7 +76,7 @@ async function startApp(): Promise<void> {
   if (new URLSearchParams(window.location.search).has('parts')) raftarium.setEmbedding('parts');
   else if (isEmbedded()) raftarium.setEmbedding('frame');
   if (presenting) raftarium.setPresenting(true);
-  if (greets) startGreeting(raftarium);
+  if (greets) startFirstVisitGreeting(raftarium);
 
   const runOpened = openSavedRun(raftarium);
   await waitForRunOrProgress(runOpened, raftarium);

@@ -8,7 +8,7 @@ import { RequestInputProvider } from '../../src/app/features/client/request-inpu
 import { AppProvider } from '../../src/app/ui/app-context.js';
 import { TopBar } from '../../src/app/shell/top-bar.js';
 import { HeadlineBar } from '../../src/app/shell/headline/headline-bar.js';
-import { startGreeting } from '../../src/app/diagrams/headline/start-greeting.js';
+import { startFirstVisitGreeting } from '../../src/app/diagrams/headline/start-greeting.js';
 import { PlaybackBar } from '../../src/app/features/playback/playback-bar.js';
 
 /**
@@ -42,7 +42,7 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
     newcomer: true,
   });
   if (kind === 'first') {
-    startGreeting(raftarium);
+    startFirstVisitGreeting(raftarium);
     raftarium.play();
   }
   const { store } = raftarium;

@@ -1,5 +1,5 @@
 import {
-  LATEST_GENERATOR,
+  LATEST_GENERATOR_VERSION,
   parseAssignment,
 } from '../teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../teaching/log-questions/exercises/exercise-generator.js';
@@ -25,14 +25,14 @@ export function withExerciseScores<Result extends Pick<LessonResult, 'exercise'>
  * Whether a result contains the logs that are generated for its student's name. Logs from a newer version of the
  * generator cannot be checked.
  */
-export type LogsOwnership = 'own' | 'foreign' | 'unchecked';
+export type StudentLogsMatch = 'own' | 'foreign' | 'unchecked';
 
-export function checkLogsOwnership({
+export function checkLogsMatchStudent({
   studentName,
   version: assignmentCode = '',
   exercise,
-}: LessonResult): LogsOwnership {
-  if (exercise === undefined || exercise.generator > LATEST_GENERATOR) return 'unchecked';
+}: LessonResult): StudentLogsMatch {
+  if (exercise === undefined || exercise.generator > LATEST_GENERATOR_VERSION) return 'unchecked';
   // An exercise has no version of its own, so its result stores the assignment's code in that field.
   const assignment = parseAssignment(assignmentCode);
   if (assignment === null) return 'foreign';

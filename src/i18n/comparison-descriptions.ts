@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../core/raft/capabilities.js';
 import type {
-  WithOrWithout,
+  CapabilityComparisonSide,
   ComparisonScenarioName,
 } from '../teaching/scenarios/scenario-names.js';
 
@@ -28,7 +28,7 @@ export type CapabilityComparisonWords = Readonly<
   Record<
     CapabilityName,
     { readonly setup: string; readonly question: string } & Pick<ScenarioDescription, 'products'> &
-      Record<WithOrWithout, HalfOutcome>
+      Record<CapabilityComparisonSide, HalfOutcome>
   >
 >;
 

@@ -15,14 +15,14 @@ import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
-import type { changeClauses } from './describe/event-changes.js';
+import type { serverStateChangePhrases } from './describe/event-changes.js';
 import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
 import type { actionPhrase } from './describe/actions.js';
 import type { commandAtIndexPhrase, entryByIndexPhrase } from './describe/phrase-parts.js';
 import type { sideEffectPhrases } from './describe/side-effects.js';
-import type { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
+import type { shortStatePhrases, unacceptedRequestPhrase } from './describe/state-after-action.js';
 import type * as episodeNotes from './describe/episode-notes.js';
 import type { openQuestionPhrases, openQuestionReasons } from './describe/open-questions.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
@@ -65,7 +65,7 @@ const bySituationKind = {
 const byOutcomeKind = { ...outcomePhrases, ...requestOutcomePhrases };
 
 type FullFactPhrase = PhrasesReturnedBy<
-  typeof byFactKind & typeof eventPhrases & { clauses: typeof changeClauses }
+  typeof byFactKind & typeof eventPhrases & { clauses: typeof serverStateChangePhrases }
 >;
 
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
@@ -78,7 +78,7 @@ export type OpenQuestionPhrase = PhrasesReturnedBy<{
 export type ActionPhrase = PhrasesReturnedBy<{
   action: typeof actionPhrase;
   state: typeof shortStatePhrases;
-  request: typeof untakenRequestPhrase;
+  request: typeof unacceptedRequestPhrase;
 }>;
 export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
 export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;

@@ -1,6 +1,6 @@
 import type { EditableLineName } from '../core/edits/editable-lines.js';
 import type { StoryEvent } from '../teaching/story/story-items.js';
-import { isAmongVoters } from './describe/phrase-parts.js';
+import { isCountLimitedToVoters } from './describe/phrase-parts.js';
 import type { StoryWords } from './en/story.js';
 import { formatFactHeadline } from './format-headlines.js';
 import type { PhraseTemplates } from './phrases.js';
@@ -68,7 +68,7 @@ function entriesLine(
           fact.node,
           fact.copies,
           fact.clusterSize,
-          isAmongVoters(fact),
+          isCountLimitedToVoters(fact),
           entryCount,
         ),
       }

@@ -16,14 +16,14 @@ export function shortCommand(command: string): string {
  * “S2 leaves”, gets quotation marks.
  */
 export function commandInSentence(command: string): string {
-  if (isInPlainWords(command)) return `“${command}”`;
+  if (isNaturalLanguageCommand(command)) return `“${command}”`;
   const spaced = command
     .replace(/^SET (\S+ = \S+)$/, '$1')
     .replace(/^ADD (\S+) (\S+)$/, '$1 += $2');
   return spaced === command ? shortCommand(command) : spaced;
 }
 
-export const isInPlainWords = (command: string): boolean =>
+export const isNaturalLanguageCommand = (command: string): boolean =>
   shortCommand(command) === command && /^[^=]+ /.test(command);
 
 /** A compact range of ms for the top bar. Long times are in seconds with one decimal. */

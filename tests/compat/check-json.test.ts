@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CaseResult } from '../../src/node/check/case-result.js';
 import { CASES } from '../../src/node/check/cases.js';
 import { toJsonReport } from '../../src/node/check/report.js';
-import { Translator } from '../../src/node/check/translator.js';
+import { RpcBodyTranslator } from '../../src/node/check/translator.js';
 import { listFieldPaths } from './field-paths.js';
 
 /* Grading scripts read this JSON. A field may be added, but never renamed or removed. */
@@ -32,7 +32,7 @@ const CASE_NAMES = `
   .split(/\s+/);
 
 const reportOf = (results: readonly CaseResult[], problem: string | null = null) =>
-  toJsonReport({ results, problem, notes: [], translator: new Translator() }, new Map());
+  toJsonReport({ results, problem, notes: [], translator: new RpcBodyTranslator() }, new Map());
 
 describe('raftarium check --json', () => {
   it('reports with the released fields', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLogsOwnership, withExerciseScores } from '../../src/formats/exercise-result.js';
+import { checkLogsMatchStudent, withExerciseScores } from '../../src/formats/exercise-result.js';
 import {
   EXERCISE_RESULT_NAME,
   formatResultLine,
@@ -8,7 +8,7 @@ import {
   type LessonResult,
 } from '../../src/formats/lesson-result.js';
 import {
-  LATEST_GENERATOR,
+  LATEST_GENERATOR_VERSION,
   parseAssignment,
 } from '../../src/teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../../src/teaching/log-questions/exercises/exercise-generator.js';
@@ -20,7 +20,7 @@ const annsTasks = generateExercise(parseAssignment(CODE)!, 'Ann');
 
 const resultWith = (
   tasks: readonly ExerciseTask[],
-  generator: number = LATEST_GENERATOR,
+  generator: number = LATEST_GENERATOR_VERSION,
 ): LessonResult => ({
   about: EXERCISE_RESULT_NAME,
   studentName: 'Ann',
@@ -46,7 +46,7 @@ describe('the result of an exercise', () => {
       { ...task, ticked: ['S1', 'S2'] },
       { ...task, ticked: ['S1'] },
     ];
-    const scored = withExerciseScores(resultWith(tasks, LATEST_GENERATOR + 1));
+    const scored = withExerciseScores(resultWith(tasks, LATEST_GENERATOR_VERSION + 1));
     expect(scoreLessonResult(scored)).toEqual({ right: 1, questions: 2 });
   });
 
@@ -61,9 +61,9 @@ describe('the result of an exercise', () => {
     ['foreign', { version: 'elect.safe-5-1-aaaa-v2' }],
     ['foreign', { version: 'nonsense' }],
     ['foreign', resultWith(annsTasks.slice(1))],
-    ['unchecked', resultWith([task], LATEST_GENERATOR + 1)],
+    ['unchecked', resultWith([task], LATEST_GENERATOR_VERSION + 1)],
   ])('has %s logs in case %#', (ownership, change) => {
-    expect(checkLogsOwnership({ ...resultWith(annsTasks), ...change })).toBe(ownership);
+    expect(checkLogsMatchStudent({ ...resultWith(annsTasks), ...change })).toBe(ownership);
   });
 
   it.each([

@@ -1,10 +1,10 @@
-import type { SteppedEvent } from '../../src/app/diagrams/stage/messages/step-messages.js';
+import type { WorldsAroundStep } from '../../src/app/diagrams/stage/messages/step-messages.js';
 import { Run } from '../../src/core/history/run.js';
 
 /** Plays an election, a forwarded write, a frozen server, a crash and lost messages, and lists every event. */
 export function playEventfulSteps(nodes: number): {
   readonly run: Run;
-  readonly steps: readonly SteppedEvent[];
+  readonly steps: readonly WorldsAroundStep[];
 } {
   const run = new Run({
     seed: 7,
@@ -21,7 +21,7 @@ export function playEventfulSteps(nodes: number): {
       { at: 1000, command: { do: 'time-out', node: 'S2' } },
     ],
   });
-  const steps: SteppedEvent[] = [];
+  const steps: WorldsAroundStep[] = [];
   let moment = run.at(0, 0);
   while (run.nextAt(0, moment) < 1400) {
     const before = moment.world;

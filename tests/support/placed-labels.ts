@@ -3,11 +3,11 @@ import {
   placeLabels,
   type PlacedLabel,
 } from '../../src/app/diagrams/stage/labels/label-placement.js';
-import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
+import { serverGroupsOfPartition } from '../../src/app/diagrams/stage/server-groups.js';
 import {
   stageLabelsOf,
   type StageLabel,
-  type StageScene,
+  type StageLabelInputs,
 } from '../../src/app/diagrams/stage/labels/stage-labels.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
@@ -18,13 +18,13 @@ import { visibleTallies } from '../../src/teaching/annotations/server-annotation
 export function placedLabelsOf(
   world: World,
   geometry: StageGeometry,
-  changes: Partial<StageScene> = {},
+  changes: Partial<StageLabelInputs> = {},
   words: Words = en,
 ): readonly PlacedLabel<StageLabel>[] {
-  const scene: StageScene = {
+  const scene: StageLabelInputs = {
     world,
     highlight: null,
-    groups: groupsOfSides(findNetworkSides(world), words),
+    groups: serverGroupsOfPartition(findNetworkSides(world), words),
     tallies: visibleTallies(world, changes.highlight ?? null),
     serversWithClients: [],
     selected: null,

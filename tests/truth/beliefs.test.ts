@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { groupsOfTwoLeaders } from '../../src/app/diagrams/stage/server-groups.js';
+import { voterGroupsOfRivalLeaders } from '../../src/app/diagrams/stage/server-groups.js';
 import type { Moment } from '../../src/core/history/moment.js';
 import { enStory } from '../../src/i18n/en/story.js';
 import { en } from '../../src/i18n/en/words.js';
@@ -62,7 +62,7 @@ function bandTexts(scene: Scene, moment: Moment, votes: Votes): readonly CountTe
   );
   const proof = violation && buildViolationProof(moment, violation);
   if (proof?.kind !== 'majorities') return [];
-  const groups = groupsOfTwoLeaders(proof, mayMiscountVotes(moment.deviations.lines), en);
+  const groups = voterGroupsOfRivalLeaders(proof, mayMiscountVotes(moment.deviations.lines), en);
   return proof.majorities.map(({ leader }, i) => ({
     text: groups[i]!.description,
     hasMajority: isQuorum(

@@ -1,5 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeTrials, fastestFirst } from '../../src/app/features/settings/describe-trials.js';
+import {
+  describeTrials,
+  crashTrialsByDuration,
+} from '../../src/app/features/settings/describe-trials.js';
 import { layOutTrialDots } from '../../src/app/features/settings/place-dots.js';
 import { scenarioOfTrial } from '../../src/app/features/settings/watch-trial.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
@@ -132,7 +135,7 @@ describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cl
 
   it('draws each dot at its time, or beyond the axis if it takes longer', () => {
     const settings = { ...DEFAULT_SETTINGS, ...cluster.settings };
-    const crashes = fastestFirst(trials);
+    const crashes = crashTrialsByDuration(trials);
     const { dots, scale, radius } = layOutTrialDots(crashes, settings, { width: 600, height: 200 });
     const [, end = 0] = scale.domain();
     const misplaced = dots.filter(({ trial: { successor, duration }, x }) =>

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { droppedSetupParts } from '../../src/app/features/log-questions/continued-setup.js';
+import { settingsLostOnContinue } from '../../src/app/features/log-questions/continued-setup.js';
 import { continueFromLogs } from '../../src/app/features/log-questions/open-witness.js';
 import { toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { withInitialLogs } from '../../src/app/store/state/setup-of.js';
@@ -147,8 +147,12 @@ describe('A run that starts with a leader', () => {
       members: ['S1'],
       edits: { vote: 'true' },
     } as const;
-    expect(droppedSetupParts(createWorld(setup))).toEqual(['memoryOnly', 'spareServers', 'bugs']);
-    expect(droppedSetupParts(worldOf(await continued(FIGURE_7, setup)))).toEqual([]);
+    expect(settingsLostOnContinue(createWorld(setup))).toEqual([
+      'memoryOnly',
+      'spareServers',
+      'bugs',
+    ]);
+    expect(settingsLostOnContinue(worldOf(await continued(FIGURE_7, setup)))).toEqual([]);
   });
 
   const voter = { currentTerm: 2, votedFor: 'S1', log: [1] };

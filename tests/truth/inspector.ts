@@ -1,7 +1,7 @@
 import { enNodeInspector } from '../../src/i18n/en/node-inspector.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { step } from '../../src/core/raft/step.js';
-import { rulesOf, findServer, stepTimeFor } from '../../src/core/simulation/world.js';
+import { rulesOf, findServer, stepClockAndTimeoutsFor } from '../../src/core/simulation/world.js';
 import {
   describePendingRead,
   describeSnapshotStorage,
@@ -38,7 +38,13 @@ function heardWithin(scene: Scene, ms: number): readonly string[] {
 
 /** The rest of the lease in ms that a read would find now. */
 function leaseOf({ after, is, actor, now }: Scene): number {
-  const at = stepTimeFor(after.seed, after.settings, 0, now, after.oddities.clocks[actor] ?? 1);
+  const at = stepClockAndTimeoutsFor(
+    after.seed,
+    after.settings,
+    0,
+    now,
+    after.oddities.clocks[actor] ?? 1,
+  );
   const read = { kind: 'read', call: 0, command: 'GET x', by: 'lease' } as const;
   const { facts } = step(is(actor), read, at, rulesOf(after, actor));
   return Math.ceil(facts.find((fact) => fact.kind === 'read-by-lease')?.left ?? 0);

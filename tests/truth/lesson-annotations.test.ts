@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { namedIndexValues } from '../../src/app/diagrams/log/index-values.js';
+import { indexVariableLabels } from '../../src/app/diagrams/log/index-values.js';
 import {
   activeLessonStep,
   answerLessonQuestion,
@@ -98,7 +98,7 @@ it.each([
 });
 
 const indexesIn = (state: AppState) =>
-  namedIndexValues(state).map(({ node, text }) => `${node}: ${text.replaceAll('\u00A0', ' ')}`);
+  indexVariableLabels(state).map(({ node, text }) => `${node}: ${text.replaceAll('\u00A0', ' ')}`);
 
 it('The lesson on Figure 2 shows the indexes that a result names, but none during a question', async () => {
   const steps = await playSteps('figure-2');

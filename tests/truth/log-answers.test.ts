@@ -3,7 +3,7 @@ import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import * as describeLogs from '../../src/i18n/describe/log-answers.js';
 import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
-import { withLogsBefore } from '../../src/teaching/log-questions/term-logs.js';
+import { pairRoundsWithPriorLogs } from '../../src/teaching/log-questions/term-logs.js';
 import { entryRangesOf } from '../../src/teaching/log-questions/entry-ranges.js';
 import { roundsToElect } from '../../src/teaching/log-questions/solver/future-rounds.js';
 import type {
@@ -286,7 +286,7 @@ function claimsAboutEntry(
     'may-be-committed': () => verdict.mayBeCommitted,
     'on-no-majority': () => holders.length < needed && isUncommitted,
     'late-majority': (_, [later = 0, own]) => {
-      const winner = withLogsBefore(logs.length, answer.rounds).find(
+      const winner = pairRoundsWithPriorLogs(logs.length, answer.rounds).find(
         ([, round]) => round.term === later,
       );
       const [before, { leader }] = winner!;
@@ -334,7 +334,7 @@ it('The sentences about a range of entries are true of each entry in it', () => 
 it('Replaying the described rounds produces the given logs', () => {
   for (const { question, answer } of POSSIBLE) {
     const empty = question.logs.map(() => []);
-    const rounds = withLogsBefore(empty.length, answer.rounds).map(([before, round]) => {
+    const rounds = pairRoundsWithPriorLogs(empty.length, answer.rounds).map(([before, round]) => {
       const sentences = describeLogs.roundPhrases(before, round);
       const [won, appends, ...sends] = sentences.map(partsOf);
       const [[leader = 0, ...voters], [term = 0]] = won!;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { logNotePhrase, logProblemPhrase } from '../../src/i18n/describe/log-answers.js';
+import { logParseNotePhrase, logProblemPhrase } from '../../src/i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../src/i18n/en/log-answers.js';
 import { formatPhrases } from '../../src/i18n/phrases.js';
 import { zhLogAnswers } from '../../src/i18n/zh/log-answers.js';
@@ -18,7 +18,7 @@ it.each([
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
   const notes = 'notes' in parsed ? parsed.notes : [];
-  expect(formatPhrases(enLogAnswers, notes.map(logNotePhrase))).toContain(claim);
+  expect(formatPhrases(enLogAnswers, notes.map(logParseNotePhrase))).toContain(claim);
   expect(formatLogs(questionOf(text))).toBe(logs);
 });
 

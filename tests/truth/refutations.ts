@@ -6,7 +6,7 @@ import {
 } from '../../src/teaching/explain/predictions/prediction-question.js';
 import { refutePrediction } from '../../src/teaching/explain/predictions/prediction-refutation.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
-import { stepTimeFor } from '../../src/core/simulation/world.js';
+import { stepClockAndTimeoutsFor } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { applicableRefusals } from './events/members.js';
 import { snapshotRequest } from './events/snapshots.js';
@@ -93,7 +93,7 @@ function isTrue(scene: Scene, { question, answer }: WrongAnswerPhrase['values'])
     case 'invited':
       return before.capabilities.includes('transfer');
     case 'no-recent-leader': {
-      const at = stepTimeFor(
+      const at = stepClockAndTimeoutsFor(
         before.seed,
         before.settings,
         0,

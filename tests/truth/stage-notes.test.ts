@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
+import { serverGroupsOfPartition } from '../../src/app/diagrams/stage/server-groups.js';
 import { formatTallyLine } from '../../src/app/diagrams/stage/labels/tally-variants.js';
 import { BUG_EDITS } from '../../src/core/edits/bugs.js';
 import {
@@ -43,7 +43,7 @@ const serverIn = ({ servers }: World, id: string) =>
 function checkSides(world: World): readonly CheckedText[] {
   const running = world.servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const reaches = (from: string, to: string) => !world.cuts.includes(`${from}>${to}`);
-  return groupsOfSides(findNetworkSides(world), en).map(({ ids, description }) => {
+  return serverGroupsOfPartition(findNetworkSides(world), en).map(({ ids, description }) => {
     const isClosed = ids.every(
       (a) =>
         running.includes(a) &&

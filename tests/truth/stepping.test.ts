@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   currentHeadline,
-  headlineEventOf,
+  worldAfterHeadlineEvent,
 } from '../../src/app/diagrams/headline/current-headline.js';
 import { listDrawnMessages } from '../../src/app/diagrams/stage/messages/drawn-messages.js';
-import { findSteppedEvent } from '../../src/app/diagrams/stage/messages/step-messages.js';
+import { findWorldsAroundStep } from '../../src/app/diagrams/stage/messages/step-messages.js';
 import { layOutStage } from '../../src/app/diagrams/stage/stage-layout.js';
 import { visibleHighlight } from '../../src/app/store/playback/visible-highlight.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
@@ -75,7 +75,7 @@ function drawnCauses(page: Raftarium) {
     { width: 700, height: 400 },
     16,
   );
-  const step = findSteppedEvent(page.store.getState(), page.visiblePlayhead());
+  const step = findWorldsAroundStep(page.store.getState(), page.visiblePlayhead());
   return listDrawnMessages(geometry, world, {
     step,
     ofHighlight: [],
@@ -93,7 +93,7 @@ function shownStep(page: Raftarium) {
   return {
     event: state.moment.world.events,
     text: `${title} ${why}`,
-    describedEvent: headlineEventOf(state)?.events,
+    describedEvent: worldAfterHeadlineEvent(state)?.events,
     highlightedEvents: highlight?.events.map(({ after }) => after.events),
     highlightedServers: highlight?.highlightedServers,
     drawnCauses: drawnCauses(page),

@@ -43,7 +43,7 @@ import { processClaims } from './events/processes.js';
 import { replicationClaims } from './events/replication.js';
 import { snapshotClaims } from './events/snapshots.js';
 import { wholeEventClaims } from './events/whole-events.js';
-import { changeClauses } from '../../src/i18n/describe/event-changes.js';
+import { serverStateChangePhrases } from '../../src/i18n/describe/event-changes.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
@@ -116,7 +116,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     texts: enHeadlines,
     textsOf: (scene) => [
       ...scene.after.event.facts.map(factHeadlinePhrases),
-      ...scene.after.event.facts.map(changeClauses),
+      ...scene.after.event.facts.map(serverStateChangePhrases),
       headlinePhrasesOf(scene),
     ],
   },

@@ -4,7 +4,7 @@ import type { Moment } from '../../src/core/history/moment.js';
 import { findDiskProblems } from '../../src/core/safety/disk-problems.js';
 import { findLeader, linkName, type World } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
-import { witnessWords } from '../../src/i18n/catalogs/witness.js';
+import { logDemoScenarioWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import { roundPhrases } from '../../src/i18n/describe/log-answers.js';
 import { formatHeadline } from '../../src/i18n/phrases.js';
@@ -12,14 +12,14 @@ import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answe
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import {
   roundsToElect,
-  roundsToKeep,
-  roundsToLose,
+  roundsToCommitEntry,
+  roundsToLoseEntry,
 } from '../../src/teaching/log-questions/solver/future-rounds.js';
 import type {
   EntryId,
   LogQuestion,
   PossibleLogs,
-  Round,
+  LeaderRound,
 } from '../../src/teaching/log-questions/log-question.js';
 import {
   commonPrefixLength,
@@ -34,7 +34,7 @@ import {
 import {
   freePlayFromRounds,
   scenarioFromRounds,
-  type WitnessGoal,
+  type LogDemoGoal,
 } from '../../src/teaching/log-questions/witness/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import {
@@ -98,7 +98,7 @@ function roundIn({ worldAt, facts }: Replay, since: number, at: number) {
 
 /** Adds the sentence about the leader's cut links, if it has any. */
 function withCutIn(world: World, language: 'en' | 'zh', text = ''): string {
-  const [words, leader] = [witnessWords[language], findLeader(world)!.id];
+  const [words, leader] = [logDemoScenarioWords[language], findLeader(world)!.id];
   const ids = world.servers
     .map(({ id }) => id)
     .filter((id) => world.cuts.includes(linkName(leader, id)));
@@ -111,7 +111,10 @@ function expectTrueStops({ runDescription }: ScenarioDocument, played: Replay) {
   for (const [i, stop] of stops.entries()) {
     const { id, term, en, zh } = roundIn(played, stops[i - 1]?.at ?? 0, stop.at);
     expect(stop).toMatchObject({
-      name: { en: witnessWords.en.roundName(id, term), zh: witnessWords.zh.roundName(id, term) },
+      name: {
+        en: logDemoScenarioWords.en.roundName(id, term),
+        zh: logDemoScenarioWords.zh.roundName(id, term),
+      },
       title: { en: en.title, zh: zh.title },
       why: {
         en: withCutIn(played.worldAt(stop.at), 'en', en.why),
@@ -131,7 +134,7 @@ function expectedFutureStops(
   ends: readonly number[],
   lost?: EntryId,
 ) {
-  const words = witnessWords.en;
+  const words = logDemoScenarioWords.en;
   const { worldAt } = played;
   return ends.flatMap((end, i) => {
     const since = ends[i - 1] ?? from;
@@ -194,8 +197,8 @@ function expectTrueFutureStops(story: ScenarioDocument, played: Replay, lost?: E
   }
 }
 
-function expectStoryOf(question: LogQuestion, rounds: readonly Round[]): Replay {
-  const story = scenarioFromRounds(witnessWords, question, rounds);
+function expectStoryOf(question: LogQuestion, rounds: readonly LeaderRound[]): Replay {
+  const story = scenarioFromRounds(logDemoScenarioWords, question, rounds);
   const played = replay(story);
   expect(story.run.origin.disks).toBeUndefined();
   expect(logsIn(played.worldAt(story.runDescription?.end?.at ?? 0))).toEqual(question.logs);
@@ -238,7 +241,7 @@ function answerOf(question: LogQuestion): PossibleLogs {
 }
 
 const fileOf = (logs: TermLogs) =>
-  scenarioToJson(scenarioFromRounds(witnessWords, { logs }, answerOf({ logs }).rounds));
+  scenarioToJson(scenarioFromRounds(logDemoScenarioWords, { logs }, answerOf({ logs }).rounds));
 
 const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ...Object.entries(EXAMPLE_LOGS),
@@ -295,7 +298,7 @@ describe('the scenario that shows how given logs can occur', () => {
       logs = logsAfterRound(logs, round);
       return round;
     });
-    const story = scenarioFromRounds(witnessWords, { logs }, rounds);
+    const story = scenarioFromRounds(logDemoScenarioWords, { logs }, rounds);
     const opened = await decodeRunLink((await encodeRunLink(story)) ?? '');
     expect(opened).toMatchObject({ ok: true, value: { runDescription: story.runDescription } });
   });
@@ -312,8 +315,8 @@ describe.each<[string, LogQuestion]>([
   const answer = answerOf(question);
 
   /** Returns the world at the end. */
-  function play(goal: WitnessGoal, rounds: readonly Round[] | null): World {
-    const story = scenarioFromRounds(witnessWords, question, answer.rounds, {
+  function play(goal: LogDemoGoal, rounds: readonly LeaderRound[] | null): World {
+    const story = scenarioFromRounds(logDemoScenarioWords, question, answer.rounds, {
       goal,
       rounds: rounds ?? [],
     });
@@ -335,12 +338,12 @@ describe.each<[string, LogQuestion]>([
   const entry = answer.entries.find(({ safety }) => safety === 'may-be-lost')!;
 
   it('ends with the entry in no log when it is lost', () => {
-    const world = play({ kind: 'lose', entry }, roundsToLose(question, answer, entry));
+    const world = play({ kind: 'lose', entry }, roundsToLoseEntry(question, answer, entry));
     expect(logsIn(world).filter((log) => hasEntry(log, entry))).toEqual([]);
   });
 
   it('ends with the entry in every log when it is kept', () => {
-    const world = play({ kind: 'keep', entry }, roundsToKeep(question, answer, entry));
+    const world = play({ kind: 'keep', entry }, roundsToCommitEntry(question, answer, entry));
     expect(logsIn(world).filter((log) => !hasEntry(log, entry))).toEqual([]);
   });
 });

@@ -4,11 +4,11 @@ import {
   fileProblemWords,
 } from '../../i18n/catalogs/file-problems.js';
 import { useAnnouncedRef } from '../ui/use-announced-ref.js';
-import { useApp, useAppState, useCatalogWords } from '../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../ui/app-context.js';
 
 /** The reasons why a link or file could not be opened. The previous run stays on the page. */
 export function LoadProblemsBanner() {
-  const words = useCatalogWords(fileProblemWords);
+  const words = useLocalizedCatalog(fileProblemWords);
   const { raftarium } = useApp();
   const problems = useAppState((state) => state.problems);
   return (
@@ -28,7 +28,7 @@ export function LoadProblemsBanner() {
 
 /** Warns that a reopened run differs from the saved run, or that fields in its file were ignored. */
 export function LoadWarningsBanner() {
-  const words = useCatalogWords(fileProblemWords);
+  const words = useLocalizedCatalog(fileProblemWords);
   const { raftarium } = useApp();
   const notes = useAppState((state) => state.loadNotes);
   const text = useAnnouncedRef<HTMLParagraphElement>();
@@ -44,7 +44,7 @@ export function LoadWarningsBanner() {
 
 /** The progress of a run that is being opened. The previous run stays until it is ready. */
 export function LoadProgressBanner() {
-  const words = useCatalogWords(fileProblemWords);
+  const words = useLocalizedCatalog(fileProblemWords);
   const { raftarium } = useApp();
   const percent = useAppState(({ loadProgress }) =>
     Math.floor((loadProgress?.fraction ?? 0) * 100),

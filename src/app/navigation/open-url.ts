@@ -20,7 +20,7 @@ import {
   writeSavedBrowserTab,
   type SavedBrowserTab,
 } from '../store/runs/saved-browser-tab.js';
-import { restoreOwnRuns, restoreSavedBrowserTab } from './restore-browser-tab.js';
+import { restoreFreePlayRuns, restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import {
@@ -44,7 +44,7 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   const isOpen = await openRunFromUrlOrTab(raftarium, savedTab);
   // Save the tab again, because a second reload can come before the page has begun to save its runs.
   if (isOpen && savedTab !== null) writeSavedBrowserTab(savedTab);
-  offerAttachFromHash(raftarium, hash);
+  offerLiveClusterFromHash(raftarium, hash);
   return isOpen;
 }
 
@@ -56,7 +56,7 @@ async function openRunFromUrlOrTab(
   const isReload =
     navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
   const shouldRestore = isReload && savedTab !== null && canRestore(savedTab);
-  const hasOwnRun = savedTab !== null && (await restoreOwnRuns(raftarium, savedTab));
+  const hasOwnRun = savedTab !== null && (await restoreFreePlayRuns(raftarium, savedTab));
   if (!shouldRestore && (await openRunFromUrl(raftarium))) {
     if (!hasOwnRun) raftarium.clearUndoHistory();
     return true;
@@ -86,7 +86,7 @@ async function openRunFromUrlOrTab(
 }
 
 /** Offers to attach the page to the real nodes in an address. */
-export function offerAttachFromHash(raftarium: Raftarium, hash: string): void {
+export function offerLiveClusterFromHash(raftarium: Raftarium, hash: string): void {
   if (hash.startsWith(ATTACH_HASH_PREFIX))
     raftarium.offerToAttach(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
 }

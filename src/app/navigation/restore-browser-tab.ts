@@ -4,7 +4,7 @@ import { parseRunFile } from '../../formats/run-file.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { loadWithProgress } from '../store/runs/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../store/runs/run-document.js';
-import { LESSON_EDITOR_OPEN } from '../store/state/drafts.js';
+import { LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
@@ -39,7 +39,10 @@ function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocume
  * Restores the user's own run, and the runs that Undo, Redo and Setup can return to. Call it before opening any other
  * run. Returns whether the user had a run of their own.
  */
-export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
+export async function restoreFreePlayRuns(
+  raftarium: Raftarium,
+  tab: SavedBrowserTab,
+): Promise<boolean> {
   const { ownRuns } = tab;
   const previous = parseStoredFile(tab.previousRun);
   const isPreviousOwn = ownRuns == null && previous?.runDescription === undefined;
@@ -57,7 +60,7 @@ export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab)
 }
 
 /**
- * Reopens the tab's last run, and resumes playback if it was playing. Call `restoreOwnRuns` first, and pass its result
+ * Reopens the tab's last run, and resumes playback if it was playing. Call `restoreFreePlayRuns` first, and pass its result
  * as `hasOwnRun`. Returns whether the run is open.
  */
 export async function restoreSavedBrowserTab(
@@ -71,7 +74,7 @@ export async function restoreSavedBrowserTab(
     openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
   if (!isOpen) return false;
   const { runDescription } = raftarium.store.getState();
-  const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN) === true;
+  const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN_DRAFT_KEY) === true;
   if (runDescription?.lesson !== undefined && !wasEditing)
     (await loadLesson()).resumeLesson(raftarium, runDescription);
   else {

@@ -12,7 +12,7 @@ import {
   pageBaseUrl,
   scenarioUrl,
 } from '../urls/page-urls.js';
-import { offerAttachFromHash, openRunFromUrl } from './open-url.js';
+import { offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
 import { saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
@@ -32,7 +32,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   const openAddress = (address: string) => {
     const url = new URL(address);
     void openRunFromUrl(raftarium, url).finally(() => {
-      if (!isEmbedded()) offerAttachFromHash(raftarium, url.hash);
+      if (!isEmbedded()) offerLiveClusterFromHash(raftarium, url.hash);
     });
   };
   window.addEventListener('hashchange', ({ newURL }) => {

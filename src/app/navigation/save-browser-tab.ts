@@ -1,23 +1,23 @@
 import { formatRunFile } from '../../formats/run-file.js';
 import type { SuspendedRun } from '../store/state/app-state.js';
-import { ownRunOf } from '../store/playback/suspended-run.js';
+import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
 import { suspendedRunDocument, toRunDocument } from '../store/runs/run-document.js';
 import {
   writeSavedBrowserTab,
   type SavedBrowserTab,
-  type StoredOwnRuns,
+  type StoredFreePlayRuns,
 } from '../store/runs/saved-browser-tab.js';
-import { LESSON_EDITOR_OPEN } from '../store/state/drafts.js';
+import { LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
-import { detourToStore } from './stored-detour.js';
+import { serializeDetour } from './stored-detour.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
   const { playing, previousRun, leaderAttempt, branch, sheet } = raftarium.store.getState();
-  raftarium.drafts.write(LESSON_EDITOR_OPEN, sheet === 'make' ? true : undefined);
+  raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();
@@ -27,7 +27,7 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
     run,
     url: window.location.href,
     previousRun: null,
-    detour: detourToStore(raftarium),
+    detour: serializeDetour(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
   };
   // If storage is full, retry without the least important runs.
@@ -36,7 +36,9 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
     writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } }) ||
     writeSavedBrowserTab(tab);
   const ownFile = isFreePlay(open.state) ? run : ownRuns.covered;
-  const hasActed = ownRunOf(open).position.run.branches.some(({ actions }) => actions.length > 0);
+  const hasActed = freePlayRunOf(open).position.run.branches.some(
+    ({ actions }) => actions.length > 0,
+  );
   if (hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
   return isSaved ? run : null;
 }
@@ -49,15 +51,15 @@ function fileOf(suspended: SuspendedRun | null | undefined): string | null {
 /**
  * Serializes the user's own runs. Each is replayed when the page opens, so only one is kept for Undo, and one for Redo.
  */
-function ownRunsToStore(open: SuspendedRun): StoredOwnRuns {
-  const own = ownRunOf(open);
+function ownRunsToStore(open: SuspendedRun): StoredFreePlayRuns {
+  const own = freePlayRunOf(open);
   const isWorthKeeping = ({ position, branches }: SuspendedRun): boolean =>
     position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
   const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
   return {
     covered: isFreePlay(open.state) ? null : fileOf(own),
     replaced: fileOf(earlierOwnRuns(own).findLast(isWorthKeeping)),
-    undone: fileOf(undone.map(({ after }) => ownRunOf(after)).find(isWorthKeeping)),
+    undone: fileOf(undone.map(({ after }) => freePlayRunOf(after)).find(isWorthKeeping)),
   };
 }
 
@@ -66,6 +68,6 @@ function ownRunsToStore(open: SuspendedRun): StoredOwnRuns {
  * Undo history, which is included.
  */
 function earlierOwnRuns({ state }: SuspendedRun): readonly SuspendedRun[] {
-  const runs = new Set(state.undoHistory.done.map(({ before }) => ownRunOf(before)));
+  const runs = new Set(state.undoHistory.done.map(({ before }) => freePlayRunOf(before)));
   return [...runs].flatMap((own) => [...earlierOwnRuns(own), own]);
 }

@@ -18,7 +18,7 @@ const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
 export const panelTabFromStored = (name: string): PanelTab =>
   TAB_BY_STORED_NAME.get(name) ?? 'story';
 
-export function detourToStore(raftarium: Raftarium): StoredDetour | null {
+export function serializeDetour(raftarium: Raftarium): StoredDetour | null {
   const state = raftarium.store.getState();
   const { runDescription, tool } = state;
   const detourStart = detourStartOf(state);

@@ -1,7 +1,7 @@
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
-import { controlsDisplayOf } from '../store/modes/story-layout.js';
+import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
 
 /** The modes that Escape exits in presenter mode. Some clickers send Escape, and it must never end the lecture. */
@@ -26,7 +26,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
   if (
     isRunInView &&
     !keepsPanel &&
-    controlsDisplayOf(state, raftarium.run().isRecorded) === 'shown'
+    panelVisibilityOf(state, raftarium.run().isRecorded) === 'shown'
   ) {
     raftarium.hideControls();
   } else if (isRunInView && hasSomethingToDismiss(state)) {

@@ -1,7 +1,7 @@
 import { loadNavigation } from '../navigation/lazy.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
-import { describesSameContent } from '../store/modes/same-content.js';
+import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
@@ -27,7 +27,7 @@ function hasLeftEmbeddedContent(state: AppState): boolean {
     return false;
   return (
     (content.sheet ?? content.comparison) !== null ||
-    !describesSameContent(runDescription, content.runDescription)
+    !isSameScenarioOrLesson(runDescription, content.runDescription)
   );
 }
 

@@ -2,13 +2,13 @@ import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { QuestionTitle, RunTitle } from '../features/scenarios/lazy.js';
-import { demonstratedQuestion } from '../store/modes/mode-stack.js';
+import { questionAnsweredByRun } from '../store/modes/mode-stack.js';
 import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/modes/page-modes.js';
 import {
   useApp,
   useAppState,
   useIsRecorded,
-  useSimulatedSince,
+  useSimulationStartMs,
   useWords,
 } from '../ui/app-context.js';
 import { branchDisplayName } from '../ui/branch-name.js';
@@ -58,8 +58,8 @@ function ModeName() {
   const hasRunDescription = useAppState(({ runDescription }) => runDescription !== null);
   const branchName = useAppState(({ branch }) => branchDisplayName(branch, words));
   const isRecorded = useIsRecorded();
-  const isSimulated = useSimulatedSince() !== null;
-  const question = useAppState(demonstratedQuestion);
+  const isSimulated = useSimulationStartMs() !== null;
+  const question = useAppState(questionAnsweredByRun);
   if (mode === null) return null;
   if (mode === 'demonstration' && question !== null) {
     return (

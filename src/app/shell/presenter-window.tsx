@@ -9,7 +9,7 @@ import {
   useApp,
   useWords,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useIsRecorded,
 } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
@@ -47,7 +47,7 @@ const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
  */
 export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { raftarium, ...app } = useApp();
-  const words = useCatalogWords(presenterWords);
+  const words = useLocalizedCatalog(presenterWords);
   const { theme, language, text } = useAppState((state) => state.preferences);
   const { sheets } = useWords();
   const sheet = useAppState((state) => state.sheet);
@@ -135,7 +135,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
 /** Shows the lecturer the current headline, and the headline that the next clicker press will bring. */
 function NowAndNext() {
   const pageWords = useWords();
-  const { presenterWindow, end } = useCatalogWords(presenterWords);
+  const { presenterWindow, end } = useLocalizedCatalog(presenterWords);
   const { raftarium } = useApp();
   const { title } = useHeadlineContent();
   const playing = useAppState((state) => state.playing);

@@ -16,7 +16,7 @@ import type { Preferences } from './state/preferences.js';
 import type { AppState } from './state/app-state.js';
 import { createSeekActions } from './actions/seek-actions.js';
 import { createStepActions } from './actions/step-actions.js';
-import { createStopActions } from './actions/stop-actions.js';
+import { createScenarioStopActions } from './actions/stop-actions.js';
 import { leaveInspectWhenDeselected } from './actions/auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './actions/open-run-actions.js';
 import { createUndoActions } from './undo/undo-actions.js';
@@ -78,7 +78,7 @@ export function createRaftarium(
     ...actions,
     ...createUndoActions(controller, recorder),
     ...createLogSheetActions(store),
-    ...createStopActions(controller, actions),
+    ...createScenarioStopActions(controller, actions),
     ...createExitActions(store, actions),
   };
 }

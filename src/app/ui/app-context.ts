@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { loadedWords, type Language } from '../../i18n/languages.js';
 import type { Words } from '../../i18n/en/words.js';
 import type { World } from '../../core/simulation/world.js';
-import { activeToolTab, type AppState } from '../store/state/app-state.js';
+import { activePanelToolName, type AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from './screen-reader-announcer.js';
 import { areWorldsEqualIgnoringTimers } from '../store/util/equal-ignoring-timers.js';
@@ -99,7 +99,7 @@ export function useShowsRealServers(): boolean {
 }
 
 /** The time in ms from which a branch of a recorded run is simulated; null on the recording itself, and in other runs. */
-export function useSimulatedSince(): number | null {
+export function useSimulationStartMs(): number | null {
   const isRecorded = useIsRecorded();
   return useAppState(({ branch }) =>
     isRecorded && branch.parent !== null ? (branch.actions[0]?.timed.at ?? 0) : null,
@@ -119,8 +119,8 @@ const NO_FIELDS: ReadonlySet<string> = new Set();
 const FIELDS_THAT_CANNOT_BE_INFERRED: ReadonlySet<string> = new Set(['promises', 'lastApplied']);
 
 /** The active tool's name, if that tool has a tab in the panel. */
-export function useActiveToolTab(): ReturnType<typeof activeToolTab> {
-  return useAppState(activeToolTab);
+export function useActivePanelToolName(): ReturnType<typeof activePanelToolName> {
+  return useAppState(activePanelToolName);
 }
 
 export function useWords(): Words {
@@ -128,7 +128,7 @@ export function useWords(): Words {
 }
 
 /** The text in the current language, for text that is loaded together with its component. */
-export function useCatalogWords<CatalogWords>(
+export function useLocalizedCatalog<CatalogWords>(
   catalog: Readonly<Record<Language, CatalogWords>>,
 ): CatalogWords {
   return catalog[useLanguage()];

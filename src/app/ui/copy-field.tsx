@@ -1,7 +1,7 @@
 import { useRef, useState, type ReactNode } from 'react';
 import { Copy } from 'lucide-react';
 import { shareWords } from '../../i18n/catalogs/share.js';
-import { useCatalogWords } from './app-context.js';
+import { useLocalizedCatalog } from './app-context.js';
 import './copy-field.css';
 
 /** A text with a button that copies it. If the page has no access to the clipboard, the text can be copied by hand. */
@@ -20,7 +20,7 @@ export function CopyableTextField({
   /** The label of the button. */
   readonly children: ReactNode;
 }) {
-  const { byHand } = useCatalogWords(shareWords);
+  const { byHand } = useLocalizedCatalog(shareWords);
   const field = useRef<HTMLInputElement>(null);
   const [isCopyBlocked, setCopyBlocked] = useState(false);
   async function copy(): Promise<void> {

@@ -1,15 +1,15 @@
-import { FastForward } from 'lucide-react';
+import { FastForwardPlan } from 'lucide-react';
 import { betweenStopsWords } from '../../i18n/catalogs/between-stops.js';
-import { useAppState, useCatalogWords } from './app-context.js';
+import { useAppState, useLocalizedCatalog } from './app-context.js';
 import './fast-forward-note.css';
 
 /** A label shown while a scenario fast-forwards through routine events. */
 export function FastForwardNote() {
-  const words = useCatalogWords(betweenStopsWords);
+  const words = useLocalizedCatalog(betweenStopsWords);
   if (!useAppState((state) => state.isFastForwarding)) return null;
   return (
     <span className="fast-forward">
-      <FastForward size="1em" fill="currentColor" aria-hidden="true" /> {words.fastForward}
+      <FastForwardPlan size="1em" fill="currentColor" aria-hidden="true" /> {words.fastForward}
     </span>
   );
 }

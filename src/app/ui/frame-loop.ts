@@ -100,7 +100,7 @@ export function writeText(element: Element, text: string): void {
 }
 
 /** Wraps a writer so that it only runs when its value has changed. */
-export function skipUnchanged<Value>(write: (value: Value) => void): (value: Value) => void {
+export function skipUnchangedWrites<Value>(write: (value: Value) => void): (value: Value) => void {
   let written: Value | undefined;
   return (value) => {
     if (value === written) return;

@@ -1,5 +1,5 @@
 /** Passes on the result of the task that started last. A slower, older task cannot replace it. */
-export function keepLatestResult<T>(
+export function ignoreStaleResults<T>(
   onResult: (result: T) => void,
 ): (task: Promise<T>) => Promise<T> {
   let latest: Promise<T> | null = null;

@@ -1,8 +1,8 @@
 import { termColorClass } from './formatting.js';
 import { withNonBreakingPhrases } from './non-breaking-phrases.js';
-import { splitIntoNames, type NamedObject, type TextPiece } from './split-into-names.js';
+import { splitTextAtObjectNames, type NamedObject, type TextPiece } from './split-into-names.js';
 import { useDeepEqualSlice } from './use-deep-equal-slice.js';
-import { usePointingProps } from './use-pointed-name.js';
+import { useHighlightOnHoverProps } from './use-pointed-name.js';
 import type { Markup } from './jsx/jsx-runtime.js';
 
 const CLASS_BY_KIND = { server: 'server-name', entry: 'entry-name log-entry', term: 'term-name' };
@@ -15,14 +15,14 @@ const CLOSING_PUNCTUATION = /^(?:['’]s\b)?[\p{Pe}\p{Pf}\p{Po}]*/u;
  * Renders a sentence with the names of servers, entries and terms styled as in the diagrams. Hovering over a name
  * highlights that object in the diagrams.
  */
-export function NamedText({
+export function TextWithStyledNames({
   text,
   hasTabStops = false,
 }: {
   readonly text: string;
   readonly hasTabStops?: boolean;
 }): Markup {
-  const pieces = useDeepEqualSlice(({ moment }) => splitIntoNames(text, moment));
+  const pieces = useDeepEqualSlice(({ moment }) => splitTextAtObjectNames(text, moment));
   const closingOf = (i: number) => (i === 0 ? '' : matchIn(pieces[i], CLOSING_PUNCTUATION));
   const openingOf = (i: number) =>
     i === pieces.length - 1 ? '' : matchIn(pieces[i], OPENING_PUNCTUATION);
@@ -66,7 +66,7 @@ function Name({
       className={`object-name ${CLASS_BY_KIND[name.kind]} ${termColorClass(term)} ${state ?? ''}`}
       translate={name.kind === 'term' ? undefined : 'no'}
       tabIndex={isTabStop ? 0 : -1}
-      {...usePointingProps(name)}
+      {...useHighlightOnHoverProps(name)}
     >
       {text}
     </span>

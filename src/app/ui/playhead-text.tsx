@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { useApp } from './app-context.js';
-import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from './frame-loop.js';
+import { TEXT_UPDATE_INTERVAL_MS, skipUnchangedWrites } from './frame-loop.js';
 
 interface Props {
   /** The text for a given time of the playhead, in ms. */
@@ -23,7 +23,7 @@ function usePlayheadTextRef<Element extends HTMLElement | SVGElement>(
   const { frames } = useApp();
   const element = useRef<Element>(null);
   useEffect(() => {
-    const write = skipUnchanged((content: string) => {
+    const write = skipUnchangedWrites((content: string) => {
       if (element.current !== null) element.current.textContent = content;
     });
     return frames.add(({ time }) => write(text(time)), TEXT_UPDATE_INTERVAL_MS);

@@ -34,7 +34,7 @@ const POSSIBLE_NAME = new RegExp(
 const MAX_ENTRIES_SEARCHED = 200;
 
 /** Splits a text into plain pieces and the names of servers, entries and terms. Joined, the pieces are the text. */
-export function splitIntoNames(text: string, moment: Moment): readonly TextPiece[] {
+export function splitTextAtObjectNames(text: string, moment: Moment): readonly TextPiece[] {
   const pieces: TextPiece[] = [];
   let end = 0;
   for (const { 0: name, index, groups = {} } of text.matchAll(POSSIBLE_NAME)) {

@@ -2,7 +2,7 @@ import { useCallback, useLayoutEffect, useRef, useSyncExternalStore, type RefObj
 import type { Highlight } from '../../teaching/annotations/annotation-types.js';
 import { visibleHighlight } from '../store/playback/visible-highlight.js';
 import { useApp, useAppState } from './app-context.js';
-import { skipUnchanged } from './frame-loop.js';
+import { skipUnchangedWrites } from './frame-loop.js';
 
 export const useHighlight = (): Highlight | null => useAppState(visibleHighlight);
 
@@ -39,7 +39,9 @@ function createPhaseWriter(element: HTMLElement | SVGElement): (highlightProgres
   const style = getComputedStyle(element);
   const from = Number(style.getPropertyValue('--from') || 0);
   const to = Number(style.getPropertyValue('--to') || 1);
-  const write = skipUnchanged((value: string) => element.style.setProperty('--progress', value));
+  const write = skipUnchangedWrites((value: string) =>
+    element.style.setProperty('--progress', value),
+  );
   return (progress) => write(Math.min(1, Math.max(0, (progress - from) / (to - from))).toFixed(3));
 }
 

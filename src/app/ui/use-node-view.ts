@@ -6,7 +6,7 @@ import { useApp, useAppState } from './app-context.js';
  * Returns what one server knows about the cluster, while the page shows that server's point of view. Returns null in
  * the normal view.
  */
-export function useNodeView(): NodePerspective | null {
+export function useNodePerspective(): NodePerspective | null {
   const { raftarium } = useApp();
   const viewpoint = useAppState((state) => state.viewpoint);
   const moment = useAppState((state) => (state.viewpoint === null ? null : state.moment));

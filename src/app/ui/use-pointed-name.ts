@@ -59,7 +59,7 @@ export function usePointedName(): PointedName | null {
 }
 
 /** Returns event handlers that highlight an object in the diagrams while the element is hovered or focused. */
-export function usePointingProps(name: PointedName | null): DOMAttributes<HTMLElement> {
+export function useHighlightOnHoverProps(name: PointedName | null): DOMAttributes<HTMLElement> {
   const setPointedName = useContext(SetterContext);
   const [isPointed, setIsPointed] = useState(false);
   // Use an effect, so that the highlight is also cleared if the text changes under the pointer, which fires no mouse

@@ -7,7 +7,7 @@ import {
 } from '../../teaching/story/story-items.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import { activeStops, storyTime } from '../store/playback/scenario-stops.js';
+import { activeStops, storyReachedUntilMs } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';
 
 /** Returns whether items after the playhead are hidden, because Predict and lessons must not reveal what comes next. */
@@ -48,7 +48,9 @@ function visibleStops(state: AppState): readonly StoryStop[] {
     runDescription.outline === undefined
       ? toLetteredStops(runDescription.marks ?? {})
       : activeStops(state);
-  return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
+  return hidesFutureStoryItems(state)
+    ? stops.filter(({ at }) => at <= storyReachedUntilMs(state))
+    : stops;
 }
 
 /**

@@ -1,17 +1,17 @@
-import { lineDefinerFor } from './define-editable-line.js';
+import { createEditableLineFactory } from './define-editable-line.js';
 
-const noOpLine = lineDefinerFor('no-op');
-const fastBackupLine = lineDefinerFor('fast-backup');
-const preVoteLine = lineDefinerFor('pre-vote');
-const checkQuorumLine = lineDefinerFor('check-quorum');
-const transferLine = lineDefinerFor('transfer');
-const readIndexLine = lineDefinerFor('read-index');
-const leaseLine = lineDefinerFor('lease-reads');
-const snapshotLine = lineDefinerFor('snapshots');
-const sessionLine = lineDefinerFor('sessions');
-const learnerLine = lineDefinerFor('learners');
-const jointConsensusLine = lineDefinerFor('joint-consensus');
-const singleServerLine = lineDefinerFor('single-server');
+const noOpLine = createEditableLineFactory('no-op');
+const fastBackupLine = createEditableLineFactory('fast-backup');
+const preVoteLine = createEditableLineFactory('pre-vote');
+const checkQuorumLine = createEditableLineFactory('check-quorum');
+const transferLine = createEditableLineFactory('transfer');
+const readIndexLine = createEditableLineFactory('read-index');
+const leaseLine = createEditableLineFactory('lease-reads');
+const snapshotLine = createEditableLineFactory('snapshots');
+const sessionLine = createEditableLineFactory('sessions');
+const learnerLine = createEditableLineFactory('learners');
+const jointConsensusLine = createEditableLineFactory('joint-consensus');
+const singleServerLine = createEditableLineFactory('single-server');
 
 const timeoutScope = { electionTimeout: 'number' } as const;
 const commitTermScope = { committedTerm: 'number', currentTerm: 'number' } as const;
@@ -100,7 +100,7 @@ export const CAPABILITY_EDITABLE_LINES = {
 
   lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
   'lease-after-restart': leaseLine('a restart counts as hearing a leader if', 'boolean', 'true'),
-  'lease-in-transfer': lineDefinerFor('lease-reads', 'transfer')(
+  'lease-in-transfer': createEditableLineFactory('lease-reads', 'transfer')(
     'keep the lease during a transfer if',
     'boolean',
     'false',
@@ -131,7 +131,7 @@ export const CAPABILITY_EDITABLE_LINES = {
   'records-session': sessionLine('remember the number and the result if', 'boolean', 'true', {
     isLeader: 'boolean',
   }),
-  'snapshot-sessions': lineDefinerFor('sessions', 'snapshots')(
+  'snapshot-sessions': createEditableLineFactory('sessions', 'snapshots')(
     'put the sessions into snapshots if',
     'boolean',
     'true',

@@ -10,7 +10,7 @@ import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
 import {
   EDITABLE_LINES,
-  scopeOfLine,
+  variablesOfEditableLine,
   type LineEdits,
   type EditableLineName,
 } from './editable-lines.js';
@@ -244,7 +244,7 @@ function compileLine(
   clusterSize: number,
 ): (...values: unknown[]) => unknown {
   const { text, type, scope } = EDITABLE_LINES[name];
-  const fullScope = scopeOfLine(name);
+  const fullScope = variablesOfEditableLine(name);
   const compute = compileExpression(parseExpression(edited ?? text), fullScope, type);
   if (fullScope === scope) return (...values) => compute(values);
   return (...values) => {

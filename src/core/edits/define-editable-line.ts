@@ -16,7 +16,7 @@ export interface EditableLine<T extends ExpressionType> {
 }
 
 /** Returns a function that defines the lines of these capabilities. */
-export const lineDefinerFor =
+export const createEditableLineFactory =
   (...needs: readonly CapabilityName[]) =>
   <T extends ExpressionType>(
     label: string,
@@ -25,4 +25,4 @@ export const lineDefinerFor =
     scope: Readonly<Record<string, ExpressionType>> = {},
   ): EditableLine<T> => ({ label, type, text, scope: Object.entries(scope), needs });
 
-export const defineFigure2Line = lineDefinerFor();
+export const defineFigure2Line = createEditableLineFactory();

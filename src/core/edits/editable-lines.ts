@@ -197,7 +197,7 @@ export type EditableLineName = keyof typeof EDITABLE_LINES;
  * Returns the variables that a line can use. Adds `n`, the number of servers, unless the line defines its own `n` to
  * count voters.
  */
-export function scopeOfLine(name: EditableLineName): ExpressionScope {
+export function variablesOfEditableLine(name: EditableLineName): ExpressionScope {
   const { scope } = EDITABLE_LINES[name];
   return scope.some(([word]) => word === 'n') ? scope : [...scope, ['n', 'number']];
 }

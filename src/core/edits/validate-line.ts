@@ -1,6 +1,10 @@
 import { compileExpression } from './compile-expression.js';
 import { formatExpression } from './format-expression.js';
-import { EDITABLE_LINES, scopeOfLine, type EditableLineName } from './editable-lines.js';
+import {
+  EDITABLE_LINES,
+  variablesOfEditableLine,
+  type EditableLineName,
+} from './editable-lines.js';
 import { parseExpression } from './parse-expression.js';
 import { ExpressionException, type ExpressionError } from './expression-error.js';
 import { MAX_EXPRESSION_LENGTH } from './tokenize.js';
@@ -17,7 +21,7 @@ export function validateEditedLine(
 ): EditedLineValidationResult {
   try {
     const tree = parseExpression(typed);
-    compileExpression(tree, scopeOfLine(name), EDITABLE_LINES[name].type);
+    compileExpression(tree, variablesOfEditableLine(name), EDITABLE_LINES[name].type);
     const text = formatExpression(tree);
     // Formatting adds spaces. Keep the typed text if the formatted text would exceed the parser's length limit.
     return { ok: true, text: text.length > MAX_EXPRESSION_LENGTH ? typed : text };

@@ -42,7 +42,7 @@ export function initialCommitHistory(world: World): CommitHistory {
 }
 
 /** Updates the commit history with the elections and log changes of one event. */
-export function withReplication(
+export function updateCommitHistory(
   history: CommitHistory,
   before: World,
   after: World,

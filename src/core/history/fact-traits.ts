@@ -16,7 +16,7 @@ interface FactTraits {
    * The fact's role in an episode (such as a write or an election) that the headline follows during playback. It is
    * null if the fact neither starts nor advances an episode.
    */
-  readonly episode: EpisodePart | null;
+  readonly episode: FactRoleInEpisode | null;
   /** The log entries that the fact is about. For a rejection, the range is the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** The roles that the fact can play in an explanation. */
@@ -45,7 +45,7 @@ export type StoryEventKind =
   | 'heal'
   | 'other';
 
-export type EpisodePart =
+export type FactRoleInEpisode =
   /** Something that is done to the cluster. */
   | 'action'
   /** An action is refused, or given up. */

@@ -9,8 +9,8 @@ import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
-import { createTimeline, withUpdatedLanes, type RunTimeline } from './timeline.js';
-import { initialCommitHistory, withReplication, type CommitHistory } from './commit-history.js';
+import { createTimeline, updateTimeline, type RunTimeline } from './timeline.js';
+import { initialCommitHistory, updateCommitHistory, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
 import { factTrait } from './fact-traits.js';
 import { addFactToVoteHistory, initialVoteHistory, type VoteHistory } from './vote-history.js';
@@ -128,10 +128,10 @@ export function momentFromWorldAndSafety(
   if (deviations.current?.isRepeat === false)
     feed = feed.append(toTimedFact(world, deviations.current, isDuplicated));
   // Skip the timeline update for routine heartbeats, because they change no role or term.
-  if (!isRoutine) timeline = withUpdatedLanes(timeline, world);
+  if (!isRoutine) timeline = updateTimeline(timeline, world);
   const commits = startsNewCluster(world)
     ? initialCommitHistory(world)
-    : withReplication(moment.commits, moment.world, world);
+    : updateCommitHistory(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
   return {
     world,

@@ -15,7 +15,7 @@ import {
   appendMoment,
   restoreBranches,
   saveBranch,
-  withCopiedLists,
+  cloneBranch,
   isScriptedCommandDue,
   findLastCheckpoint,
   branchOwningEvent,
@@ -257,7 +257,7 @@ export class Run implements RunSource {
   /** Returns an independent copy of the run, with the current branches or the given saved branches. */
   copy(saved = this.saveBranches()): Run {
     const copy = new Run(this.origin, this.#recording);
-    copy.revertTo(saved.map(withCopiedLists));
+    copy.revertTo(saved.map(cloneBranch));
     copy.#nextId = this.#nextId;
     return copy;
   }
@@ -267,7 +267,7 @@ export class Run implements RunSource {
     const made = copy.#get(id);
     const parent = this.#get((made.parent ?? made).id);
     this.onBeforeEdit?.();
-    const branch = { ...withCopiedLists(made), id: this.#nextId++, parent };
+    const branch = { ...cloneBranch(made), id: this.#nextId++, parent };
     this.#branches.set(branch.id, branch);
     return toReadonlyBranch(branch);
   }

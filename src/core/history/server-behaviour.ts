@@ -8,7 +8,7 @@ import type { ServerBehaviour, DeviationFact } from '../simulation/deviation-fac
 import type { World } from '../simulation/world.js';
 
 /** A server's state and the world before and after an event, under one set of rules. */
-export interface ServerChange {
+export interface ServerBeforeAndAfter {
   readonly was: RaftServer;
   readonly is: RaftServer;
   readonly before: World;
@@ -19,7 +19,7 @@ export interface ServerChange {
  * Describes one aspect of a server's step, such as its role or vote, or returns null if it does not apply. `other` is
  * the same step under the other rules.
  */
-type Aspect = (own: ServerChange, other: ServerChange) => ServerBehaviour | null;
+type Aspect = (own: ServerBeforeAndAfter, other: ServerBeforeAndAfter) => ServerBehaviour | null;
 
 const status: Aspect = ({ is }) => ({ does: is.panic === null ? 'run' : 'panic' });
 
@@ -103,8 +103,8 @@ const storing: Aspect = ({ was, is, after }) => {
  * follower and its value in `own`.
  */
 function findDifferentPeer(
-  own: ServerChange,
-  other: ServerChange,
+  own: ServerBeforeAndAfter,
+  other: ServerBeforeAndAfter,
   numbersOf: (node: RaftNode) => Readonly<Record<NodeId, number>> | undefined,
 ): readonly [NodeId, number] | [] {
   const theirs = numbersOf(other.is.node) ?? {};
@@ -282,8 +282,8 @@ const ASPECTS: readonly Aspect[] = [
  * differs.
  */
 export function findBehaviourDifference(
-  edited: ServerChange,
-  unedited: ServerChange,
+  edited: ServerBeforeAndAfter,
+  unedited: ServerBeforeAndAfter,
 ): Pick<DeviationFact, 'actual' | 'correct'> | null {
   for (const aspect of ASPECTS) {
     const [actual, correct] = [aspect(edited, unedited), aspect(unedited, edited)];

@@ -39,11 +39,11 @@ export function createTimeline(world: World): RunTimeline {
     lanes: world.servers.map(() => PersistentList.empty),
     termPeriods: PersistentList.of([{ from: 0, term: 0, leader: null }]),
   };
-  return withUpdatedLanes(empty, world);
+  return updateTimeline(empty, world);
 }
 
 /** The timeline after an event; the same object if no node has changed its term or role. */
-export function withUpdatedLanes(timeline: RunTimeline, world: World): RunTimeline {
+export function updateTimeline(timeline: RunTimeline, world: World): RunTimeline {
   const lanes = extendLanes(timeline.lanes, world);
   // The lanes show the leader of each term, so if they are unchanged, the term periods are too.
   return lanes === timeline.lanes

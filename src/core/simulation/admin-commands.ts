@@ -21,7 +21,7 @@ export function transferLeadership(world: World, draft: WorldDraft, to: NodeId):
 }
 
 /** Makes a leader send only some of its entries. */
-export function sendSomeEntries(
+export function sendPartialAppendEntries(
   draft: WorldDraft,
   { from, to, upTo }: Extract<SimulationCommand, { do: 'send' }>,
 ): void {

@@ -17,7 +17,7 @@ import type { Fact } from './facts.js';
 import {
   compactNodeLog,
   requestMembershipChange,
-  sendSomeEntries,
+  sendPartialAppendEntries,
   transferLeadership,
 } from './admin-commands.js';
 import {
@@ -165,7 +165,7 @@ function dispatchCommand(
     case 'link':
       return setLinkLatencyAndLoss(world, draft, command);
     case 'send':
-      return sendSomeEntries(draft, command);
+      return sendPartialAppendEntries(draft, command);
     case 'drop':
     case 'delay':
     case 'duplicate':

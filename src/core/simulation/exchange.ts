@@ -31,7 +31,7 @@ export interface ExchangeBodiesByPath extends RpcBodies {
 
 export type ExchangePath = keyof ExchangeBodiesByPath;
 
-export interface ExchangeOf<Path extends ExchangePath> {
+export interface ExchangeForPath<Path extends ExchangePath> {
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -57,7 +57,7 @@ export interface ExchangeOf<Path extends ExchangePath> {
 
 /** An HTTP exchange: always `POST`, with a JSON body each way. */
 export type Exchange<Path extends ExchangePath = ExchangePath> = {
-  readonly [P in Path]: ExchangeOf<P>;
+  readonly [P in Path]: ExchangeForPath<P>;
 }[Path];
 
 export type VoteExchange = Exchange<'/request_vote'>;

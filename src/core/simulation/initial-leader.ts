@@ -33,7 +33,7 @@ export const hasVotedFor = (voter: RaftNode, { id, currentTerm }: RaftNode): boo
   voter.currentTerm === currentTerm && voter.votedFor === id;
 
 /** True if the candidate's log is at least as up-to-date as the voter's (§5.4.1). */
-export const isUpToDateFor = (candidate: RaftNode, voter: RaftNode): boolean =>
+export const isCandidateLogUpToDate = (candidate: RaftNode, voter: RaftNode): boolean =>
   FIGURE_2_RULES.isUpToDate(
     { index: candidate.log.length, term: lastLogTerm(candidate.log) },
     { index: voter.log.length, term: lastLogTerm(voter.log) },
@@ -67,7 +67,7 @@ export function findInitialLeaderProblem(
   if (term === 0) return 'term-zero';
   if (leader.votedFor !== id) return 'no-own-vote';
   const lacksOwnEntry = nodes.some(
-    (node) => lastLogTerm(node.log) === term && !isUpToDateFor(leader, node),
+    (node) => lastLogTerm(node.log) === term && !isCandidateLogUpToDate(leader, node),
   );
   if (lacksOwnEntry) return 'lacks-own-entry';
   const isMajority = (voters: readonly RaftNode[]): boolean =>
@@ -78,6 +78,6 @@ export function findInitialLeaderProblem(
   const inLaterTerm = nodes.filter((node) => node.currentTerm > term);
   const voted = nodes.filter((node) => hasVotedFor(node, leader));
   if (!isMajority([...inLaterTerm, ...voted])) return 'too-few-votes';
-  const allowedToVote = voted.filter((node) => isUpToDateFor(leader, node));
+  const allowedToVote = voted.filter((node) => isCandidateLogUpToDate(leader, node));
   return isMajority([...inLaterTerm, ...allowedToVote]) ? null : 'behind-voters';
 }

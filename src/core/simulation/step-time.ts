@@ -6,7 +6,7 @@ import type { SimulationSettings } from './settings.js';
  * Returns the time and the timeouts for a step of the server at `index`. `rate` is the speed of that server's clock, if
  * overridden. A faster clock shortens the timeouts.
  */
-export function stepTimeFor(
+export function stepClockAndTimeoutsFor(
   seed: number,
   settings: SimulationSettings,
   index: number,

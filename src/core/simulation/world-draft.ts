@@ -23,7 +23,7 @@ import {
 } from './exchange.js';
 import type { CommandRefusalReason, Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
-import { stepTimeFor } from './step-time.js';
+import { stepClockAndTimeoutsFor } from './step-time.js';
 import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
@@ -105,7 +105,7 @@ export class WorldDraft {
   stepTime(index: number): StepClockAndTimeouts {
     const { seed, settings, oddities } = this.#base;
     const { id } = this.servers[index] as RaftServer;
-    return stepTimeFor(seed, settings, index, this.now, oddities.clocks[id]);
+    return stepClockAndTimeoutsFor(seed, settings, index, this.now, oddities.clocks[id]);
   }
 
   /** Passes an input to a server, then sends its messages and replies. */

@@ -29,10 +29,10 @@ import {
   type NumberRange,
   type SimulationSettings,
 } from './settings.js';
-import { stepTimeFor } from './step-time.js';
+import { stepClockAndTimeoutsFor } from './step-time.js';
 import { asInitialLeader } from './initial-leader.js';
 
-export { stepTimeFor };
+export { stepClockAndTimeoutsFor };
 
 /** The last event of a world, with its results. */
 export type WorldEvent = { readonly facts: readonly Fact[] } & (
@@ -157,7 +157,7 @@ function withInitialLeader(world: World, leader: NodeId): World {
   const index = world.servers.findIndex(({ id }) => id === leader);
   const server = world.servers[index];
   if (server === undefined) throw new RangeError(`the leader ${leader} is not in the cluster`);
-  const time = stepTimeFor(world.seed, world.settings, index, 0);
+  const time = stepClockAndTimeoutsFor(world.seed, world.settings, index, 0);
   const node = asInitialLeader(server.node, time, rulesOf(world));
   const servers = world.servers.with(index, { ...server, node });
   return { ...world, servers, event: { kind: 'start', leader, facts: [] } };
@@ -214,7 +214,7 @@ export function createClusterState(
     capabilities,
     edits,
     servers: ids.map((id, i) =>
-      startRaftServer(serverAt(id, i), stepTimeFor(seed, settings, i, now, 1), rules),
+      startRaftServer(serverAt(id, i), stepClockAndTimeoutsFor(seed, settings, i, now, 1), rules),
     ),
     exchanges,
     cuts,

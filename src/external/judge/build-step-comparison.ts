@@ -7,7 +7,7 @@ import { findDivergences } from './find-divergences.js';
 import type { Divergence, RejectionFact } from './finding.js';
 import {
   isSuccessOrVoteGranted,
-  latestLateVote,
+  lastVoteAfterElectionEnded,
   withTraceNodeState,
   type KnownTraceNodeState,
 } from './known-trace-node-state.js';
@@ -77,7 +77,7 @@ function compareWith(
   const isJudged = outcome !== null || EVENTS_WITHOUT_MESSAGE.includes(step.event);
   const divergences = divergencesOf(comparison, outcome, isJudged);
   const maxCommitIndex = Math.max(maxCommittableIndex(comparison), actual.commitIndex);
-  const lateVote = latestLateVote(before, step, actual.currentTerm);
+  const lateVote = lastVoteAfterElectionEnded(before, step, actual.currentTerm);
   // Update `firstSeenTerm` when the trace first reports the server's term, because the server may have been in that
   // term for a while.
   const firstSeenTerm =

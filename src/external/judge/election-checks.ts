@@ -1,7 +1,7 @@
 import { canLead } from '../../core/raft/quorum.js';
 import type { TraceFieldName } from '../traces/trace.js';
 import type { StepCheck } from './step-comparison.js';
-import { latestLateVote } from './known-trace-node-state.js';
+import { lastVoteAfterElectionEnded } from './known-trace-node-state.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
 /** The events that can raise a term. If one kind is never recorded, it may explain an unexpected term. */
@@ -68,7 +68,7 @@ export const checkRole: StepCheck = (comparison) => {
   );
   const [shortfall] = shortfalls;
   if (!shortfall || shortfalls.includes(null)) return null;
-  const late = latestLateVote(before, step, term);
+  const late = lastVoteAfterElectionEnded(before, step, term);
   return { kind: 'elected-by-few', term, votes: shortfall.of, needed: shortfall.needed, late };
 };
 

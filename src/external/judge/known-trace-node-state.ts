@@ -78,7 +78,7 @@ export const isSuccessOrVoteGranted = (reply: RaftReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
 
 /** Returns the latest vote that arrived after its election had ended, while the server was in `term`, or null. */
-export function latestLateVote(
+export function lastVoteAfterElectionEnded(
   { node, lateVote }: KnownTraceNodeState,
   step: TraceStep,
   term: number,
@@ -148,7 +148,7 @@ function recordedConfiguration(
  * Gives a leader a default nextIndex and matchIndex for a replying peer. Many traces omit them, and without them the
  * leader would ignore the reply.
  */
-export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): RaftNode {
+export function withDefaultNextAndMatchIndex(node: RaftNode, { event, peer }: TraceStep): RaftNode {
   const { leadership } = node;
   if (event !== 'reply' || peer === null || leadership === null) return node;
   if (peer in leadership.nextIndex && peer in leadership.matchIndex) return node;

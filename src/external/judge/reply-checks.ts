@@ -1,6 +1,6 @@
 import {
-  indexBeyondLog,
-  isBlankReply,
+  prevLogIndexIfPastLogEnd,
+  isZeroValueReply,
   type TraceNodeState,
   type TraceStep,
 } from '../traces/trace.js';
@@ -20,8 +20,8 @@ export function checkReplyTerm(step: TraceStep, before: TraceNodeState): Diverge
   if (reply.term >= term) return null;
   // If the server was in term 0, a blank reply may only be outdated: its handler may fill in the reply before adopting
   // the request's term.
-  const missingIndex = indexBeyondLog(step);
-  return isBlankReply(reply) && (before.currentTerm !== 0 || missingIndex !== null)
+  const missingIndex = prevLogIndexIfPastLogEnd(step);
+  return isZeroValueReply(reply) && (before.currentTerm !== 0 || missingIndex !== null)
     ? { kind: 'reply-empty', term, missingIndex }
     : { kind: 'reply-term-outdated', said: reply.term, term };
 }

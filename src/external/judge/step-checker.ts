@@ -1,6 +1,6 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
 import {
-  indexBeyondLog,
+  prevLogIndexIfPastLogEnd,
   type TraceFieldName,
   type SingleClusterTrace,
   type TraceStep,
@@ -123,7 +123,7 @@ export class TraceStepChecker {
     const { isJudgeable } = this.#options;
     const { isAfterGap } = step;
     if (step.hasPanicked)
-      this.#report(step, { kind: 'panicked', missingIndex: indexBeyondLog(step) });
+      this.#report(step, { kind: 'panicked', missingIndex: prevLogIndexIfPastLogEnd(step) });
     if (isAfterGap) this.#repetitions = new StalledReplicationDetector();
     const isKnown =
       isJudgeable &&

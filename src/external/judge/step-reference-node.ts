@@ -4,7 +4,7 @@ import type { StepResult } from '../../core/raft/step-context.js';
 import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
 import { raftInputOfStep } from './to-raft-input.js';
 import {
-  withPeerIndexes,
+  withDefaultNextAndMatchIndex,
   isSuccessOrVoteGranted,
   EXPIRED_TIMER,
   type KnownTraceNodeState,
@@ -108,7 +108,7 @@ function stepWithRules(
   const prepared =
     input.kind === 'deadline'
       ? { ...node, leadership: null, electionTimer: EXPIRED_TIMER }
-      : withPeerIndexes(node, step);
+      : withDefaultNextAndMatchIndex(node, step);
   try {
     return stepNode(prepared, input, timing, rules);
   } catch (error) {

@@ -7,7 +7,7 @@ import { isServerRunning, type RaftServer } from '../../core/server/raft-server.
 import { fromPlainState } from '../../core/server/state-machine-state.js';
 
 /** Converts a process's time to the run's, in ms. */
-export type RunTimeConverter = (at: number) => number;
+export type ProcessToRunTimeConverter = (at: number) => number;
 
 /** A placeholder for an unreported timer. The page does not draw timers with a duration of 0. */
 const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
@@ -19,7 +19,7 @@ const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
 export function serverFromReportedState(
   before: RaftServer,
   state: NodeStepEventState,
-  toRunTime: RunTimeConverter,
+  toRunTime: ProcessToRunTimeConverter,
 ): RaftServer | null {
   const log = applyLogUpdate(before.node.log, state.log);
   if (log === null) return null;
@@ -60,7 +60,7 @@ export function serverFromReportedState(
 
 function withRunTimes(
   capabilityState: LeaderCapabilityState,
-  toRunTime: RunTimeConverter,
+  toRunTime: ProcessToRunTimeConverter,
 ): LeaderCapabilityState {
   const { since, heardAt, transfer, reads, catchUp } = capabilityState;
   return {

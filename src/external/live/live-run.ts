@@ -22,7 +22,7 @@ import {
   MAX_DISPLAY_DELAY_MS,
 } from './display-delay-estimator.js';
 import { nodeOfLiveEvent, LiveEventQueue, type LiveEvent } from './event-queue.js';
-import type { RunTimeConverter } from './convert-reported-state.js';
+import type { ProcessToRunTimeConverter } from './convert-reported-state.js';
 import type { LiveNodeInfo } from './parse-node-responses.js';
 import { LiveWorldBuilder, type LiveNodeSetup } from './world-builder.js';
 import type { ExchangeLookahead } from './rpc-matcher.js';
@@ -258,7 +258,7 @@ export class LiveRun implements RunSource {
     return Math.round((at - (this.#origin ?? 0)) * 100) / 100;
   }
 
-  #timeConverterFor(event: LiveEvent): RunTimeConverter {
+  #timeConverterFor(event: LiveEvent): ProcessToRunTimeConverter {
     if (event.kind === 'gone') return (at) => at;
     const { boot } = event.step;
     return (at) => this.#toRunTime(this.#clocks.toPageTime(boot, at));

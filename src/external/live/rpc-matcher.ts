@@ -23,7 +23,7 @@ import {
 } from '../../core/simulation/exchange.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { linkName, findServer, type World } from '../../core/simulation/world.js';
-import type { RunTimeConverter } from './convert-reported-state.js';
+import type { ProcessToRunTimeConverter } from './convert-reported-state.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface ExchangeLookahead {
@@ -61,7 +61,7 @@ export class RpcMatcher {
   // State during a step
   #world: World;
   #now = 0;
-  #toRunTime: RunTimeConverter = (at) => at;
+  #toRunTime: ProcessToRunTimeConverter = (at) => at;
   #facts: Fact[] = [];
   #nextId = 1;
   #ends: number[] = [];
@@ -80,7 +80,7 @@ export class RpcMatcher {
     now: number,
     world: World,
     facts: readonly Fact[],
-    toRunTime: RunTimeConverter,
+    toRunTime: ProcessToRunTimeConverter,
   ): ObservedExchangeChanges & { readonly facts: readonly Fact[] } {
     this.#world = world;
     this.#now = now;

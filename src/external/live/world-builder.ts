@@ -13,7 +13,10 @@ import type { RulePresetName, SimulationSettings } from '../../core/simulation/s
 import { createWorld, linkName, type World } from '../../core/simulation/world.js';
 import { nodeOfLiveEvent, type LiveEvent } from './event-queue.js';
 import type { LiveNodeInfo } from './parse-node-responses.js';
-import { serverFromReportedState, type RunTimeConverter } from './convert-reported-state.js';
+import {
+  serverFromReportedState,
+  type ProcessToRunTimeConverter,
+} from './convert-reported-state.js';
 import { RpcMatcher, type ExchangeLookahead } from './rpc-matcher.js';
 
 /** The capabilities and the disk that a process was started with. */
@@ -81,7 +84,7 @@ export class LiveWorldBuilder {
   }
 
   /** Adds an event without showing it, because it happened before the run or arrived far too late. */
-  applySilently(event: LiveEvent, toRunTime: RunTimeConverter): void {
+  applySilently(event: LiveEvent, toRunTime: ProcessToRunTimeConverter): void {
     const node = nodeOfLiveEvent(event);
     const known = this.#known.get(node);
     if (known === undefined) return;
@@ -101,7 +104,7 @@ export class LiveWorldBuilder {
   }
 
   /** The world after a step; the same one if nothing changed. */
-  applyEvent(event: LiveEvent, at: number, toRunTime: RunTimeConverter): World {
+  applyEvent(event: LiveEvent, at: number, toRunTime: ProcessToRunTimeConverter): World {
     const node = nodeOfLiveEvent(event);
     const before = this.#known.get(node);
     if (before === undefined) return this.#world;
@@ -206,7 +209,7 @@ function afterDisconnect(known: KnownProcess): KnownProcess {
 function afterReportedStep(
   known: KnownProcess,
   step: NodeStepEvent,
-  toRunTime: RunTimeConverter,
+  toRunTime: ProcessToRunTimeConverter,
 ): KnownProcess {
   const { boot, seq, state, input } = step;
   const isSameBoot = known.boot === boot;
@@ -214,7 +217,7 @@ function afterReportedStep(
   if (isSameBoot && !canBeApplied) return known;
   const { id, node } = known.server;
   const times = new Map<number, number>();
-  const convertOnce: RunTimeConverter = (at) => {
+  const convertOnce: ProcessToRunTimeConverter = (at) => {
     const runTime = (isSameBoot ? known.times?.get(at) : undefined) ?? toRunTime(at);
     times.set(at, runTime);
     return runTime;

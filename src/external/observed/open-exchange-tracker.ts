@@ -1,7 +1,7 @@
 import type {
   ExchangePath,
   Exchange,
-  ExchangeOf,
+  ExchangeForPath,
   ExchangeFailure,
   MessageLossReason,
 } from '../../core/simulation/exchange.js';
@@ -123,7 +123,7 @@ export class OpenExchangeTracker {
     return newExchange(call, this.#now);
   }
 
-  #put(exchange: Exchange, changes: Partial<ExchangeOf<ExchangePath>>): void {
+  #put(exchange: Exchange, changes: Partial<ExchangeForPath<ExchangePath>>): void {
     const open = this.#open.filter(({ id }) => id !== exchange.id);
     open.push(withChanges(exchange, changes));
     this.#open = open;
@@ -148,6 +148,9 @@ function newExchange(call: ObservedExchange, now: number): Exchange {
   } as Exchange;
 }
 
-function withChanges(exchange: Exchange, changes: Partial<ExchangeOf<ExchangePath>>): Exchange {
+function withChanges(
+  exchange: Exchange,
+  changes: Partial<ExchangeForPath<ExchangePath>>,
+): Exchange {
   return { ...exchange, ...changes } as Exchange;
 }

@@ -1,6 +1,6 @@
 import { raftInputOfStep } from '../judge/to-raft-input.js';
 import {
-  withPeerIndexes,
+  withDefaultNextAndMatchIndex,
   isSuccessOrVoteGranted,
   withTraceNodeState,
 } from '../judge/known-trace-node-state.js';
@@ -78,7 +78,7 @@ function runNodeStep(
   const input = raftInputOfStep(step);
   if (input === null) return null;
   const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
-  const prepared = mutableCopyOfNode(withPeerIndexes(before, step));
+  const prepared = mutableCopyOfNode(withDefaultNextAndMatchIndex(before, step));
   if (!canLead(prepared)) prepared.electionTimer = null;
   if (input.kind === 'deadline') prepared.leadership = null;
   if (input.kind === 'deadline' || prepared.electionTimer !== null) {

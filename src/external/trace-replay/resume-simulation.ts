@@ -5,7 +5,7 @@ import { initialSafetyState } from '../../core/safety/check-safety.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js';
-import { stepTimeFor, type World } from '../../core/simulation/world.js';
+import { stepClockAndTimeoutsFor, type World } from '../../core/simulation/world.js';
 
 /**
  * Converts a recorded moment so that the page's own nodes can continue from it. Unknown timers are random and start
@@ -46,7 +46,13 @@ function toSimulatedServer(
 ): RaftServer {
   if (server.status === 'unreachable') return { ...server, status: 'down' };
   if (server.status === 'down') return server;
-  const { electionTimeout, heartbeatInterval } = stepTimeFor(seed, settings, index, time, 1);
+  const { electionTimeout, heartbeatInterval } = stepClockAndTimeoutsFor(
+    seed,
+    settings,
+    index,
+    time,
+    1,
+  );
   const timerFor = (duration: number): Timer => ({ deadline: time + duration, duration });
   const node = mutableCopyOfNode(server.node);
   const { candidacy, leadership, electionTimer } = node;

@@ -5,12 +5,12 @@ import {
   unwrapTypeName,
   parseNonNegativeInteger,
   fieldByNormalizedName,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   memoizeBounded,
   normalizeFieldName,
   stringifyValue,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from './parse-json-fields.js';
 import type { VoterSets } from './trace.js';
 
@@ -25,7 +25,7 @@ export function parseLogEntries(value: unknown): readonly Entry[] | undefined {
 }
 
 function parseEntry(raw: unknown): Entry | null {
-  if (!isJsonObjectFields(raw)) {
+  if (!isParsedJsonObject(raw)) {
     const [first, command] = Array.isArray(raw) ? (raw as unknown[]) : [raw];
     const term = parseNonNegativeInteger(first);
     return term === undefined ? null : { term, command: stringifyValue(command) };
@@ -41,7 +41,7 @@ function parseEntry(raw: unknown): Entry | null {
   if (term === undefined) return null;
   const configuration = parseRecordedConfiguration(value['configuration']);
   if (configuration !== undefined) return { term, command, configuration };
-  const { client, sequence } = isJsonObjectFields(value['session']) ? value['session'] : {};
+  const { client, sequence } = isParsedJsonObject(value['session']) ? value['session'] : {};
   return typeof client === 'string' && typeof sequence === 'number'
     ? { term, command, session: { client, sequence } }
     : { term, command };
@@ -49,7 +49,7 @@ function parseEntry(raw: unknown): Entry | null {
 
 /** Parses a list of server names, or a set written as an object. Returns undefined if it contains anything else. */
 export function parseServerNames(value: unknown): readonly NodeId[] | undefined {
-  const list: unknown = isJsonObjectFields(value)
+  const list: unknown = isParsedJsonObject(value)
     ? Object.keys(value).filter((key) => value[key] !== false)
     : (value ?? []);
   if (!Array.isArray(list)) return undefined;
@@ -79,18 +79,18 @@ export function parseRecordedConfiguration(value: unknown): Configuration | unde
 }
 
 /** Parses a snapshot's fields other than its index. Its data is readable only if a Raftarium node wrote it. */
-export function parseSnapshotContent(snapshot: JsonObjectFields): Partial<Snapshot> {
+export function parseSnapshotContent(snapshot: ParsedJsonObject): Partial<Snapshot> {
   const lastIncludedTerm = parseNonNegativeInteger(
     fieldByNormalizedName(snapshot, 'lastincludedterm'),
   );
   const lastConfig = parseRecordedConfiguration(fieldByNormalizedName(snapshot, 'lastconfig'));
-  const { machine, sessions } = isJsonObjectFields(snapshot['data']) ? snapshot['data'] : {};
+  const { machine, sessions } = isParsedJsonObject(snapshot['data']) ? snapshot['data'] : {};
   const isState =
-    isJsonObjectFields(machine) &&
-    isJsonObjectFields(sessions) &&
+    isParsedJsonObject(machine) &&
+    isParsedJsonObject(sessions) &&
     Object.values(machine).every((item) => typeof item === 'string') &&
     Object.values(sessions).every(
-      (item) => isJsonObjectFields(item) && Object.values(item).every(isPrimitive),
+      (item) => isParsedJsonObject(item) && Object.values(item).every(isPrimitive),
     );
   return {
     ...(lastIncludedTerm !== undefined && { lastIncludedTerm }),

@@ -1,18 +1,18 @@
 import type { NodeId, Role } from '../../core/raft/node.js';
 
 /** A JSON object. */
-export type JsonObjectFields = Readonly<Record<string, unknown>>;
+export type ParsedJsonObject = Readonly<Record<string, unknown>>;
 
-export function isJsonObjectFields(value: unknown): value is JsonObjectFields {
+export function isParsedJsonObject(value: unknown): value is ParsedJsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Parses a line as a JSON object, allowing a trailing comma and common mistakes. Returns null for anything else. */
-export function parseJsonLine(line: string): JsonObjectFields | null {
+export function parseJsonLine(line: string): ParsedJsonObject | null {
   if (!line.startsWith('{')) return null;
   const object = line.endsWith(',') ? line.slice(0, -1) : line;
   const value = tryParseJson(object) ?? tryParseJson(object.replaceAll(JSON_MISTAKES, repairToken));
-  return isJsonObjectFields(value) ? value : null;
+  return isParsedJsonObject(value) ? value : null;
 }
 
 /** True for JSON that cannot be parsed, for example because it was cut off. */
@@ -73,20 +73,20 @@ export const normalizeFieldName = memoizeBounded((name: string) =>
  * The value in an object with a single field. Some languages wrap values in their type name: `{"Term": 3}`,
  * `{"RequestVote": {…}}`.
  */
-function onlyValueOf(value: JsonObjectFields): unknown {
+function onlyValueOf(value: ParsedJsonObject): unknown {
   const [only, ...more] = Object.values(value);
   return more.length === 0 ? only : undefined;
 }
 
 /** An object's fields, without a type name around them. */
-export function unwrapTypeName(value: JsonObjectFields): JsonObjectFields {
+export function unwrapTypeName(value: ParsedJsonObject): ParsedJsonObject {
   const inner = onlyValueOf(value);
-  return isJsonObjectFields(inner) ? unwrapTypeName(inner) : value;
+  return isParsedJsonObject(inner) ? unwrapTypeName(inner) : value;
 }
 
 /** Returns the value of the field whose normalized name is `name`. */
 export function fieldByNormalizedName(value: unknown, name: string): unknown {
-  if (!isJsonObjectFields(value)) return undefined;
+  if (!isParsedJsonObject(value)) return undefined;
   for (const key in value) if (normalizeFieldName(key) === name) return value[key];
   return undefined;
 }
@@ -96,7 +96,7 @@ export function fieldByNormalizedName(value: unknown, name: string): unknown {
  * else.
  */
 export function parseJsonInteger(value: unknown): number | undefined {
-  if (isJsonObjectFields(value)) return parseJsonInteger(onlyValueOf(value));
+  if (isParsedJsonObject(value)) return parseJsonInteger(onlyValueOf(value));
   const number = typeof value === 'string' && /^-?\d{1,16}$/.test(value) ? Number(value) : value;
   return Number.isSafeInteger(number) ? (number as number) : undefined;
 }
@@ -111,7 +111,7 @@ export function parseNonNegativeInteger(value: unknown): number | undefined {
  * and `us-1` are different servers. Undefined if the value is not a name.
  */
 export const parseServerName = (value: unknown): NodeId | undefined =>
-  isJsonObjectFields(value) ? parseServerName(onlyValueOf(value)) : normalizeServerName(value);
+  isParsedJsonObject(value) ? parseServerName(onlyValueOf(value)) : normalizeServerName(value);
 
 const normalizeServerName = memoizeBounded((value: unknown): NodeId | undefined => {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? `S${value}` : undefined;
@@ -130,7 +130,7 @@ export function parseVotedFor(value: unknown): NodeId | null {
 /** Parses a role by its first letter, ignoring a `State` prefix: `Leader`, `StateFollower`, `CANDIDATE`. */
 export function parseRole(value: unknown): Role | undefined {
   // Some languages store a role's data with it: `{"Leader": {…}}`.
-  if (isJsonObjectFields(value))
+  if (isParsedJsonObject(value))
     return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
   const word = typeof value === 'string' ? value.toLowerCase().replace(/^state[_:]*/, '') : '';
   // A pre-candidate counts as a follower, because it has not changed its term or vote.

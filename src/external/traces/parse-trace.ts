@@ -23,8 +23,8 @@ import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
 import { splitOutputByProgram } from './split-output-by-program.js';
 import type { TraceParseOptions, TraceFormat } from './trace-format.js';
 import {
-  indexBeyondLog,
-  isBlankReply,
+  prevLogIndexIfPastLogEnd,
+  isZeroValueReply,
   type TraceFieldName,
   type TraceFormatName,
   type TraceStep,
@@ -147,10 +147,10 @@ const MIN_BLANK_REPLIES = 10;
  */
 function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
   const replies = steps.flatMap((step) =>
-    step.event === 'request' && indexBeyondLog(step) === null ? (step.reply ?? []) : [],
+    step.event === 'request' && prevLogIndexIfPastLogEnd(step) === null ? (step.reply ?? []) : [],
   );
   const hasTerms = steps.some(({ state }) => (state.currentTerm ?? 0) > 0);
-  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlankReply);
+  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isZeroValueReply);
 }
 
 const DETECTION_CHARS = 1_000_000;

@@ -12,13 +12,13 @@ import {
   fieldByNormalizedName,
   isPreCandidateRole,
   parseNonNegativeInteger,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   normalizeFieldName,
   parseRole,
   parseVotedFor,
   parseJsonInteger,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from './parse-json-fields.js';
 import type { ParsedTraceLine } from './trace-builder.js';
 import type { RecordedSnapshot } from './reconstruct-logs.js';
@@ -65,7 +65,7 @@ export class TraceStateAndRpcParser {
    * `recordedPath` gives it.
    */
   request(raw: unknown, sender: NodeId | null, recordedPath?: unknown): TraceRpcRequest | null {
-    if (!isJsonObjectFields(raw)) return null;
+    if (!isParsedJsonObject(raw)) return null;
     const value = unwrapTypeName(raw);
     let path: TraceRpcRequest['path'] | null = null;
     let term: number | undefined;
@@ -142,14 +142,14 @@ export class TraceStateAndRpcParser {
    * they have no snapshot.
    */
   snapshot(raw: unknown): RecordedSnapshot | undefined {
-    const value = isJsonObjectFields(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
+    const value = isParsedJsonObject(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
     const index = parseJsonInteger(fieldByNormalizedName(value, 'lastincludedindex'));
     if (index === undefined) return undefined;
     return { ...parseSnapshotContent(value), lastIncludedIndex: this.#toPaperIndex(index) };
   }
 
   /** Parses the fields of a server's state. `takenSnapshot` is a snapshot named elsewhere in the line. */
-  state(raw: JsonObjectFields, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
+  state(raw: ParsedJsonObject, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
     const changes: { -readonly [Field in keyof TraceNodeState]?: TraceNodeState[Field] } = {};
     let from: number | undefined;
     let log: unknown;
@@ -176,7 +176,7 @@ export class TraceStateAndRpcParser {
           snapshot = this.snapshot(raw);
           break;
         case 'snapshot':
-          if (isJsonObjectFields(value)) snapshot = this.snapshot(value) ?? snapshot;
+          if (isParsedJsonObject(value)) snapshot = this.snapshot(value) ?? snapshot;
           break;
         case 'currentterm':
           changes.currentTerm = parseNonNegativeInteger(value);
@@ -227,7 +227,7 @@ export class TraceStateAndRpcParser {
     if (startsAtZero) this.#hasDummy = true;
     else if (from === undefined && first === undefined) this.#hasDummy = false;
     const headIndex = fieldByNormalizedName(
-      isJsonObjectFields(head) && unwrapTypeName(head),
+      isParsedJsonObject(head) && unwrapTypeName(head),
       'index',
     );
     const firstIndex = this.#toPaperIndex(parseNonNegativeInteger(headIndex) ?? -1);
@@ -249,7 +249,7 @@ export class TraceStateAndRpcParser {
 
   /** Parses the reply to a request. Returns null if it shows neither acceptance nor rejection. */
   reply(raw: unknown, { path, body }: TraceRpcRequest): TraceRpcReply | null {
-    if (!isJsonObjectFields(raw)) return null;
+    if (!isParsedJsonObject(raw)) return null;
     const value = unwrapTypeName(raw);
     let recordedTerm: number | undefined;
     let accepted: unknown;

@@ -115,7 +115,11 @@ export interface TraceStep {
 }
 
 /** The prevLogIndex of a received request, if the server's log ends before it; otherwise null. */
-export function indexBeyondLog({ event, request, state: { log } }: TraceStep): number | null {
+export function prevLogIndexIfPastLogEnd({
+  event,
+  request,
+  state: { log },
+}: TraceStep): number | null {
   if (event !== 'request' || request?.path !== '/append_entries' || log === undefined) return null;
   return request.body.prevLogIndex > log.length ? request.body.prevLogIndex : null;
 }
@@ -124,7 +128,7 @@ export const isHeartbeatSend = ({ event, request }: TraceStep): boolean =>
   event === 'send' && request?.path === '/append_entries' && request.body.entries.length === 0;
 
 /** True if a reply has only Go's zero values. */
-export const isBlankReply = (reply: TraceRpcReply): boolean =>
+export const isZeroValueReply = (reply: TraceRpcReply): boolean =>
   reply.term === 0 &&
   !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 

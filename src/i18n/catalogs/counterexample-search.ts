@@ -50,7 +50,7 @@ interface ListedStep {
 }
 
 /** The steps of the run that the search has found, if any. */
-export function listFoundSteps(
+export function listCounterexampleSteps(
   { broken, stall }: ModelCheckResult,
   words: CounterexampleSearchWords,
 ): readonly ListedStep[] {
@@ -104,7 +104,7 @@ function formatSearchStepResults(
 }
 
 /** The formatter for each performance measure, in display order. */
-export const COST_FORMATTERS: readonly (readonly [
+export const PERFORMANCE_METRIC_FORMATTERS: readonly (readonly [
   keyof RunPerformance,
   (value: number) => string,
 ])[] = [

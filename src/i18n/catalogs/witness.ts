@@ -1,6 +1,6 @@
 import type {
-  WitnessLanguage,
-  WitnessWords,
+  LogDemoWordsWithRoundText,
+  LogDemoWords,
 } from '../../teaching/log-questions/witness/witness-scenario.js';
 import { roundPhrases } from '../describe/log-answers.js';
 import { enWitness } from '../en/witness.js';
@@ -10,7 +10,7 @@ import { zhWitness } from '../zh/witness.js';
 import { logAnswerWords } from './log-answers.js';
 
 /** Adds `round`, which describes one leader's term with the same sentences as the answer about the logs. */
-const withRounds = (language: Language, words: WitnessWords): WitnessLanguage => ({
+const withRounds = (language: Language, words: LogDemoWords): LogDemoWordsWithRoundText => ({
   ...words,
   round(round) {
     const table = logAnswerWords[language];
@@ -26,7 +26,7 @@ const withRounds = (language: Language, words: WitnessWords): WitnessLanguage =>
  * The texts of the run that demonstrates an answer about logs. The run includes all languages, so that it can be
  * shared.
  */
-export const witnessWords: Readonly<Record<Language, WitnessLanguage>> = {
+export const logDemoScenarioWords: Readonly<Record<Language, LogDemoWordsWithRoundText>> = {
   en: withRounds('en', enWitness),
   zh: withRounds('zh', zhWitness),
 };

@@ -1,5 +1,5 @@
 import type { Entry } from '../../core/raft/node.js';
-import type { ServerAction } from '../../teaching/annotations/annotation-types.js';
+import type { ViolatingServerAction } from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
@@ -13,7 +13,7 @@ const withName = <Act extends { readonly entry: Entry }>(act: Act) => ({
 });
 
 /** Describes one of the two conflicting server actions that make up a safety violation. */
-export function serverActionVerdict(act: ServerAction) {
+export function serverActionVerdict(act: ViolatingServerAction) {
   switch (act.did) {
     case 'won-term':
     case 'still-leads':

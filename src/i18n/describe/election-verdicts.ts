@@ -12,7 +12,7 @@ const VOTE_KEYS = {
 } as const;
 
 /** Compares a request's term with the receiver's. Returns nothing if a recording does not show the receiver's term. */
-export const comparedTerms = (
+export const termComparisonPhrases = (
   sender: NodeId,
   { node, term, currentTerm }: { node: NodeId; term: number; currentTerm: number },
 ) =>
@@ -54,7 +54,7 @@ function voteVerdict(fact: VoteDecision, event: AnnotatedEvent) {
     case 'stale-term':
       return [
         phrase(withReason, { reason: phrase('term-too-low', fact) }),
-        ...comparedTerms(fact.candidate, refusal),
+        ...termComparisonPhrases(fact.candidate, refusal),
       ];
     case 'already-voted':
       return [

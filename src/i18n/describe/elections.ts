@@ -3,10 +3,10 @@ import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
   logComparisonPhrase,
-  isAmongVoters,
+  isCountLimitedToVoters,
   lastHeardPhrase,
   countOfVotersPhrase,
-  withLogEnds,
+  withLastLogEntryPhrases,
 } from './phrase-parts.js';
 
 const electionReason = (fact: FactOfKind<'election-started'>) => {
@@ -48,14 +48,14 @@ const rejectionPhrases = (fact: FactOfKind<'vote-refused'>) => {
       phrase('one-vote', fact),
     ];
   }
-  const logs = withLogEnds(fact);
+  const logs = withLastLogEntryPhrases(fact);
   return fact.despite === undefined
     ? [phrase('log-behind', fact), phrase('logs-ended', logs), logComparisonPhrase(fact)]
     : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
 };
 
 const winPhrases = (fact: FactOfKind<'became-leader'>) => {
-  if (isAmongVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
+  if (isCountLimitedToVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
     return winAmongVoters(fact);
   if (fact.votes === 0) return [phrase('leads', fact)];
   return fact.despite === undefined

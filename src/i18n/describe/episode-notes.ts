@@ -1,10 +1,13 @@
 import type { ClientDisagreement } from '../../teaching/episodes/client-disagreement.js';
-import type { ElectionCause, SettingsCause } from '../../teaching/episodes/election-cause.js';
+import type {
+  ElectionCause,
+  SettingCausingElections,
+} from '../../teaching/episodes/election-cause.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
 
 /** Says why an election is under way, or why elections keep coming. */
-export function electionCausePhrase(cause: ElectionCause | SettingsCause) {
+export function electionCausePhrase(cause: ElectionCause | SettingCausingElections) {
   switch (cause.kind) {
     case 'equal-timeouts':
     case 'close-timeouts':
@@ -25,7 +28,7 @@ export function electionCausePhrase(cause: ElectionCause | SettingsCause) {
 }
 
 /** Describes a mismatch between what happened to a write and what its client knows. */
-export function disagreementPhrases(disagreement: ClientDisagreement | null) {
+export function clientDisagreementPhrases(disagreement: ClientDisagreement | null) {
   if (disagreement === null) return [];
   if (disagreement.kind === 'unconfirmed')
     return [phrase('client-unaware', withShortCommand(disagreement))];
@@ -40,4 +43,4 @@ export function disagreementPhrases(disagreement: ClientDisagreement | null) {
   ];
 }
 
-export const noOpAnswerPhrase = (leader: string) => phrase('no-op-committed', { leader });
+export const noOpCommittedPhrase = (leader: string) => phrase('no-op-committed', { leader });

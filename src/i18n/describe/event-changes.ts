@@ -6,7 +6,7 @@ import { entryRangePhrase } from './phrase-parts.js';
  * Returns the clauses for what a fact changes or decides about a server's term, role, vote or log. The headline joins
  * the clauses of one event: "S3 sees term 2, steps down, and votes for S1."
  */
-export function changeClauses(fact: Fact) {
+export function serverStateChangePhrases(fact: Fact) {
   switch (fact.kind) {
     case 'term-adopted': {
       const seesTerm = phrase('clause-sees-term', fact);

@@ -5,7 +5,7 @@ import {
   logComparisonPhrase,
   lastHeardPhrase,
   countOfVotersPhrase,
-  withLogEnds,
+  withLastLogEntryPhrases,
   withShortCommand,
 } from './phrase-parts.js';
 
@@ -42,7 +42,7 @@ export const leadershipPhrases = {
       case 'log-behind':
         return [
           phrase('would-not-vote-log', fact),
-          phrase('logs-ended', withLogEnds(fact)),
+          phrase('logs-ended', withLastLogEntryPhrases(fact)),
           logComparisonPhrase(fact),
         ];
     }

@@ -5,14 +5,14 @@ import type {
   LOG_QUESTION_LIMITS,
   LogAnswer,
   LogElection,
-  LogNote,
-  LogPair,
-  LogProblem,
+  LogParseNote,
+  LogPairCheckResult,
+  LogInputProblem,
   LogQuestion,
   LogVote,
   LostElection,
   PossibleLogs,
-  Round,
+  LeaderRound,
   TermLog,
 } from '../../teaching/log-questions/log-question.js';
 import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
@@ -128,14 +128,14 @@ export function possibilityPhrases(question: LogQuestion, answer: LogAnswer) {
   return [phrase('possible'), count === 0 ? phrase('no-rounds') : phrase('rounds', { count })];
 }
 
-export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPair) {
+export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPairCheckResult) {
   const names = { server: nameOf(question, servers[1]), other: nameOf(question, servers[0]) };
   return reason
     ? [phrase('pair-impossible', names), impossibleReasonPhrase(question, reason)]
     : [phrase('pair-possible', names)];
 }
 
-export function roundPhrases(before: TermLogs, round: Round, question: Named = {}) {
+export function roundPhrases(before: TermLogs, round: LeaderRound, question: Named = {}) {
   const { term, appended, sentUpTo } = round;
   const leader = nameOf(question, round.leader);
   const { length } = before[round.leader] ?? [];
@@ -307,14 +307,14 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
 }
 
 /** Describes an error in the entered logs: its location, its cause and a valid example. */
-export function logProblemPhrase(problem: LogProblem, limits: typeof LOG_QUESTION_LIMITS) {
+export function logProblemPhrase(problem: LogInputProblem, limits: typeof LOG_QUESTION_LIMITS) {
   const { kind, line, name, text = '', count = 0 } = problem;
   const cause = phrase(kind, { ...limits, count, written: shorten(text.replaceAll(/\s+/g, ' ')) });
   if (name !== undefined) return phrase('in-log', { server: name, cause });
   return line === undefined ? cause : phrase('in-line', { line, cause });
 }
 
-export function logNotePhrase(note: LogNote) {
+export function logParseNotePhrase(note: LogParseNote) {
   const written = 'text' in note ? shorten(note.text) : '';
   return phrase(note.kind, {
     written,
@@ -326,7 +326,7 @@ export function logNotePhrase(note: LogNote) {
 }
 
 /** Lists the names that the servers get in a simulated run (S1, S2, …), if the user entered logs with other names. */
-export const runNamePhrases = ({ names }: LogQuestion) =>
+export const simulatedServerNamePhrases = ({ names }: LogQuestion) =>
   names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : [];
 
 const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
@@ -342,6 +342,6 @@ export type LogAnswerPhrase = PhrasesReturnedBy<{
   safetyNote: typeof safetyNotePhrases;
   headline: typeof logHeadlinePhrases;
   problem: typeof logProblemPhrase;
-  note: typeof logNotePhrase;
-  runNames: typeof runNamePhrases;
+  note: typeof logParseNotePhrase;
+  runNames: typeof simulatedServerNamePhrases;
 }>;

@@ -2,11 +2,11 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import type {
   Highlight,
   AnnotatedEvent,
-  NamedEntry,
+  EntryReferencedByText,
 } from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 import { mayMiscountCopies } from '../without-broken-rules.js';
-import { comparedTerms } from './election-verdicts.js';
+import { termComparisonPhrases } from './election-verdicts.js';
 import { nodeIn } from './phrase-parts.js';
 
 function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }: AnnotatedEvent) {
@@ -55,7 +55,7 @@ function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: Ann
 
 function refusedVerdict(fact: FactOfKind<'append-refused'>) {
   if (fact.reason === 'stale-term')
-    return [phrase('rejects-old-term', fact), ...comparedTerms(fact.leader, fact)];
+    return [phrase('rejects-old-term', fact), ...termComparisonPhrases(fact.leader, fact)];
   const { ownTerm, prevLogTerm } = fact;
   if (ownTerm === null) return [phrase('entry-missing', fact)];
   const verdict = phrase('entry-differs', fact);
@@ -116,7 +116,7 @@ function learnedVerdict(fact: FactOfKind<'commit-learned'>, event: AnnotatedEven
   return [phrase(first === to ? 'learns-commit' : 'learns-commits', { node, first, to })];
 }
 
-function namedEntryVerdict(named: NamedEntry) {
+function namedEntryVerdict(named: EntryReferencedByText) {
   const { node, index, isCommitted, isUnmarked, tally, leaderWithoutIt: leader } = named;
   const { count, size, needed, joint } = tally;
   if (size === 0) return [];

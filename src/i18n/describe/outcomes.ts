@@ -2,7 +2,7 @@ import type { LostElection } from '../../teaching/episodes/lost-election.js';
 import type { Outcome } from '../../teaching/episodes/outcome.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
-import { olderEntryValues } from './side-effects.js';
+import { firstEntryPlaceholderValues } from './side-effects.js';
 
 type OutcomeOf<Kind extends Outcome['kind']> = Extract<Outcome, { kind: Kind }>;
 
@@ -15,7 +15,7 @@ const withCounts = <O extends Outcome>(outcome: O) => ({
 function droppedPhrases({ leader, dropped }: Outcome) {
   if (dropped === null) return [];
   const { writes, contender } = dropped;
-  const values = { leader, ...olderEntryValues(writes) };
+  const values = { leader, ...firstEntryPlaceholderValues(writes) };
   return [
     phrase(writes.length === 1 ? 'entry-left-behind' : 'entries-left-behind', values),
     ...(contender === null ? [] : [phrase('can-still-commit', { ...values, contender })]),

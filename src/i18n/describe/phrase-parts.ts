@@ -43,7 +43,7 @@ export const jointVoteCountPhrases = ({
 };
 
 /** True if the count is among the voters of a configuration, rather than among all nodes. */
-export const isAmongVoters = ({ ofVoters, old }: OldVotersTallyField): boolean =>
+export const isCountLimitedToVoters = ({ ofVoters, old }: OldVotersTallyField): boolean =>
   ofVoters === true || old !== undefined;
 
 /** Formats a range of indexes as `entry 4` or `entries 4 to 6`. */
@@ -55,7 +55,9 @@ const logEndPhrase = (index: number, term: number) =>
   index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
 
 /** Adds phrases for where the candidate's log (`theirs`) and the voter's log (`own`) end. */
-export const withLogEnds = <F extends Extract<Fact, { reason: 'log-behind' }>>(fact: F) => ({
+export const withLastLogEntryPhrases = <F extends Extract<Fact, { reason: 'log-behind' }>>(
+  fact: F,
+) => ({
   ...fact,
   theirs: logEndPhrase(fact.lastLogIndex, fact.lastLogTerm),
   own: logEndPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),

@@ -1,7 +1,7 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import {
-  isAmongVoters,
+  isCountLimitedToVoters,
   entryRangePhrase,
   countOfVotersPhrase,
   withShortCommand,
@@ -19,7 +19,7 @@ const acceptanceTitle = (fact: FactOfKind<'append-accepted'>) => {
 };
 
 const commitTitle = (fact: FactOfKind<'committed'>) => {
-  if (isAmongVoters(fact))
+  if (isCountLimitedToVoters(fact))
     return phrase('commits-among', {
       ...fact,
       share: countOfVotersPhrase(fact.copies, fact.clusterSize, fact),
@@ -118,7 +118,7 @@ export const replicationPhrases = {
       : [title, phrase('vouches-for-less-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
   'commit-withheld': (fact: FactOfKind<'commit-withheld'>) => [
-    isAmongVoters(fact)
+    isCountLimitedToVoters(fact)
       ? phrase('withholds-among', {
           ...withShortCommand(fact),
           share: countOfVotersPhrase(fact.copies, fact.clusterSize, fact),

@@ -8,7 +8,7 @@ import { withShortCommand } from './phrase-parts.js';
  * Returns placeholder values that identify the first of `entries`. They include its term, because another entry can
  * have the same index.
  */
-export const olderEntryValues = (entries: readonly IndexedEntry[]) => ({
+export const firstEntryPlaceholderValues = (entries: readonly IndexedEntry[]) => ({
   command: commandInSentence(entries[0]?.command ?? ''),
   index: entries[0]?.index ?? 0,
   fromTerm: entries[0]?.term ?? 0,
@@ -19,7 +19,7 @@ export const olderEntryValues = (entries: readonly IndexedEntry[]) => ({
 function olderWritePhrases(result: 'committed' | 'lost', entries: readonly IndexedEntry[]) {
   if (entries.length === 0) return [];
   const writes = entries.length === 1 ? 'write' : 'writes';
-  return [phrase(`older-${writes}-${result}`, olderEntryValues(entries))];
+  return [phrase(`older-${writes}-${result}`, firstEntryPlaceholderValues(entries))];
 }
 
 /** Describes a consequence of the latest action, for the headline's second line during playback. */
@@ -35,7 +35,7 @@ export function sideEffectPhrases(effect: SideEffect) {
       return [phrase(effect.sawHigherTerm ? 'gave-way' : 'has-stepped-down', effect)];
     case 'deleted': {
       const { node, first, count, isUncommitted } = effect;
-      const values = { ...olderEntryValues([first]), node, count };
+      const values = { ...firstEntryPlaceholderValues([first]), node, count };
       const entries = count === 1 ? 'entry' : 'entries';
       return [
         phrase(isUncommitted ? `deleted-uncommitted-${entries}` : `deleted-${entries}`, values),

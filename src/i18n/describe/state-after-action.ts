@@ -45,7 +45,7 @@ const blockedWritePhrase = ({ request, repeats }: LatestAction) =>
     : phrase('waits-for-links');
 
 /** Describes where a client's request is while no leader has accepted it. Returns null for any other action. */
-export function untakenRequestPhrase(action: LatestAction) {
+export function unacceptedRequestPhrase(action: LatestAction) {
   const { fact: request, since, repeats } = action;
   const count = repeats.length;
   if (action.refusedRequest !== undefined) return phrase('no-leader-took', { count });

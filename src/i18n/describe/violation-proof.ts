@@ -128,11 +128,11 @@ export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof safetyAr
  * Returns true if the step includes its fact. Such a step is described by the fact's headline, so formatting it needs
  * the headline texts.
  */
-export const isDescribedByFact = (
+export const evidenceStepHasFact = (
   step: EvidenceStep,
 ): step is EvidenceStep & { readonly fact: Fact } => 'fact' in step && step.fact !== undefined;
 
 export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
-  isDescribedByFact(step)
+  evidenceStepHasFact(step)
     ? factHeadlinePhrases(step.fact).slice(0, 1)
     : (byStepKind[step.kind] as (step: EvidenceStep) => readonly Phrase[])(step);

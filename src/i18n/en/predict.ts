@@ -1,6 +1,6 @@
 import type {
   DecisionOutcome,
-  PerOutcome,
+  TableByDecisionAndOutcome,
   PredictionQuestion,
 } from '../../teaching/explain/predictions/prediction-question.js';
 import type { PredictionRefutation } from '../../teaching/explain/predictions/prediction-refutation.js';
@@ -124,7 +124,7 @@ export const enPredict = {
       'tries-again': 'It lowers nextIndex and tries again.',
       'steps-down': 'It steps down, because it sees a higher term.',
     },
-  } satisfies PerOutcome<string>,
+  } satisfies TableByDecisionAndOutcome<string>,
 
   /** The reason why an answer was wrong. */
   whyWrong: (question: PredictionQuestion, refutation: PredictionRefutation): string =>

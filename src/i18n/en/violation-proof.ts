@@ -3,7 +3,7 @@ import type { EvidenceStep } from '../../teaching/explain/violations/evidence-st
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import {
   safetyArgumentPhrases,
-  isDescribedByFact,
+  evidenceStepHasFact,
   proofStepPhrases,
   type SafetyArgumentPhrase,
   type ProofStepPhrase,
@@ -139,7 +139,7 @@ export const enViolationProof: ViolationProofWords = {
   goThere: 'click a line to go there',
   wrongStep: 'wrong step',
   step: (step) =>
-    formatPhrases(isDescribedByFact(step) ? enHeadlines : stepTexts, proofStepPhrases(step)),
+    formatPhrases(evidenceStepHasFact(step) ? enHeadlines : stepTexts, proofStepPhrases(step)),
   bug: (name) => `The bug: ${name}`,
   memoryOnly: 'The bug: everything is kept only in memory',
   noBug: 'The code has no bug. Raft guarantees this property only if no server loses its disk.',

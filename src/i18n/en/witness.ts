@@ -1,11 +1,11 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import type { WitnessWords } from '../../teaching/log-questions/witness/witness-scenario.js';
+import type { LogDemoWords } from '../../teaching/log-questions/witness/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `entry at index ${index} from term ${term}`;
 
 const list = (servers: readonly string[]) => new Intl.ListFormat('en-GB').format(servers);
 
-export const enWitness: WitnessWords = {
+export const enWitness: LogDemoWords = {
   titles: {
     occur: 'How these logs can occur',
     elect: (server) => `How ${server} can be elected`,

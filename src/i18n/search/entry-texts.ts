@@ -2,7 +2,7 @@ import { LANGUAGES, type Language } from '../languages.js';
 import type { SearchableTexts } from './text-search.js';
 
 /** The texts of something that a search can find, in one language. */
-export interface EntryTexts {
+export interface SearchItemTexts {
   readonly title: string;
   readonly text: string;
   /** The title of the scenario that a stop belongs to. */
@@ -14,7 +14,7 @@ export interface EntryTexts {
 
 /** Collects an entry's texts in all languages for the index. */
 export function searchableTextsOf(
-  textsIn: (language: Language) => EntryTexts,
+  textsIn: (language: Language) => SearchItemTexts,
   weight = 1,
 ): SearchableTexts {
   const texts = LANGUAGES.map(textsIn);

@@ -2,7 +2,7 @@ import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { ViolationProofWords } from '../en/violation-proof.js';
 import {
   safetyArgumentPhrases,
-  isDescribedByFact,
+  evidenceStepHasFact,
   proofStepPhrases,
   type SafetyArgumentPhrase,
   type ProofStepPhrase,
@@ -90,7 +90,7 @@ export const zhViolationProof: ViolationProofWords = {
   wrongStep: '错误的一步',
   step: (step) =>
     formatPhrases(
-      isDescribedByFact(step) ? zhHeadlines : stepTexts,
+      evidenceStepHasFact(step) ? zhHeadlines : stepTexts,
       proofStepPhrases(step),
     ).replace(/。?$/, '。'),
   bug: (name) => `错误：${name}`,

@@ -1,9 +1,9 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import type { WitnessWords } from '../../teaching/log-questions/witness/witness-scenario.js';
+import type { LogDemoWords } from '../../teaching/log-questions/witness/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `索引 ${index} 处任期 ${term} 的条目`;
 
-export const zhWitness: WitnessWords = {
+export const zhWitness: LogDemoWords = {
   titles: {
     occur: '这些日志是怎样产生的',
     elect: (server) => `${server} 怎样当选`,

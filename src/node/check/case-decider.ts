@@ -1,11 +1,11 @@
 import { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
-import { BrokenRule, RetryableCaseError, Undecided } from './cases/case-errors.js';
+import { RuleViolationError, RetryableCaseError, UndecidedCaseError } from './cases/case-errors.js';
 import type { Case } from './cases/case.js';
 import { measureFollowerTimeouts } from './cases/follower-timeouts.js';
-import { OtherServers } from './cases/other-servers.js';
-import { startRealLink } from './cases/real-link.js';
-import { SentRequests } from './cases/sent-requests.js';
+import { SimulatedPeers } from './cases/other-servers.js';
+import { startAndConnectRealNode } from './cases/real-link.js';
+import { SentRequestInterceptor } from './cases/sent-requests.js';
 import { TestedNode } from './cases/tested-node.js';
 import { checkTexts } from './check-texts.js';
 import { NoReplyError, type NodeUnderTest, type StartNode } from './node-under-test.js';
@@ -29,7 +29,7 @@ interface Attempt {
 }
 
 /** Plays cases on fresh nodes, and remembers the node's timeouts in ms from one case to the next. */
-export class CaseDecider {
+export class TestCaseRunner {
   readonly #start: StartNode;
   readonly #queue: AttemptQueue;
   /** The node's election timeouts as a candidate, which the first case measures. */
@@ -91,9 +91,11 @@ export class CaseDecider {
   }
 
   async #attempt(testCase: Play, followerTimeouts: readonly number[] | null): Promise<Attempt> {
-    const others = new OtherServers(testCase.servers);
-    const sent = new SentRequests();
-    const link = await startRealLink(this.#start, testCase.servers, others, (one) => sent.add(one));
+    const others = new SimulatedPeers(testCase.servers);
+    const sent = new SentRequestInterceptor();
+    const link = await startAndConnectRealNode(this.#start, testCase.servers, others, (one) =>
+      sent.add(one),
+    );
     const node = new TestedNode(link, others, sent, this.#electionTimeouts, followerTimeouts);
     try {
       const timeouts = (await testCase.play(node, others)) ?? undefined;
@@ -129,10 +131,10 @@ function judgeError(
       return { outcome: withoutVerdict(withOutput(message)), isFinal: false };
     return { outcome: withoutVerdict(message), isFinal: true };
   }
-  if (!(error instanceof BrokenRule || error instanceof Undecided)) throw error;
+  if (!(error instanceof RuleViolationError || error instanceof UndecidedCaseError)) throw error;
   // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
-  if (error instanceof BrokenRule)
+  if (error instanceof RuleViolationError)
     return { outcome: broken(sentence, error.correct), isFinal: !dependsOnTiming };
   if (!(error instanceof RetryableCaseError))
     return { outcome: withoutVerdict(sentence), isFinal: true };

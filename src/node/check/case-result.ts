@@ -3,9 +3,9 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { AppendReply } from '../dialect/dialect.js';
 
 /** The groups of test cases, in the order in which people implement a node. */
-export const STAGES = ['votes', 'log', 'leader', 'disk'] as const;
+export const TEST_CASE_GROUPS = ['votes', 'log', 'leader', 'disk'] as const;
 
-export type Stage = (typeof STAGES)[number];
+export type Stage = (typeof TEST_CASE_GROUPS)[number];
 
 /** A request to or from the node under test. `reply` is null if there was none. */
 export type CaseExchange = { readonly from: NodeId; readonly to: NodeId } & (
@@ -57,7 +57,7 @@ export const firstLineOf = (text: string): string => text.split('\n')[0] ?? '';
 
 export type CaseResult = CaseDescription & CaseOutcome;
 
-export type BrokenCase = Extract<CaseResult, { verdict: 'broken' }>;
+export type FailedCaseResult = Extract<CaseResult, { verdict: 'broken' }>;
 
 export interface CheckOptions {
   /** True if `NodeUnderTest.submit` works. */

@@ -1,7 +1,7 @@
 import type { Case } from './cases/case.js';
 import { COMMIT_CASES } from './cases/commit-cases.js';
 import { DISK_CASES } from './cases/disk-cases.js';
-import { FIRST_CASE } from './cases/first-case.js';
+import { STARTS_ELECTION_CASE } from './cases/first-case.js';
 import { LEADER_CASES } from './cases/leader-cases.js';
 import { LOG_CASES } from './cases/log-cases.js';
 import { UP_TO_DATE_CASES } from './cases/up-to-date-cases.js';
@@ -9,7 +9,7 @@ import { VOTE_CASES } from './cases/vote-cases.js';
 
 /** All test cases, in the order of the report. */
 export const CASES: readonly Case[] = [
-  FIRST_CASE,
+  STARTS_ELECTION_CASE,
   ...VOTE_CASES,
   ...LOG_CASES,
   ...UP_TO_DATE_CASES,

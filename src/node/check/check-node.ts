@@ -1,14 +1,14 @@
 /*
  * Tests a user's Raft node from the outside. Each test case starts a fresh node as S1, and plays its peers with correct
  * simulated servers. The first case runs alone and measures the node's election timeouts. The others run concurrently,
- * each after its prerequisites, and are skipped if one of those fails. `CaseDecider` retries cases that a slow machine
+ * each after its prerequisites, and are skipped if one of those fails. `TestCaseRunner` retries cases that a slow machine
  * could have disturbed. Each case ends as passed, broken or undecided.
  */
-import { CaseDecider } from './case-decider.js';
+import { TestCaseRunner } from './case-decider.js';
 import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
-import { FIRST_CASE } from './cases/first-case.js';
+import { STARTS_ELECTION_CASE } from './cases/first-case.js';
 import type { StartNode } from './node-under-test.js';
 
 interface Decision {
@@ -26,7 +26,7 @@ interface Decision {
  */
 export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
   const decisions = new Map<string, Promise<Decision>>();
-  const decider = new CaseDecider(start, options.concurrency);
+  const decider = new TestCaseRunner(start, options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
     const { title, needs = [], mustPass } = testCase;
@@ -37,9 +37,9 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
       return { outcome: { verdict: 'undecided', reason, isLeftOut: true }, obstacle: null };
     }
     // The first case runs alone.
-    if (testCase !== FIRST_CASE) await decisions.get(FIRST_CASE.name);
-    const needsElections = testCase !== FIRST_CASE && !testCase.needsOnlyReplies;
-    for (const needed of needsElections ? [FIRST_CASE.name, ...needs] : needs) {
+    if (testCase !== STARTS_ELECTION_CASE) await decisions.get(STARTS_ELECTION_CASE.name);
+    const needsElections = testCase !== STARTS_ELECTION_CASE && !testCase.needsOnlyReplies;
+    for (const needed of needsElections ? [STARTS_ELECTION_CASE.name, ...needs] : needs) {
       const obstacle = (await decisions.get(needed))?.obstacle;
       if (!obstacle) continue;
       const reason = `Needs “${obstacle}” to pass first.`;

@@ -1,11 +1,11 @@
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import { firstLineOf, type BrokenCase } from './case-result.js';
+import { firstLineOf, type FailedCaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
-import { SIMULATED_ELECTION_TIMEOUT, type StoryNote } from './cases/other-servers.js';
-import { SentRequests } from './cases/sent-requests.js';
-import { SimulatedLink } from './cases/simulated-link.js';
+import { SIMULATED_ELECTION_TIMEOUT, type CaseEventDescription } from './cases/other-servers.js';
+import { SentRequestInterceptor } from './cases/sent-requests.js';
+import { SimulatedNodeConnection } from './cases/simulated-link.js';
 import { TestedNode } from './cases/tested-node.js';
 
 const MAX_STORY_STOPS = 6;
@@ -14,8 +14,8 @@ const MAX_TITLE_LENGTH = 150;
 
 /** Plays a case in the simulator, with a correct S1. Rejects if that does not pass. */
 export async function simulateCase(testCase: Case) {
-  const sent = new SentRequests();
-  const link = new SimulatedLink(testCase.servers, (request) => sent.add(request));
+  const sent = new SentRequestInterceptor();
+  const link = new SimulatedNodeConnection(testCase.servers, (request) => sent.add(request));
   const { others } = link;
   const node = new TestedNode(link, others, sent, SIMULATED_ELECTION_TIMEOUT);
   /** The first time in ms at which each sentence about correct Raft was checked. */
@@ -29,7 +29,9 @@ export async function simulateCase(testCase: Case) {
  * Builds a scenario that replays a failed case with a correct server in the node's place. It ends at the point where
  * the user's node behaved differently.
  */
-export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDocument> {
+export async function buildFailedCaseScenario(
+  failure: FailedCaseResult,
+): Promise<ScenarioDocument> {
   const testCase = CASES.find(({ name }) => name === failure.name) as Case;
   const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
   const at = checkedAt.get(failure.correct) ?? endsAt;
@@ -58,7 +60,7 @@ export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDo
 /**
  * Selects the notes that become scenario stops. It skips repetitions, and keeps only the last of simultaneous notes.
  */
-function selectStops(notes: readonly StoryNote[]): StoryNote[] {
+function selectStops(notes: readonly CaseEventDescription[]): CaseEventDescription[] {
   return notes
     .filter(({ name }, i) => name !== notes[i - 1]?.name || name !== notes[i - 2]?.name)
     .filter(({ at }, i, kept) => at !== kept[i + 1]?.at)

@@ -7,21 +7,21 @@ import {
   parseBody,
   readAppendReply,
   readVoteReply,
-  serverOfId,
-  spellFields,
+  serverNameOfNumericId,
+  toDialectFieldNames,
   UnreadableBodyError,
   type AppendReply,
   type JsonObject,
 } from '../dialect/dialect.js';
-import { kindOfRequest, type NamedRoutes } from '../dialect/routes.js';
+import { kindOfRequest, type UserSpecifiedRoutes } from '../dialect/routes.js';
 import { ProgramError, type NodeProcess, type PeerRequest } from './node-process.js';
-import { NoReplyError, type NodeCall, type NodeUnderTest } from './node-under-test.js';
-import type { Translator } from './translator.js';
+import { NoReplyError, type RpcFromTestedNode, type NodeUnderTest } from './node-under-test.js';
+import type { RpcBodyTranslator } from './translator.js';
 
 /** The state shared by all node processes of one check. */
 export interface HttpNodeContext {
-  readonly translator: Translator;
-  readonly routes: NamedRoutes;
+  readonly translator: RpcBodyTranslator;
+  readonly routes: UserSpecifiedRoutes;
   /** Sentences about calls that break no rule, but may explain a result. The first for each route is kept. */
   readonly notes: Map<string, string>;
 }
@@ -37,13 +37,17 @@ const MAX_NOTES = 5;
 export class HttpNode implements NodeUnderTest {
   readonly #process: NodeProcess;
   readonly #context: HttpNodeContext;
-  readonly #onCall: (call: NodeCall) => void;
+  readonly #onCall: (call: RpcFromTestedNode) => void;
   /** Emits `wake` after each call, and after a failure. */
   readonly #events = new EventEmitter();
   #failure: Error | null = null;
   #mayHaveEntries = false;
 
-  constructor(process: NodeProcess, context: HttpNodeContext, onCall: (call: NodeCall) => void) {
+  constructor(
+    process: NodeProcess,
+    context: HttpNodeContext,
+    onCall: (call: RpcFromTestedNode) => void,
+  ) {
     this.#process = process;
     this.#context = context;
     this.#onCall = onCall;
@@ -93,7 +97,7 @@ export class HttpNode implements NodeUnderTest {
     const route = routes.submit;
     if (route === undefined) return;
     this.#mayHaveEntries = true;
-    const body = JSON.stringify(spellFields({ command }, translator.dialect));
+    const body = JSON.stringify(toDialectFieldNames({ command }, translator.dialect));
     void this.#process.post(route, body).then((result) => {
       if ('failure' in result || !WRONG_SUBMIT_STATUSES.has(result.status)) return undefined;
       return this.#note(route, checkTexts.badStatus(route, result.status, result.text));
@@ -145,7 +149,7 @@ export class HttpNode implements NodeUnderTest {
       response.destroy();
       return this.#fail(new NoReplyError('not-understood', checkTexts.hidesLog(route)));
     }
-    const to = serverOfId(peer);
+    const to = serverNameOfNumericId(peer);
     const reply = (message: RequestVoteReply | AppendReply) =>
       sendJson(response, translator.writeReply(message, request, to, addresses));
     if (kind === 'pre-vote') {
@@ -155,7 +159,7 @@ export class HttpNode implements NodeUnderTest {
     }
     const path = kind === 'vote' ? '/request_vote' : '/append_entries';
     const drop = () => void response.destroy();
-    this.#onCall({ path, to, request, at: this.now(), reply, drop } as NodeCall);
+    this.#onCall({ path, to, request, at: this.now(), reply, drop } as RpcFromTestedNode);
     this.#events.emit('wake');
   }
 

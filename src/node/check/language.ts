@@ -1,14 +1,14 @@
 import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
 import {
   DEFAULT_DIALECT,
-  TEXT_ENTRIES,
+  TEXT_COMMAND_ENTRY_FORMAT,
   writeAppendEntries,
   writeRequestVote,
   type Dialect,
   type EntryFormat,
   type JsonObject,
 } from '../dialect/dialect.js';
-import { NO_EXTRAS, type ReplyExtras } from './reply-extras.js';
+import { NO_EXTRA_REPLY_FIELDS, type ExtraReplyFieldsBuilder } from './reply-extras.js';
 
 /** A program's wire protocol: its routes, JSON format and extra fields. */
 export interface Language {
@@ -21,39 +21,39 @@ export interface Language {
   /** Constant fields beyond Figure 2, such as `"preVote": false` or `"type": "AppendEntries"`. */
   readonly voteTags: JsonObject;
   readonly appendTags: JsonObject;
-  readonly voteExtras: ReplyExtras;
-  readonly successExtras: ReplyExtras;
+  readonly voteExtras: ExtraReplyFieldsBuilder;
+  readonly successExtras: ExtraReplyFieldsBuilder;
   /**
    * The extra fields of a rejected AppendEntries, such as a conflict index. They are learned from a node with an empty
    * log. These values are safe for any follower to send, because they make the leader retry from the first entry.
    */
-  readonly rejectionExtras: ReplyExtras;
+  readonly rejectionExtras: ExtraReplyFieldsBuilder;
 }
 
-export const DEFAULT_LANGUAGE: Language = {
+export const DEFAULT_WIRE_PROTOCOL: Language = {
   dialect: DEFAULT_DIALECT,
-  entries: TEXT_ENTRIES,
+  entries: TEXT_COMMAND_ENTRY_FORMAT,
   voteRoute: '/request_vote',
   appendRoute: '/append_entries',
   heartbeatRoute: null,
   voteTags: {},
   appendTags: {},
-  voteExtras: NO_EXTRAS,
-  successExtras: NO_EXTRAS,
-  rejectionExtras: NO_EXTRAS,
+  voteExtras: NO_EXTRA_REPLY_FIELDS,
+  successExtras: NO_EXTRA_REPLY_FIELDS,
+  rejectionExtras: NO_EXTRA_REPLY_FIELDS,
 };
 
 /**
  * Returns the route for a request. A heartbeat route may ignore the log, so it is used only for requests with no
  * entries and a prevLogIndex of 0.
  */
-export function routeFor(request: RequestVote | AppendEntries, language: Language): string {
+export function routeForRequest(request: RequestVote | AppendEntries, language: Language): string {
   if (!('entries' in request)) return language.voteRoute;
   const concernsLog = request.entries.length > 0 || request.prevLogIndex > 0;
   return concernsLog ? language.appendRoute : (language.heartbeatRoute ?? language.appendRoute);
 }
 
-export function bodyFor(
+export function encodeRequestBody(
   request: RequestVote | AppendEntries,
   { dialect, entries, voteTags, appendTags }: Language,
   addresses: readonly string[],

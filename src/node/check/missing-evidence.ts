@@ -9,7 +9,7 @@ export const undecidedCasesOf = (results: readonly CaseResult[]): readonly CaseR
 const REPLY_CASES = new Set(CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name));
 
 /** Returns the reason why a node that broke no rule still cannot pass, or null if there is none. */
-export function findMissingEvidence(
+export function whyCheckIsInconclusive(
   results: readonly CaseResult[],
   { isStrict }: { readonly isStrict: boolean },
 ): string | null {

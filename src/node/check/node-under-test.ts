@@ -32,7 +32,7 @@ export interface NodeUnderTest {
  */
 export type StartNode = (
   servers: 3 | 5,
-  onCall: (call: NodeCall) => void,
+  onCall: (call: RpcFromTestedNode) => void,
 ) => Promise<NodeUnderTest>;
 
 interface Call<Path, Request, Reply> {
@@ -51,7 +51,7 @@ export type VoteCall = Call<'/request_vote', RequestVote, RequestVoteReply>;
 export type AppendCall = Call<'/append_entries', AppendEntries, AppendReply>;
 
 /** A request from the node to another server. */
-export type NodeCall = VoteCall | AppendCall;
+export type RpcFromTestedNode = VoteCall | AppendCall;
 
 /** The node gave no usable reply. The message is a whole sentence. Any other error ends the check. */
 export class NoReplyError extends Error {

@@ -3,26 +3,26 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deleteFolderOnExit } from '../processes/delete-folder-on-exit.js';
 import type { JsonObject } from '../dialect/dialect.js';
-import type { NamedRoutes } from '../dialect/routes.js';
+import type { UserSpecifiedRoutes } from '../dialect/routes.js';
 import { checkTexts } from './check-texts.js';
 import { HttpNode, type HttpNodeContext } from './http-node.js';
 import { NodeProcess, ProgramError } from './node-process.js';
 import type { StartNode } from './node-under-test.js';
 import { agreeOnLanguage } from './probes/agree-on-language.js';
 import type { WithFreshNode } from './probes/probe.js';
-import { Translator } from './translator.js';
+import { RpcBodyTranslator } from './translator.js';
 
 /** The routes and the sample entry that the user gave on the command line. */
-export interface LanguageHints {
-  readonly routes?: NamedRoutes;
+export interface WireProtocolHints {
+  readonly routes?: UserSpecifiedRoutes;
   readonly sampleEntry?: JsonObject | undefined;
 }
 
 /** Starts the user's program once for each case. A fresh process is the only reset that every program has. */
 export class ProgramUnderTest implements HttpNodeContext {
-  readonly translator = new Translator();
+  readonly translator = new RpcBodyTranslator();
   readonly notes = new Map<string, string>();
-  readonly routes: NamedRoutes;
+  readonly routes: UserSpecifiedRoutes;
   /** True once any of its processes has listened. */
   hasStarted = false;
   readonly #command: readonly string[];
@@ -33,7 +33,7 @@ export class ProgramUnderTest implements HttpNodeContext {
   #probing: Promise<void> | null = null;
   #isClosed = false;
 
-  constructor(command: readonly string[], hints: LanguageHints = {}) {
+  constructor(command: readonly string[], hints: WireProtocolHints = {}) {
     this.routes = hints.routes ?? {};
     this.#sampleEntry = hints.sampleEntry;
     this.#command = command;

@@ -7,9 +7,12 @@ import { normalizeName, type JsonObject } from '../dialect/dialect.js';
  */
 
 /** The fields beyond Figure 2 in the reply to `request` from the server with this id. */
-export type ReplyExtras = (request: RequestVote | AppendEntries, id: unknown) => JsonObject;
+export type ExtraReplyFieldsBuilder = (
+  request: RequestVote | AppendEntries,
+  id: unknown,
+) => JsonObject;
 
-export const NO_EXTRAS: ReplyExtras = () => ({});
+export const NO_EXTRA_REPLY_FIELDS: ExtraReplyFieldsBuilder = () => ({});
 
 export interface ReplySample {
   readonly request: RequestVote | AppendEntries;
@@ -33,11 +36,11 @@ function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
  * Each of those numbers must change by a different amount between the samples. `ownId` is the id of the node that
  * replied.
  */
-export function learnReplyExtras(
+export function inferExtraReplyFields(
   first: ReplySample,
   second: ReplySample,
   ownId: unknown,
-): ReplyExtras {
+): ExtraReplyFieldsBuilder {
   const [before, after] = [numbersOf(first.request), numbersOf(second.request)];
   const extras = Object.entries(first.reply).filter(
     ([name]) => !FIGURE_2_FIELDS.has(normalizeName(name)),

@@ -1,42 +1,42 @@
 import {
   firstLineOf,
-  STAGES,
-  type BrokenCase,
+  TEST_CASE_GROUPS,
+  type FailedCaseResult,
   type CaseExchange,
   type CaseResult,
 } from './case-result.js';
 import { checkTexts } from './check-texts.js';
 import { undecidedCasesOf } from './missing-evidence.js';
 import { TESTED_SERVER } from './node-under-test.js';
-import type { Translator } from './translator.js';
+import type { RpcBodyTranslator } from './translator.js';
 
 export interface CheckReport {
   readonly results: readonly CaseResult[];
   /** The reason why the check could not be done, or null. */
   readonly problem: string | null;
   readonly notes: readonly string[];
-  readonly translator: Pick<Translator, 'bodyOf' | 'routeOf' | 'dialect'>;
+  readonly translator: Pick<RpcBodyTranslator, 'bodyOf' | 'routeOf' | 'dialect'>;
 }
 
-export const brokenCasesOf = ({ results }: CheckReport): readonly BrokenCase[] =>
+export const failedCasesOf = ({ results }: CheckReport): readonly FailedCaseResult[] =>
   results.filter((result) => result.verdict === 'broken');
 
 export function verdictOf(report: CheckReport): 'passed' | 'broken' | 'unchecked' {
   if (report.problem !== null) return 'unchecked';
-  return brokenCasesOf(report).length > 0 ? 'broken' : 'passed';
+  return failedCasesOf(report).length > 0 ? 'broken' : 'passed';
 }
 
 /** Formats the report for the terminal. `storyFiles` maps the name of each failed case to its scenario file. */
 export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string, string>): string {
-  const [first, ...others] = brokenCasesOf(report);
+  const [first, ...others] = failedCasesOf(report);
   const decided = report.results.filter(({ verdict }) => verdict !== 'undecided').length;
-  const story = ({ name }: BrokenCase) => {
+  const story = ({ name }: FailedCaseResult) => {
     const file = storyFiles.get(name);
     return file === undefined ? [] : [checkTexts.story(file)];
   };
-  const observedOnce = (failure: BrokenCase) => {
+  const observedOnce = (failure: FailedCaseResult) => {
     const sentence = firstLineOf(failure.observed);
-    const earliest = brokenCasesOf(report).find((one) => firstLineOf(one.observed) === sentence);
+    const earliest = failedCasesOf(report).find((one) => firstLineOf(one.observed) === sentence);
     return failure === earliest ? failure.observed : sentence;
   };
   const paragraphs: (readonly string[])[] = [
@@ -71,7 +71,7 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
   return paragraphs.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
 }
 
-const headingOf = ({ title, rule, isCrash }: BrokenCase) =>
+const headingOf = ({ title, rule, isCrash }: FailedCaseResult) =>
   isCrash ? checkTexts.crashIn(title) : `${title} (${rule})`;
 
 const indent = (texts: readonly string[]) => texts.map((text) => text.replaceAll(/^/gm, '  '));
@@ -81,7 +81,7 @@ const headed = (heading: string, lines: readonly string[]) =>
 const missingReply = (to: string) =>
   to === TESTED_SERVER ? checkTexts.noUsableReply : checkTexts.noReply;
 
-function formatExchanges({ exchanges }: BrokenCase, { translator }: CheckReport) {
+function formatExchanges({ exchanges }: FailedCaseResult, { translator }: CheckReport) {
   const json = (message: object) => JSON.stringify(translator.bodyOf(message));
   const format = ({ from, to, request, reply }: CaseExchange) => [
     `${from} → ${to}  ${translator.routeOf(request)} ${json(request)}`,
@@ -105,7 +105,7 @@ function formatUndecided(results: readonly CaseResult[]): readonly string[] {
 }
 
 function formatTotals(results: readonly CaseResult[]): readonly string[] {
-  return STAGES.flatMap((stage) => {
+  return TEST_CASE_GROUPS.flatMap((stage) => {
     const counts = (['passed', 'broken', 'undecided'] as const).flatMap((verdict) => {
       const { length } = results.filter((r) => r.stage === stage && r.verdict === verdict);
       return length === 0 ? [] : `${length} ${verdict}`;

@@ -4,14 +4,19 @@ import {
   learnDialect,
   readAppendEntries,
   readRequestVote,
-  spellFields,
-  spellId,
-  tagsOf,
+  toDialectFieldNames,
+  toDialectServerId,
+  rpcDiscriminatorFieldsOf,
   type AppendReply,
   type Dialect,
   type JsonObject,
 } from '../dialect/dialect.js';
-import { bodyFor, DEFAULT_LANGUAGE, routeFor, type Language } from './language.js';
+import {
+  encodeRequestBody,
+  DEFAULT_WIRE_PROTOCOL,
+  routeForRequest,
+  type Language,
+} from './language.js';
 import { TESTED_SERVER } from './node-under-test.js';
 
 /** A request as it was on the wire. */
@@ -21,9 +26,9 @@ export interface WireRequest {
 }
 
 /** Translates RPC bodies to and from one program's JSON format, and remembers the wire form of each. */
-export class Translator {
+export class RpcBodyTranslator {
   /** The program's routes and JSON format, learned from its first RequestVote and completed by the probes. */
-  language: Language = DEFAULT_LANGUAGE;
+  language: Language = DEFAULT_WIRE_PROTOCOL;
   #isProbed = false;
   /** The first request of each kind that the program has sent. */
   readonly heard: Partial<Record<'pre-vote' | 'vote' | 'heartbeat' | 'entries', WireRequest>> = {};
@@ -58,7 +63,10 @@ export class Translator {
     const isFirst = this.heard.vote === undefined && this.heard[kind] === undefined;
     if (isFirst && !this.#isProbed) {
       const dialect = learnDialect(body, listen);
-      const ofVote = kind === 'vote' && { voteRoute: route, voteTags: tagsOf(body) };
+      const ofVote = kind === 'vote' && {
+        voteRoute: route,
+        voteTags: rpcDiscriminatorFieldsOf(body),
+      };
       this.language = { ...this.language, dialect, ...ofVote };
       this.heard[kind] = sent;
     }
@@ -66,8 +74,8 @@ export class Translator {
   }
 
   writeRequest(request: RequestVote | AppendEntries, addresses: readonly string[]): WireRequest {
-    const route = routeFor(request, this.language);
-    const body = bodyFor(request, this.language, addresses);
+    const route = routeForRequest(request, this.language);
+    const body = encodeRequestBody(request, this.language, addresses);
     this.#rememberRequest(request, { route, body });
     return { route, body };
   }
@@ -82,8 +90,8 @@ export class Translator {
     const appendExtras = 'success' in reply && reply.success ? successExtras : rejectionExtras;
     const extras = 'voteGranted' in reply ? voteExtras : appendExtras;
     const body = {
-      ...spellFields(reply, this.dialect),
-      ...extras(request, spellId(from, this.dialect, addresses)),
+      ...toDialectFieldNames(reply, this.dialect),
+      ...extras(request, toDialectServerId(from, this.dialect, addresses)),
     };
     this.remember(reply, body);
     return body;
@@ -97,11 +105,11 @@ export class Translator {
 
   /** The JSON that a request or reply of a case had on the wire. */
   bodyOf(message: object): JsonObject {
-    return this.#bodies.get(message) ?? spellFields(message, this.dialect);
+    return this.#bodies.get(message) ?? toDialectFieldNames(message, this.dialect);
   }
 
   routeOf(request: RequestVote | AppendEntries): string {
-    return this.#routes.get(request) ?? routeFor(request, this.language);
+    return this.#routes.get(request) ?? routeForRequest(request, this.language);
   }
 
   #rememberRequest<T extends object>(request: T, { route, body }: WireRequest): T {

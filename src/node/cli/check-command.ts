@@ -5,13 +5,13 @@ import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import type { CaseResult } from '../check/case-result.js';
 import { checkNode } from '../check/check-node.js';
 import { checkTexts } from '../check/check-texts.js';
-import { buildFailureStory } from '../check/failure-story.js';
-import { findMissingEvidence } from '../check/missing-evidence.js';
+import { buildFailedCaseScenario } from '../check/failure-story.js';
+import { whyCheckIsInconclusive } from '../check/missing-evidence.js';
 import { ProgramError } from '../check/node-process.js';
-import { ProgramUnderTest, type LanguageHints } from '../check/program-under-test.js';
+import { ProgramUnderTest, type WireProtocolHints } from '../check/program-under-test.js';
 import { CheckProgress } from '../check/progress.js';
 import {
-  brokenCasesOf,
+  failedCasesOf,
   formatReport,
   toJsonReport,
   verdictOf,
@@ -46,7 +46,7 @@ const options = {
 
 interface CheckArguments {
   readonly command: readonly string[];
-  readonly hints: LanguageHints;
+  readonly hints: WireProtocolHints;
   readonly isDurable: boolean;
   readonly isStrict: boolean;
   readonly isJson: boolean;
@@ -127,7 +127,7 @@ async function checkProgram(
         results.push(result);
       },
     });
-    problem = findMissingEvidence(results, { isStrict });
+    problem = whyCheckIsInconclusive(results, { isStrict });
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     problem = error.message;
@@ -144,8 +144,8 @@ async function checkProgram(
 /** Builds the scenario JSON for each failed case, keyed by the case's name. */
 async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, unknown>> {
   const stories = new Map<string, unknown>();
-  for (const failure of brokenCasesOf(report))
-    stories.set(failure.name, scenarioToJson(await buildFailureStory(failure)));
+  for (const failure of failedCasesOf(report))
+    stories.set(failure.name, scenarioToJson(await buildFailedCaseScenario(failure)));
   return stories;
 }
 

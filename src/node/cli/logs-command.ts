@@ -1,17 +1,17 @@
-import { witnessWords } from '../../i18n/catalogs/witness.js';
+import { logDemoScenarioWords } from '../../i18n/catalogs/witness.js';
 import {
   electablePhrases,
   electionTermPhrases,
   entryVerdictPhrases,
   safetyNotePhrases,
   logElectionPhrases,
-  logNotePhrase,
+  logParseNotePhrase,
   logPairPhrases,
   logProblemPhrase,
   logVotePhrase,
   possibilityPhrases,
   roundPhrases,
-  runNamePhrases,
+  simulatedServerNamePhrases,
 } from '../../i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../i18n/en/log-answers.js';
 import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
@@ -23,7 +23,11 @@ import {
   type LogQuestion,
 } from '../../teaching/log-questions/log-question.js';
 import { parseLogs } from '../../teaching/log-questions/reader/parse-logs.js';
-import { serverName, withLogsBefore, writtenName } from '../../teaching/log-questions/term-logs.js';
+import {
+  serverName,
+  pairRoundsWithPriorLogs,
+  userEnteredServerName,
+} from '../../teaching/log-questions/term-logs.js';
 import { scenarioFromRounds } from '../../teaching/log-questions/witness/witness-scenario.js';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
@@ -57,10 +61,10 @@ export function runLogsCommand(args: readonly string[], { out, err }: CliOutput)
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
-  for (const note of notes) err(say(logNotePhrase(note)));
+  for (const note of notes) err(say(logParseNotePhrase(note)));
   const answer = answerLogQuestion(question);
   if (args.includes('--json')) {
-    if (answer.possible) for (const note of runNamePhrases(question)) err(say(note));
+    if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
     out(JSON.stringify(toJsonReport(question, answer)));
   } else for (const line of formatReport(question, answer)) out(line);
   return EXIT_ANSWERED;
@@ -82,13 +86,13 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
     safe: answer.entries.flatMap(({ index, term, safety }) =>
       safety === 'safe' ? { index, term } : [],
     ),
-    run: scenarioToJson(scenarioFromRounds(witnessWords, question, answer.rounds)),
+    run: scenarioToJson(scenarioFromRounds(logDemoScenarioWords, question, answer.rounds)),
   };
 }
 
 function formatReport(question: LogQuestion, answer: LogAnswer): readonly string[] {
   const logs = question.logs.map(
-    (log, server) => `${writtenName(question, server)}: ${log.join(' ') || '-'}`,
+    (log, server) => `${userEnteredServerName(question, server)}: ${log.join(' ') || '-'}`,
   );
   const possibility = [...logs, '', say(...possibilityPhrases(question, answer))];
   if (!answer.possible)
@@ -97,7 +101,7 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
       ...answer.pairs.map((pair) => `  ${say(...logPairPhrases(question, pair))}`),
     ];
 
-  const rounds = withLogsBefore(question.logs.length, answer.rounds).map(
+  const rounds = pairRoundsWithPriorLogs(question.logs.length, answer.rounds).map(
     ([before, round]) => `  ${say(...roundPhrases(before, round, question))}`,
   );
   const elections = answer.elections.flatMap((election) => [

@@ -12,10 +12,10 @@ import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
 import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
 import {
-  COST_FORMATTERS,
+  PERFORMANCE_METRIC_FORMATTERS,
   formatCoverage,
   formatFinding,
-  listFoundSteps,
+  listCounterexampleSteps,
   formatPerformanceVerdict,
 } from '../../i18n/catalogs/counterexample-search.js';
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
@@ -33,7 +33,7 @@ import { SETTING_LIMITS } from '../../core/simulation/settings.js';
 import type { Origin } from '../../core/simulation/world.js';
 import {
   searchForCounterexample,
-  clusterSizesWith,
+  defaultClusterSizesIncluding,
   verdictOf,
   type ModelCheckQuery,
   type ModelCheckResult,
@@ -53,7 +53,7 @@ const EXIT_BAD_ARGUMENTS = 2;
 const [, MAX_NODES] = SETTING_LIMITS.nodes;
 
 /** The default cluster sizes. They include seven, which exposes a hard-coded quorum that happens to work with five. */
-const DEFAULT_SIZES = clusterSizesWith(7).join();
+const DEFAULT_SIZES = defaultClusterSizesIncluding(7).join();
 
 /** Runs `raftarium survives` and returns the exit code. */
 export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
@@ -169,7 +169,7 @@ function formatReport(
   const finding = formatFinding(result, enCounterexampleSearch);
   const coverage = result.broken === null ? [formatCoverage(result, enCounterexampleSearch)] : [];
   if (finding !== null) {
-    const steps = listFoundSteps(result, enCounterexampleSearch);
+    const steps = listCounterexampleSteps(result, enCounterexampleSearch);
     return [...finding, ...steps.map(({ text }, i) => `  ${i + 1}. ${text}`), ...coverage];
   }
   const { figure2, edited } = cost;
@@ -177,7 +177,7 @@ function formatReport(
     enCounterexampleSearch.survived,
     ...coverage,
     `${formatPerformanceVerdict(cost, enCounterexampleSearch)} ${enCounterexampleSearch.cost}:`,
-    ...COST_FORMATTERS.map(([key, format]) =>
+    ...PERFORMANCE_METRIC_FORMATTERS.map(([key, format]) =>
       words.cost(enCounterexampleSearch.costs[key], format(figure2[key]), format(edited[key])),
     ),
   ];

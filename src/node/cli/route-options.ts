@@ -1,4 +1,4 @@
-import type { NamedRoutes } from '../dialect/routes.js';
+import type { UserSpecifiedRoutes } from '../dialect/routes.js';
 import { UsageError } from '../terminal/usage-error.js';
 
 /* The options with which `check` and `cluster -- COMMAND` name the routes of the user's node. */
@@ -12,7 +12,9 @@ export const ROUTE_OPTIONS = {
 
 type RouteOption = keyof typeof ROUTE_OPTIONS;
 
-export function parseRouteOptions(values: Partial<Record<RouteOption, string>>): NamedRoutes {
+export function parseRouteOptions(
+  values: Partial<Record<RouteOption, string>>,
+): UserSpecifiedRoutes {
   const parse = (option: RouteOption, example = '/raft/rpc') => {
     const route = values[option];
     if (route === undefined || /^\/\S*$/.test(route)) return route;

@@ -21,7 +21,7 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 import { commandLabel } from '../../i18n/command-labels.js';
 import { enCommandLabels } from '../../i18n/en/command-labels.js';
 import { zhCommandLabels } from '../../i18n/zh/command-labels.js';
-import { findButtonWarnings } from '../../teaching/scenarios/button-warnings.js';
+import { findMislabelledStepButtons } from '../../teaching/scenarios/button-warnings.js';
 import {
   validateLesson,
   type LessonStepProblem,
@@ -174,7 +174,7 @@ function buttonWarningsOf({ parts }: Lesson): readonly LessonStepProblem[] {
   return parts.flatMap((part, i) => {
     const run = parts.length === 1 ? null : i + 1;
     return computeStepRanges(part).flatMap((range, j) =>
-      findButtonWarnings(part.steps[j]!, range, part.run, labelsOf).map((fault) => ({
+      findMislabelledStepButtons(part.steps[j]!, range, part.run, labelsOf).map((fault) => ({
         fault,
         run,
         step: j + 1,

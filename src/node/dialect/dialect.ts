@@ -57,14 +57,17 @@ export interface EntryFormat {
   readonly fieldsOf: (command: string, index: number) => JsonObject;
 }
 
-export const TEXT_ENTRIES: EntryFormat = { hasIndex: true, fieldsOf: (command) => ({ command }) };
+export const TEXT_COMMAND_ENTRY_FORMAT: EntryFormat = {
+  hasIndex: true,
+  fieldsOf: (command) => ({ command }),
+};
 
 export const PRE_VOTE_FIELDS = ['preVote', 'isPreVote'];
 
 /** Thrown for a body that cannot be parsed. The message completes a sentence about the body: `has no field "term"`. */
 export class UnreadableBodyError extends Error {}
 
-export const serverOfId = (id: number): NodeId => `S${id + 1}`;
+export const serverNameOfNumericId = (id: number): NodeId => `S${id + 1}`;
 const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 
 // Inferring a dialect
@@ -76,7 +79,7 @@ const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 export function learnDialect(request: JsonObject, listen: string): Dialect {
   const candidateId = fieldOf(request, 'candidateId') ?? 0;
   return {
-    ...learnSpelling(request),
+    ...inferFieldNamingAndIdType(request),
     idPattern: idPatternOf(textOf(candidateId), listen),
     firstIndex: fieldOf(request, 'lastLogIndex') === -1 ? 0 : 1,
     emptyLogTerm: fieldOf(request, 'lastLogTerm') === -1 ? -1 : 0,
@@ -88,11 +91,11 @@ export function learnDialect(request: JsonObject, listen: string): Dialect {
 /**
  * Infers the field naming and the id type, which any request reveals. A missing id is taken to be an omitted number 0.
  */
-export function learnSpelling(
+export function inferFieldNamingAndIdType(
   request: JsonObject,
 ): Pick<Dialect, 'naming' | 'hasCapitalId' | 'hasNumericIds'> {
   return {
-    naming: namingOf(request),
+    naming: detectNamingConvention(request),
     hasCapitalId: Object.keys(request).some((key) => key.endsWith('ID')),
     hasNumericIds: typeof (senderNamedIn(request) ?? 0) === 'number',
   };
@@ -103,7 +106,7 @@ export const senderNamedIn = (request: JsonObject): unknown =>
   fieldOf(request, 'candidateId') ?? fieldOf(request, 'leaderId');
 
 /** The fields that say which RPC a request is, such as `"preVote": false` or `"type": "AppendEntries"`. */
-export const tagsOf = (request: JsonObject): JsonObject =>
+export const rpcDiscriminatorFieldsOf = (request: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(request).filter(isTag));
 
 function isTag([name, value]: readonly [string, unknown]): boolean {
@@ -122,7 +125,7 @@ const isIndex = (name: string, value: unknown) =>
  * `ownEntry` is an entry that the node itself sent. The format with an index normally comes first. It comes second if
  * `ownEntry` is given and neither entry has an index.
  */
-export function entryFormatsLike(
+export function entryFormatsFromSample(
   sample: JsonObject,
   ownEntry?: JsonObject,
 ): readonly EntryFormat[] {
@@ -137,7 +140,7 @@ export function entryFormatsLike(
 }
 
 /** Returns the naming convention that matches the most fields of a request, or of a RequestVote reply. */
-export function namingOf(body: JsonObject): Naming {
+export function detectNamingConvention(body: JsonObject): Naming {
   const names = [
     'term',
     'candidateId',
@@ -169,7 +172,7 @@ function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
 /**
  * Converts a server name such as S2 to its id in the dialect. `addresses` are those given to the node, indexed by id.
  */
-export function spellId(
+export function toDialectServerId(
   server: NodeId,
   dialect: Dialect,
   addresses: readonly string[],
@@ -185,7 +188,7 @@ export function spellId(
 }
 
 /** Renames the fields of a flat object. */
-export const spellFields = (body: object, dialect: Dialect): JsonObject =>
+export const toDialectFieldNames = (body: object, dialect: Dialect): JsonObject =>
   Object.fromEntries(
     Object.entries(body).map(([name, value]) => [spellName(name, dialect), value]),
   );
@@ -199,11 +202,11 @@ export function writeRequestVote(
 ): JsonObject {
   const body = {
     term: request.term,
-    candidateId: spellId(request.candidateId, dialect, addresses),
+    candidateId: toDialectServerId(request.candidateId, dialect, addresses),
     lastLogIndex: spellIndex(request.lastLogIndex, dialect),
     lastLogTerm: request.lastLogTerm || dialect.emptyLogTerm,
   };
-  return spellFields(body, dialect);
+  return toDialectFieldNames(body, dialect);
 }
 
 export function writeAppendEntries(
@@ -215,17 +218,17 @@ export function writeAppendEntries(
   const prevLogIndex = spellIndex(request.prevLogIndex, dialect);
   const body = {
     term: request.term,
-    leaderId: spellId(request.leaderId, dialect, addresses),
+    leaderId: toDialectServerId(request.leaderId, dialect, addresses),
     prevLogIndex,
     prevLogTerm: request.prevLogTerm || dialect.emptyLogTerm,
     entries: request.entries.map(({ term, command }, i) => ({
-      ...spellFields({ term }, dialect),
+      ...toDialectFieldNames({ term }, dialect),
       ...fieldsOf(command, prevLogIndex + 1 + i),
-      ...spellFields(hasIndex ? { index: prevLogIndex + 1 + i } : {}, dialect),
+      ...toDialectFieldNames(hasIndex ? { index: prevLogIndex + 1 + i } : {}, dialect),
     })),
     leaderCommit: spellIndex(request.leaderCommit, dialect),
   };
-  return spellFields(body, dialect);
+  return toDialectFieldNames(body, dialect);
 }
 
 // Reading. These functions accept any naming convention, and throw an `UnreadableBodyError` for an invalid body.

@@ -2,9 +2,9 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isJsonObject } from '../../external/observed/rpc-schemas.js';
 import {
   DEFAULT_DIALECT,
-  learnSpelling,
+  inferFieldNamingAndIdType,
   normalizeName,
-  spellFields,
+  toDialectFieldNames,
   type Dialect,
   type JsonObject,
 } from './dialect.js';
@@ -33,7 +33,7 @@ const FIELD_BY_NORMALIZED_NAME = new Map(
  * Converts an RPC body of Figure 2 to our field names and value types. Anything else is left unchanged, for a schema to
  * reject.
  */
-export function toOwnSpelling(body: unknown): unknown {
+export function normalizeRpcBody(body: unknown): unknown {
   if (!isJsonObject(body)) return body;
   const own = withOwnNames(body);
   for (const field of ID_FIELDS) if (typeof own[field] === 'number') own[field] = `${own[field]}`;
@@ -60,7 +60,7 @@ export class PeerDialects {
   readonly #dialects = new Map<NodeId, Dialect>();
 
   learn(peer: NodeId, request: JsonObject): void {
-    this.#dialects.set(peer, { ...DEFAULT_DIALECT, ...learnSpelling(request) });
+    this.#dialects.set(peer, { ...DEFAULT_DIALECT, ...inferFieldNamingAndIdType(request) });
   }
 
   /**
@@ -78,12 +78,13 @@ export class PeerDialects {
     const dialect = this.#dialects.get(peer);
     if (dialect === undefined) return body;
     const spellValue = (name: string, value: unknown) => {
-      if (name === 'entries') return (value as object[]).map((one) => spellFields(one, dialect));
+      if (name === 'entries')
+        return (value as object[]).map((one) => toDialectFieldNames(one, dialect));
       const isNumber = dialect.hasNumericIds && ID_FIELDS.includes(name) && isNumeral(value);
       return isNumber ? Number(value) : value;
     };
     const fields = Object.entries(body).map(([name, value]) => [name, spellValue(name, value)]);
-    return spellFields(Object.fromEntries(fields) as object, dialect);
+    return toDialectFieldNames(Object.fromEntries(fields) as object, dialect);
   }
 }
 

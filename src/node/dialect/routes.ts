@@ -10,7 +10,7 @@ import {
 /* Recognises the RPC in a node's request, under any route name. */
 
 /** The routes that the user has named. */
-export interface NamedRoutes {
+export interface UserSpecifiedRoutes {
   /** The route that accepts a client's command. */
   readonly submit?: string | undefined;
   readonly vote?: string | undefined;
@@ -26,13 +26,13 @@ const APPEND_FIELDS = ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']
 const REPLY_FIELDS = ['voteGranted', 'success'];
 
 const PING_ROUTE = /(?<![a-z])(?:ping|health|ready|alive|heartbeat)/i;
-export const HEARTBEAT_ROUTE = /heart[_-]?beat/i;
+export const HEARTBEAT_ROUTE_REGEX = /heart[_-]?beat/i;
 
 export function kindOfRequest(
   method: string,
   route: string,
   text: string,
-  named: NamedRoutes,
+  named: UserSpecifiedRoutes,
 ): RequestKind {
   const body = objectOrNull(text);
   const isPingRoute = PING_ROUTE.test(route);
@@ -50,14 +50,18 @@ export function kindOfRequest(
  * Identifies the RPC in a request. It checks the user's route options first, and then the body's fields. It falls back
  * to the route's name, because the body may omit fields with zero values.
  */
-function rpcOf(route: string, body: JsonObject, named: NamedRoutes): 'vote' | 'append' | null {
+function rpcOf(
+  route: string,
+  body: JsonObject,
+  named: UserSpecifiedRoutes,
+): 'vote' | 'append' | null {
   const has = (names: readonly string[]) => names.some((name) => fieldOf(body, name) !== undefined);
   const isNamedAppend = route === named.append || route === named.heartbeat;
   const byOptions = onlyOne(route === named.vote, isNamedAppend);
   if (byOptions !== null || has(REPLY_FIELDS)) return byOptions;
   return (
     onlyOne(has(VOTE_FIELDS), has(APPEND_FIELDS)) ??
-    onlyOne(/vote/i.test(route), /append/i.test(route) || HEARTBEAT_ROUTE.test(route))
+    onlyOne(/vote/i.test(route), /append/i.test(route) || HEARTBEAT_ROUTE_REGEX.test(route))
   );
 }
 

@@ -41,7 +41,7 @@ const REFUSAL_CODES = new Set([3, 7, 16]);
  * Converts an etcd error to an HTTP response if it proves that the command was not executed. Returns null if the
  * command may have been executed.
  */
-export function responseToRefusal({ code = 0, message = '' }: EtcdGatewayReply): {
+export function responseForEtcdRejection({ code = 0, message = '' }: EtcdGatewayReply): {
   readonly status: number;
   readonly body: { readonly error: string };
 } | null {

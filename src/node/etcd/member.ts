@@ -6,7 +6,7 @@ import {
   type JsonResponse,
 } from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
-import { cutPeersAfter, type NodeFaultKind } from '../http/fault-injector.js';
+import { cutOffPeersAfterLinkChange, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
@@ -23,7 +23,7 @@ import {
   callEtcdGateway,
   gatewayRequestForKvCommand,
   gatewayRequestForAdminInput,
-  responseToRefusal,
+  responseForEtcdRejection,
   resultOfGatewayReply,
   type EtcdGatewayRequest,
 } from './gateway-client.js';
@@ -171,7 +171,7 @@ export class EtcdMember implements NodeRoutesBackend {
 
   #cut(fault: 'cut' | 'heal', peer: NodeId | null): void {
     const peers = peer === null ? [...this.#peers.keys()] : [peer];
-    const cut = cutPeersAfter(fault, peers, this.faults);
+    const cut = cutOffPeersAfterLinkChange(fault, peers, this.faults);
     this.tracker.recordInput({ kind: 'fault', fault, peer }, { cut });
     this.#cluster.proxy.heal();
   }
@@ -237,7 +237,7 @@ export class EtcdMember implements NodeRoutesBackend {
     const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
     if (reply === null)
       return epochNowMs() - sentAt > this.#timeoutMs / 2 ? TIMED_OUT_RESPONSE : UNKNOWN_RESPONSE;
-    if (reply.code !== undefined) return responseToRefusal(reply) ?? UNKNOWN_RESPONSE;
+    if (reply.code !== undefined) return responseForEtcdRejection(reply) ?? UNKNOWN_RESPONSE;
     const index = await this.#indexOf(command, before);
     this.#highestRepliedIndex = Math.max(this.#highestRepliedIndex, index);
     const term = termAt(this.tracker.disk.log, index);

@@ -8,7 +8,7 @@ export const CLUSTER_ID_HEADER = 'x-cluster-id';
  * A node's knowledge of its cluster's ID. The leader that creates entry 1 proposes an ID, which is final once that
  * leader commits the entry. Only one entry 1 is ever committed, so a cluster never gets two IDs.
  */
-export class ClusterId {
+export class ClusterIdState {
   #final: string | undefined;
   readonly #proposal: string;
 

@@ -17,7 +17,7 @@ export function statusOf({ down, paused }: ActiveFaults): RaftServer['status'] {
 }
 
 /** The peers that are cut off after the links to `peers` are cut or healed. */
-export function cutPeersAfter(
+export function cutOffPeersAfterLinkChange(
   fault: 'cut' | 'heal',
   peers: readonly NodeId[],
   { cut }: ActiveFaults,
@@ -74,7 +74,7 @@ export class FaultInjector {
       this.#resumed = null;
       this.#resume();
     } else if (fault === 'cut' || fault === 'heal') {
-      this.#faults = { paused, cut: cutPeersAfter(fault, peers, this.#faults) };
+      this.#faults = { paused, cut: cutOffPeersAfterLinkChange(fault, peers, this.#faults) };
     }
   }
 }

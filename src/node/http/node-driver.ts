@@ -19,7 +19,7 @@ import {
   type ClientResponse,
   type JsonResponse,
 } from './client-response-queue.js';
-import { ClusterId } from './cluster-id.js';
+import { ClusterIdState } from './cluster-id.js';
 import { DeadlineTimer, epochNowMs } from '../transport/clock-and-timer.js';
 import type { PersistentStateStore } from './persistent-state-store.js';
 import { FaultInjector, type ActiveFaults, type NodeFaultKind } from './fault-injector.js';
@@ -64,7 +64,7 @@ export class NodeDriver implements NodeRoutesBackend {
   readonly #faultInjector = new FaultInjector();
   readonly #peers: PeerClient;
   /** Tracks the cluster's ID. It is null without a disk, because nodes that forget entry 1 could choose a second ID. */
-  readonly #clusterId: ClusterId | null;
+  readonly #clusterId: ClusterIdState | null;
   readonly #outboxes = new Map<NodeId, PeerOutbox>();
   readonly #clients: ClientResponseQueue;
   readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
@@ -78,7 +78,8 @@ export class NodeDriver implements NodeRoutesBackend {
       services.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
       capabilities,
     );
-    this.#clusterId = services.disk && new ClusterId(services.disk.clusterId, services.disk.name);
+    this.#clusterId =
+      services.disk && new ClusterIdState(services.disk.clusterId, services.disk.name);
     this.#peers = new PeerClient(settings, this.#faultInjector, services.warn, () =>
       this.#clusterId?.forCallsOf(this.#server.node),
     );

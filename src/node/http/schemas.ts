@@ -32,7 +32,7 @@ import {
   integerSchema,
   type NodeIdSchema,
 } from './field-schemas.js';
-import { toOwnSpelling } from '../dialect/peer-dialects.js';
+import { normalizeRpcBody } from '../dialect/peer-dialects.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */
@@ -51,7 +51,7 @@ const replies = rpcReplySchemas(STRICT_FIELDS);
  * Wraps a schema to accept any field naming convention, because other implementations also send the RPCs of Figure 2.
  */
 const inAnySpelling = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
-  v.pipe(v.unknown(), v.transform(toOwnSpelling), schema);
+  v.pipe(v.unknown(), v.transform(normalizeRpcBody), schema);
 
 /**
  * The schema of an AppendEntries reply. A plain Figure 2 reply has no `matchIndex`, so that value is derived from the

@@ -16,7 +16,7 @@ import { replayMemberStep, type ObservedMemberStep } from '../observed/replay-me
  * Messages can reach the proxy out of order, so a message from an earlier term is ignored.
  */
 
-export interface Inference {
+export interface InferredStateAndFacts {
   readonly node: RaftNode;
   readonly facts: readonly RaftFact[];
 }
@@ -36,12 +36,12 @@ const MAX_UNSEEN_ENTRIES = 10_000;
  * Infers a node's state after it sent a request to `peer`. `knownLogs` may supply entries that the request only refers
  * to.
  */
-export function afterSendingRequest(
+export function inferStateAfterRequestSent(
   node: RaftNode,
   peer: NodeId,
   { path, body }: VoteOrAppendRequest,
   knownLogs: readonly Log[],
-): Inference {
+): InferredStateAndFacts {
   if (body.term < node.currentTerm) return { node, facts: [] };
   return path === '/request_vote'
     ? afterRequestingVote(node, body, knownLogs)
@@ -52,7 +52,7 @@ function afterRequestingVote(
   node: RaftNode,
   { term, lastLogIndex, lastLogTerm }: RequestVote,
   knownLogs: readonly Log[],
-): Inference {
+): InferredStateAndFacts {
   // The election can be new even if the term is not, because an earlier reply from the node may have revealed the term.
   const knowsOnlyTerm = node.votedFor === null && node.leaderId === null;
   const isNewElection = term > node.currentTerm || knowsOnlyTerm;
@@ -70,7 +70,7 @@ function afterSendingEntries(
   peer: NodeId,
   { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
   knownLogs: readonly Log[],
-): Inference {
+): InferredStateAndFacts {
   const start = entries.reduce(
     (known, entry, i) => withPlaceholderFilled(known, prevLogIndex + 1 + i, entry),
     logContaining(node.log, prevLogIndex, prevLogTerm, knownLogs),
@@ -91,11 +91,11 @@ function afterSendingEntries(
 }
 
 /** Infers a node's state after it replied to a request. */
-export function afterReplying(
+export function inferStateAfterReplySent(
   node: RaftNode,
   answered: AnsweredRequest,
   knownLogs: readonly Log[],
-): Inference {
+): InferredStateAndFacts {
   const { peer, request, reply } = answered;
   const { term } = reply;
   if (term < node.currentTerm) return { node, facts: [] };
@@ -122,7 +122,10 @@ export function afterReplying(
  * Infers a node's state after a reply is delivered to it. Its term, role and commitIndex stay unchanged, because only
  * its later messages show how it reacted.
  */
-export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): Inference {
+export function inferStateAfterReplyReceived(
+  node: RaftNode,
+  answered: AnsweredRequest,
+): InferredStateAndFacts {
   const { currentTerm, commitIndex } = node;
   if (answered.reply.term > currentTerm) return { node, facts: [] };
   const state = { currentTerm, commitIndex, role: roleOf(node) };
@@ -130,7 +133,7 @@ export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): 
 }
 
 /** Replays an observed step, and omits any facts that say that the node broke a rule. */
-function replay(before: RaftNode, step: ObservedMemberStep): Inference {
+function replay(before: RaftNode, step: ObservedMemberStep): InferredStateAndFacts {
   const { node, facts } = replayMemberStep(before, step, 0, 0);
   return { node: withLog(node, node.log), facts: facts.filter((fact) => !('despite' in fact)) };
 }

@@ -23,11 +23,11 @@ import { statusOf, type ActiveFaults } from '../http/fault-injector.js';
 import type { EventPublisher } from '../http/node-routes-backend.js';
 import { MemberStepBuffer, type UnpublishedMemberStep } from '../observed/step-buffer.js';
 import {
-  afterReceivingReply,
-  afterReplying,
-  afterSendingRequest,
+  inferStateAfterReplyReceived,
+  inferStateAfterReplySent,
+  inferStateAfterRequestSent,
   type AnsweredRequest,
-  type Inference,
+  type InferredStateAndFacts,
 } from './infer-state.js';
 
 /**
@@ -99,7 +99,7 @@ export class InferredNodeTracker implements EventPublisher {
    */
   recordSentRequest(exchange: string, to: NodeId, request: VoteOrAppendRequest): void {
     const { path, body } = request;
-    const { node, facts } = afterSendingRequest(this.#node, to, request, this.#knownLogs());
+    const { node, facts } = inferStateAfterRequestSent(this.#node, to, request, this.#knownLogs());
     const sent = { exchange, to, ...request };
     const { latest } = this.#steps;
     const isNothingNew = facts.length === 0 && node.log === this.#node.log;
@@ -120,14 +120,14 @@ export class InferredNodeTracker implements EventPublisher {
     const { peer: from, request, reply } = answered;
     this.#record(
       { kind: 'request', exchange, from, ...request },
-      afterReplying(this.#node, answered, this.#knownLogs()),
+      inferStateAfterReplySent(this.#node, answered, this.#knownLogs()),
     ).answers.push({ exchange, status: 200, body: reply });
   }
 
   recordReceivedReply(exchange: string, answered: AnsweredRequest): void {
     this.#record(
       { kind: 'reply', exchange, from: answered.peer, status: 200, body: answered.reply },
-      afterReceivingReply(this.#node, answered),
+      inferStateAfterReplyReceived(this.#node, answered),
     );
   }
 
@@ -155,7 +155,7 @@ export class InferredNodeTracker implements EventPublisher {
 
   #record(
     input: NodeStepEventInput,
-    { node, facts }: Inference,
+    { node, facts }: InferredStateAndFacts,
     faults: Partial<ActiveFaults> = {},
   ): UnpublishedMemberStep {
     this.#steps.finish();

@@ -11,14 +11,14 @@ import {
   readVoteReply,
   type Dialect,
 } from '../dialect/dialect.js';
-import { kindOfRequest, type NamedRoutes } from '../dialect/routes.js';
+import { kindOfRequest, type UserSpecifiedRoutes } from '../dialect/routes.js';
 import { watchCliTexts } from './cli-texts.js';
 import type { CallListener, ProxiedCall } from './link-proxy.js';
 import type { InferredNodeTracker } from './node-tracker.js';
 
 /** Reads the RPCs that pass through the proxies, and reports each to the trackers of its two ends. */
 export class RpcObserver {
-  readonly #routes: NamedRoutes;
+  readonly #routes: UserSpecifiedRoutes;
   /** The warnings to display on the page, oldest first. There is at most one about a route, and one about each node. */
   readonly warnings: string[] = [];
   readonly #warn: (message: string) => void;
@@ -26,7 +26,7 @@ export class RpcObserver {
   #dialect: Dialect | null = null;
   #hasSeenUnknownCall = false;
 
-  constructor(routes: NamedRoutes, warn: (message: string) => void) {
+  constructor(routes: UserSpecifiedRoutes, warn: (message: string) => void) {
     this.#routes = routes;
     this.#warn = (message) => {
       this.warnings.push(message);

@@ -8,7 +8,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serverOfId } from '../dialect/dialect.js';
+import { serverNameOfNumericId } from '../dialect/dialect.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { openHttpServer } from '../http/start-node.js';
 import { serveObservedNode } from '../observed/serve-observed-node.js';
@@ -19,7 +19,7 @@ import { InferredNodeTracker } from './node-tracker.js';
 import { RpcObserver } from './rpc-observer.js';
 import { WatchedNode, type WatchedProgram } from './watched-node.js';
 
-const NAMES = [0, 1, 2].map(serverOfId);
+const NAMES = [0, 1, 2].map(serverNameOfNumericId);
 
 /** How long a start may take before a notice is printed. A command such as `go run` compiles the program first. */
 const START_NOTICE_DELAY_MS = 5000;

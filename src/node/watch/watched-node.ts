@@ -5,8 +5,8 @@ import type { NodeStepEvent } from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.js';
-import { spellFields } from '../dialect/dialect.js';
-import type { NamedRoutes } from '../dialect/routes.js';
+import { toDialectFieldNames } from '../dialect/dialect.js';
+import type { UserSpecifiedRoutes } from '../dialect/routes.js';
 import {
   CLIENT_TIMEOUT_MS,
   TIMED_OUT_RESPONSE,
@@ -17,7 +17,7 @@ import {
 } from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import { cutPeersAfter, type NodeFaultKind } from '../http/fault-injector.js';
+import { cutOffPeersAfterLinkChange, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { postJsonWithTimeout } from '../transport/post-json.js';
 import { UserProgram, type ProgramInstanceConfig } from '../processes/user-program.js';
@@ -28,7 +28,7 @@ import type { RpcObserver } from './rpc-observer.js';
 /** The command that starts the user's program, and the options that describe it. */
 export interface WatchedProgram {
   readonly command: readonly string[];
-  readonly routes: NamedRoutes;
+  readonly routes: UserSpecifiedRoutes;
   readonly isDurable: boolean;
   readonly print: (line: string) => void;
 }
@@ -149,7 +149,9 @@ export class WatchedNode implements NodeRoutesBackend {
       this.#lastChange = this.#lastChange.then(() => this.#restart());
     } else if (fault === 'cut' || fault === 'heal') {
       const peers = peer === null ? [...this.settings.peers.keys()] : [peer];
-      this.tracker.recordInput(input, { cut: cutPeersAfter(fault, peers, this.faults) });
+      this.tracker.recordInput(input, {
+        cut: cutOffPeersAfterLinkChange(fault, peers, this.faults),
+      });
     } else if (this.#process !== null) {
       this.#process[fault]();
       this.tracker.recordInput(input, { paused: fault === 'pause' });
@@ -167,7 +169,7 @@ export class WatchedNode implements NodeRoutesBackend {
     if (!parsed.ok || parsed.command.do === 'GET') return badRequestResponse(watchCliTexts.noReads);
     if (this.faults.down) return UNREACHABLE_RESPONSE;
     this.tracker.recordInput({ kind: 'command', exchange, from, command });
-    const body = JSON.stringify(spellFields({ command }, this.#observer.dialect));
+    const body = JSON.stringify(toDialectFieldNames({ command }, this.#observer.dialect));
     const refusal = new AbortController();
     void this.#submit(submit, body, refusal);
     const response = await this.#waitForCommit(command, parsed.command.key, refusal.signal);

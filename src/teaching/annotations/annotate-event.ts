@@ -8,8 +8,8 @@ import { mainFactOf } from '../explain/main-fact.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { contradictionAnnotations } from './contradiction-annotations.js';
 import {
-  compareTerms,
-  openTallies,
+  annotateTermMismatch,
+  ongoingElectionTallies,
   readQuorumAnnotations,
   voteDecisionAnnotations,
   winningTally,
@@ -20,7 +20,7 @@ import {
   countedCopiesAnnotations,
   deletionAnnotations,
 } from './log-annotations.js';
-import type { Annotation, AnnotatedEvent, WorldChange } from './annotation-types.js';
+import type { Annotation, AnnotatedEvent, WorldsAroundEvent } from './annotation-types.js';
 
 /** Durations of highlight animations, in real ms at the default speed. */
 export const HIGHLIGHT_ANIMATION_MS = {
@@ -91,29 +91,29 @@ export const updatesVoteCount = (fact: Fact): boolean =>
   fact.kind === 'pre-vote-counted' || (fact.kind === 'vote-counted' && !fact.again);
 
 /** Returns the annotations that explain why the event's main fact happened. */
-function reasonAnnotations(fact: Fact, change: WorldChange): readonly Annotation[] {
+function reasonAnnotations(fact: Fact, change: WorldsAroundEvent): readonly Annotation[] {
   const { after, exchange } = change;
   switch (fact.kind) {
     case 'election-started':
     case 'pre-vote-started':
     case 'vote-counted':
     case 'pre-vote-counted':
-      return openTallies(after, fact.node);
+      return ongoingElectionTallies(after, fact.node);
     case 'became-leader':
       return winningTally(fact, change);
     case 'vote-granted':
     case 'vote-refused':
     case 'pre-vote-granted':
     case 'pre-vote-refused':
-      return [...voteDecisionAnnotations(fact, change), ...openTallies(after, null)];
+      return [...voteDecisionAnnotations(fact, change), ...ongoingElectionTallies(after, null)];
     case 'term-adopted': {
       if (exchange === null) return [];
       const { from, to } = exchange;
       const sender = from === fact.node ? to : from;
-      return [{ ...compareTerms(after, fact.node, sender, fact.to), passes: null }];
+      return [{ ...annotateTermMismatch(after, fact.node, sender, fact.to), passes: null }];
     }
     case 'snapshot-refused':
-      return [compareTerms(after, fact.node, fact.leader, fact.term)];
+      return [annotateTermMismatch(after, fact.node, fact.leader, fact.term)];
     case 'append-accepted':
     case 'append-refused':
       return consistencyCheckAnnotations(fact, change);
@@ -134,7 +134,11 @@ function reasonAnnotations(fact: Fact, change: WorldChange): readonly Annotation
 }
 
 /** Returns the annotations for what a fact changed. They are drawn even if it is not the main fact. */
-function effectAnnotations(fact: Fact, change: WorldChange, moment: Moment): readonly Annotation[] {
+function effectAnnotations(
+  fact: Fact,
+  change: WorldsAroundEvent,
+  moment: Moment,
+): readonly Annotation[] {
   switch (fact.kind) {
     case 'election-started': {
       const isTimeout = fact.rule !== 'pre-vote' && fact.rule !== 'transfer';

@@ -9,7 +9,7 @@ import type { World } from '../../core/simulation/world.js';
  * A cell in a server's row of the log diagram. `column` is a log index (0 for an empty log), the server's term, or its
  * vote.
  */
-export interface RowPlace {
+export interface LogDiagramCellRef {
   readonly node: NodeId;
   readonly column: number | 'term' | 'vote';
 }
@@ -45,9 +45,9 @@ export interface LogEnd {
 }
 
 /** A server compares part of its state, usually with that of a message's sender. */
-export interface CompareAnnotation extends RowPlace {
+export interface CompareAnnotation extends LogDiagramCellRef {
   readonly kind: 'compare';
-  readonly other: RowPlace | null;
+  readonly other: LogDiagramCellRef | null;
   /** Whether the check passed; null if the server only adopts a higher term. */
   readonly passes: boolean | null;
   /** The last entries that a voter compared. Set only for votes. */
@@ -63,7 +63,7 @@ export interface RangeAnnotation {
 }
 
 /** The copies of an entry that count for a majority, or the servers that have confirmed a leader's term. */
-export interface CountAnnotation {
+export interface QuorumCountAnnotation {
   readonly kind: 'count';
   readonly node: NodeId;
   readonly column: number | 'term';
@@ -99,7 +99,7 @@ export interface NextIndexAnnotation {
 }
 
 /** A yellow spot on a cell that the displayed text refers to. */
-export interface SpotlightAnnotation extends RowPlace {
+export interface SpotlightAnnotation extends LogDiagramCellRef {
   readonly kind: 'spot';
 }
 
@@ -109,7 +109,7 @@ export interface IndexedEntry {
 }
 
 /** One of the two actions in a safety violation. For `stored-after`, `term` is the term of the preceding log entry. */
-export type ServerAction =
+export type ViolatingServerAction =
   | { readonly did: 'won-term' | 'still-leads'; readonly term: number }
   | (IndexedEntry & {
       readonly did: 'stored-entry' | 'deleted-entry' | 'marked-committed' | 'applied-entry';
@@ -125,8 +125,8 @@ export interface ContradictionAnnotation {
   /** The server that acted first. It can equal `node`. */
   readonly other: NodeId;
   /** The act of `other`, then that of `node`. */
-  readonly acts: readonly [ServerAction, ServerAction];
-  readonly places: readonly RowPlace[];
+  readonly acts: readonly [ViolatingServerAction, ViolatingServerAction];
+  readonly places: readonly LogDiagramCellRef[];
 }
 
 export type Annotation =
@@ -137,12 +137,12 @@ export type Annotation =
   | TallyAnnotation
   | CompareAnnotation
   | RangeAnnotation
-  | CountAnnotation
+  | QuorumCountAnnotation
   | DeletionAnnotation
   | NextIndexAnnotation;
 
 /** The worlds around an event. */
-export interface WorldChange {
+export interface WorldsAroundEvent {
   readonly before: World;
   readonly after: World;
   /** The exchange whose message the event delivers; null if there is none. */
@@ -150,7 +150,7 @@ export interface WorldChange {
 }
 
 /** An entry that a scenario's or lesson's text refers to. */
-export interface NamedEntry {
+export interface EntryReferencedByText {
   readonly kind: 'entry-named';
   readonly node: NodeId;
   readonly index: number;
@@ -166,13 +166,13 @@ export interface NamedEntry {
 }
 
 /** A highlight target chosen by an author, used in place of a fact. */
-type NamedTarget = NamedEntry | { readonly kind: 'servers-named' };
+type NamedTarget = EntryReferencedByText | { readonly kind: 'servers-named' };
 
-export const isNamedTarget = (fact: Fact | NamedTarget): fact is NamedTarget =>
+export const isTargetReferencedByText = (fact: Fact | NamedTarget): fact is NamedTarget =>
   fact.kind === 'entry-named' || fact.kind === 'servers-named';
 
 /** An event with its annotations. */
-export interface AnnotatedEvent extends WorldChange {
+export interface AnnotatedEvent extends WorldsAroundEvent {
   /** The fact that the annotations and the verdict describe. */
   readonly fact: Fact | NamedTarget;
   /** The servers that get a yellow spot. */

@@ -7,8 +7,8 @@ import { entryOrNullAt } from '../explain/log-lookup.js';
 import type {
   ContradictionAnnotation,
   AnnotatedEvent,
-  RowPlace,
-  ServerAction,
+  LogDiagramCellRef,
+  ViolatingServerAction,
 } from './annotation-types.js';
 
 export const contradictionOf = ({
@@ -38,11 +38,11 @@ export function contradictionAnnotations(
   return [{ kind: 'contradiction', node, other, acts, places }];
 }
 
-type ActsInColumn = Pick<ContradictionAnnotation, 'acts'> & Pick<RowPlace, 'column'>;
+type ActsInColumn = Pick<ContradictionAnnotation, 'acts'> & Pick<LogDiagramCellRef, 'column'>;
 
 const actsIn = (
-  column: RowPlace['column'],
-  ...acts: [ServerAction, ServerAction]
+  column: LogDiagramCellRef['column'],
+  ...acts: [ViolatingServerAction, ViolatingServerAction]
 ): ActsInColumn => ({
   column,
   acts,

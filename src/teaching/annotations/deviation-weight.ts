@@ -49,7 +49,7 @@ function weighDeviation(before: Moment, { world, safety, deviations }: Moment): 
 }
 
 /** Adds the event between two moments, and sets its animation time from the weight of its deviation. */
-export function withEventTimedByDeviation(
+export function addEventWithDeviationTiming(
   recent: RecentEvents,
   before: Moment,
   moment: Moment,

@@ -8,7 +8,7 @@ import type {
   LogEnd,
   Annotation,
   TallyAnnotation,
-  WorldChange,
+  WorldsAroundEvent,
 } from './annotation-types.js';
 
 export type VoteDecision = FactOfKind<
@@ -18,7 +18,7 @@ export type VoteDecision = FactOfKind<
 /** The two log ends that a voter has compared; null if a recording or a real server does not show them. */
 function comparedLogEnds(
   fact: VoteDecision,
-  { after, exchange }: WorldChange,
+  { after, exchange }: WorldsAroundEvent,
 ): { readonly own: LogEnd; readonly candidate: LogEnd } | null {
   if ('ownLastLogIndex' in fact) {
     if (fact.ownLastLogTerm < 0 || fact.lastLogTerm < 0) return null;
@@ -46,7 +46,7 @@ export function hasEntry(world: World, id: NodeId, { index, term }: LogEnd): boo
  * Annotates a failed comparison of a server's term with a message's term. It points at the sender's term only if the
  * sender is still in that term.
  */
-export function compareTerms(
+export function annotateTermMismatch(
   after: World,
   node: NodeId,
   sender: NodeId,
@@ -59,12 +59,12 @@ export function compareTerms(
 
 export function voteDecisionAnnotations(
   fact: VoteDecision,
-  change: WorldChange,
+  change: WorldsAroundEvent,
 ): readonly Annotation[] {
   const { after } = change;
   const { node, candidate } = fact;
   const reason = 'reason' in fact ? fact.reason : null;
-  if (reason === 'stale-term') return [compareTerms(after, node, candidate, fact.term)];
+  if (reason === 'stale-term') return [annotateTermMismatch(after, node, candidate, fact.term)];
   if (reason === 'already-voted')
     return [{ kind: 'compare', node, column: 'vote', other: null, passes: false }];
   const ends = reason === null || reason === 'log-behind' ? comparedLogEnds(fact, change) : null;
@@ -95,7 +95,10 @@ export function tallyOf(
 }
 
 /** Returns the vote tally of `candidate`, or the tallies of all candidates if the vote is split. */
-export function openTallies(world: World, candidate: NodeId | null): readonly TallyAnnotation[] {
+export function ongoingElectionTallies(
+  world: World,
+  candidate: NodeId | null,
+): readonly TallyAnnotation[] {
   const situation = classifySituation(world);
   const split = situation.kind === 'split' ? situation.candidates : [];
   return world.servers.flatMap(({ id, node }) => {
@@ -110,7 +113,7 @@ export function openTallies(world: World, candidate: NodeId | null): readonly Ta
  */
 export function readQuorumAnnotations(
   { node, command, heard }: FactOfKind<'read-confirmed'>,
-  { before, after }: WorldChange,
+  { before, after }: WorldsAroundEvent,
 ): readonly Annotation[] {
   const stateIn = (world: World) => findServer(world, node)?.node.leadership?.beyond;
   const askedAt = stateIn(before)?.reads.find((read) => read.command === command)?.askedAt;
@@ -129,7 +132,7 @@ export function readQuorumAnnotations(
  */
 export function winningTally(
   { node, term, votes }: FactOfKind<'became-leader'>,
-  { before, after }: WorldChange,
+  { before, after }: WorldsAroundEvent,
 ): readonly TallyAnnotation[] {
   const leader = findServer(after, node)?.node;
   if (leader === undefined) return [];

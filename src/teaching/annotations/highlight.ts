@@ -87,7 +87,7 @@ function isOvertaken(event: AnnotatedEvent, earlier: RecentEvents): boolean {
 }
 
 /** Returns the highlight of the last event that paused playback, or null if it has expired by `time` (in ms). */
-export function majorHighlightAt(
+export function lastPausingHighlightAt(
   recent: RecentEvents,
   world: World,
   time: number,
@@ -105,7 +105,7 @@ export function majorHighlightAt(
  * heartbeat is highlighted only if no major event is still shown.
  */
 export function highlightAt(recent: RecentEvents, world: World, time: number): Highlight | null {
-  const major = majorHighlightAt(recent, world, time);
+  const major = lastPausingHighlightAt(recent, world, time);
   const last = recent.at(-1);
   const isAtLast = last?.after.events === world.events && last.after.time === time;
   if (!isAtLast || last.isBackground) return major;

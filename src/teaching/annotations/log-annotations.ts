@@ -3,16 +3,16 @@ import type { Moment } from '../../core/history/moment.js';
 import { nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
-import { compareTerms, hasEntry } from './election-annotations.js';
-import type { Annotation, WorldChange } from './annotation-types.js';
+import { annotateTermMismatch, hasEntry } from './election-annotations.js';
+import type { Annotation, WorldsAroundEvent } from './annotation-types.js';
 
 /** Annotates the AppendEntries consistency check. Returns nothing if there is no entry to compare. */
 export function consistencyCheckAnnotations(
   fact: FactOfKind<'append-accepted' | 'append-refused'>,
-  { after, exchange }: WorldChange,
+  { after, exchange }: WorldsAroundEvent,
 ): readonly Annotation[] {
   const { node, leader } = fact;
-  if (!('prevLogIndex' in fact)) return [compareTerms(after, node, leader, fact.term)];
+  if (!('prevLogIndex' in fact)) return [annotateTermMismatch(after, node, leader, fact.term)];
   const { prevLogIndex: index } = fact;
   const passes = fact.kind === 'append-accepted';
   const sentTerm = exchange?.path === '/append_entries' ? exchange.request.prevLogTerm : 0;
@@ -27,7 +27,7 @@ export function consistencyCheckAnnotations(
 /** Annotates the copies that a leader counted. Returns nothing if their number differs from the fact's. */
 export function countedCopiesAnnotations(
   fact: FactOfKind<'committed' | 'commit-withheld'>,
-  { after }: WorldChange,
+  { after }: WorldsAroundEvent,
 ): readonly Annotation[] {
   const leader = findServer(after, fact.node)?.node;
   if (leader === undefined) return [];
@@ -42,7 +42,7 @@ export function countedCopiesAnnotations(
 /** Annotates the copies that a leader knows of, after a reply confirms a new copy. */
 export function acknowledgedCopiesAnnotations(
   { node, matchIndex: column, before }: FactOfKind<'append-acknowledged'>,
-  { after }: WorldChange,
+  { after }: WorldsAroundEvent,
 ): readonly Annotation[] {
   const leader = findServer(after, node)?.node;
   if (column <= before || leader?.leadership == null || !leader.log.has(column)) return [];
@@ -53,7 +53,7 @@ export function acknowledgedCopiesAnnotations(
 
 export function deletionAnnotations(
   { node, from: index, leaderTerm }: FactOfKind<'entries-deleted'>,
-  { before, after, exchange }: WorldChange,
+  { before, after, exchange }: WorldsAroundEvent,
   moment: Moment,
 ): readonly Annotation[] {
   const follower = findServer(before, node)?.node;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-annotations.js';
 import {
-  isNamedTarget,
+  isTargetReferencedByText,
   type Highlight,
   type AnnotatedEvent,
   type TallyAnnotation,
@@ -22,7 +22,8 @@ export interface ServerEvent {
 }
 
 const eventNameOf = (fact: AnnotatedEvent['fact']): ServerEventName | undefined =>
-  !isNamedTarget(fact) && (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
+  !isTargetReferencedByText(fact) &&
+  (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
     ? fact.kind
     : undefined;
 

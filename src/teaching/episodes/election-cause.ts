@@ -14,11 +14,11 @@ import {
 } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
-import { isAttemptToLead, type LatestAction } from './latest-action.js';
+import { isViableElectionStart, type LatestAction } from './latest-action.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
 /** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
-export type SettingsCause = { readonly min: number; readonly max: number } & (
+export type SettingCausingElections = { readonly min: number; readonly max: number } & (
   | { readonly kind: 'equal-timeouts' }
   | { readonly kind: 'close-timeouts' }
   | { readonly kind: 'slow-heartbeats'; readonly interval: number }
@@ -42,7 +42,7 @@ const MIN_HARMFUL_LOSS = 0.2;
 const OBSERVED_SEED = 0;
 
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
-export function findSettingsCause(moment: Moment): SettingsCause | null {
+export function findSettingCausingElections(moment: Moment): SettingCausingElections | null {
   const { seed, settings } = moment.world;
   if (seed === OBSERVED_SEED) return null;
   const { heartbeatInterval: interval, latency, loss } = settings;
@@ -87,7 +87,7 @@ function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallenged
   for (const { fact } of recentFacts(moment, action?.event)) {
     if (fact.kind === 'became-leader') [leader, hasWinner] = [undefined, true];
     else if (factTrait(fact, 'story') === 'step-down' && 'rule' in fact) leader = fact.node;
-    else if (isAttemptToLead(world, fact)) {
+    else if (isViableElectionStart(world, fact)) {
       if (!hasWinner) candidates.push(fact.node);
       hasChallengedLeader ||= leader !== undefined && isConnectedToMajority(world, leader);
     }
@@ -100,7 +100,7 @@ function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallenged
 export function findElectionCause(moment: Moment, action: LatestAction): ElectionCause | null {
   const { world } = moment;
   const facts = Array.from(recentFacts(moment, action.event - 1), ({ fact }) => fact);
-  const start = facts.find((fact) => isAttemptToLead(world, fact));
+  const start = facts.find((fact) => isViableElectionStart(world, fact));
   const candidate = start && findServer(world, start.node)?.node;
   if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
   const { node, before: term } = start;

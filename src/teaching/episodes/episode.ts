@@ -16,9 +16,9 @@ import {
 import { findClientDisagreement, type ClientDisagreement } from './client-disagreement.js';
 import {
   findElectionCause,
-  findSettingsCause,
+  findSettingCausingElections,
   type ElectionCause,
-  type SettingsCause,
+  type SettingCausingElections,
 } from './election-cause.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
@@ -51,7 +51,7 @@ export interface EpisodeReport {
   readonly sideEffects: readonly SideEffect[];
   /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
   readonly noOpCommitter: NodeId | null;
-  readonly settingsCause: SettingsCause | null;
+  readonly settingsCause: SettingCausingElections | null;
   readonly electionCause: ElectionCause | null;
   readonly disagreement: ClientDisagreement | null;
 }
@@ -84,15 +84,15 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     action,
     sideEffects,
     noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
-    settingsCause: findSettingsCause(before),
+    settingsCause: findSettingCausingElections(before),
     electionCause:
       opening?.kind === 'election' && action ? findElectionCause(before, action) : null,
-    disagreement: findLatestDisagreement(before),
+    disagreement: findLatestClientDisagreement(before),
   };
 }
 
 /** Finds an unconfirmed or repeated client write among the entries committed since the last action or election. */
-export function findLatestDisagreement(moment: Moment): ClientDisagreement | null {
+export function findLatestClientDisagreement(moment: Moment): ClientDisagreement | null {
   const start = findLastFact(
     moment,
     (fact, timed) => isAction(timed) || fact.kind === 'became-leader',

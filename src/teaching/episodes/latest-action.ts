@@ -53,7 +53,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
  * Returns true for an election or pre-vote that a timeout started on a server that can reach a majority. An election
  * that follows a pre-vote or a transfer does not count.
  */
-export const isAttemptToLead = (
+export const isViableElectionStart = (
   world: World,
   fact: Fact,
 ): fact is FactOfKind<'pre-vote-started' | 'election-started'> =>
@@ -89,7 +89,7 @@ function findUnexpectedTimeout(
   for (const timed of later) {
     const { fact, at } = timed;
     if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') roundEndsAt = at;
-    else if ((isAttemptToLead(world, fact) && at >= roundEndsAt) || startsLaterTerm(fact))
+    else if ((isViableElectionStart(world, fact) && at >= roundEndsAt) || startsLaterTerm(fact))
       [timeout, roundEndsAt] = [timed, at + roundMs];
     const opensRound =
       fact.kind === 'election-started' && timed.event === (timeout ?? action)?.event;

@@ -9,13 +9,13 @@ import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { advanceWorldOneEvent, advanceWorldToTime } from '../../core/simulation/advance-world.js';
 import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
-import { isUpToDateFor } from '../../core/simulation/initial-leader.js';
+import { isCandidateLogUpToDate } from '../../core/simulation/initial-leader.js';
 import { findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { hasWholeLog } from './leader-log.js';
 import { canKeepLeading } from './open-question.js';
 
-export interface LeaderPlan {
+export interface PlanToElectServer {
   readonly actions: readonly UserCommandAtEvent[];
   /** The number of the event that decides the election. */
   readonly resultEvent: number;
@@ -50,7 +50,7 @@ const connectedLeader = (world: World, id: NodeId): RaftNode | undefined =>
     .find((node) => node.leadership !== null && node.id !== id);
 
 /** The leader that can reach a server, if it has entries that the server lacks. */
-export function leaderAheadOf(world: World, id: NodeId): NodeId | null {
+export function findLeaderWithNewerEntries(world: World, id: NodeId): NodeId | null {
   const leader = connectedLeader(world, id);
   return leader === undefined || hasWholeLog(nodeOf(world, id).log, leader) ? null : leader.id;
 }
@@ -58,7 +58,7 @@ export function leaderAheadOf(world: World, id: NodeId): NodeId | null {
 /** Returns true if a server's log is up to date enough to win a majority from the voters that it can reach. */
 export function hasElectableLog(world: World, id: NodeId): boolean {
   const node = nodeOf(world, id);
-  const voters = connectedNodes(world, id).filter((voter) => isUpToDateFor(node, voter));
+  const voters = connectedNodes(world, id).filter((voter) => isCandidateLogUpToDate(node, voter));
   return hasQuorum(
     voterSetsOf(node),
     voters.map((voter) => voter.id),
@@ -87,13 +87,13 @@ export const commandToCampaign = (world: World, id: NodeId): SimulationCommand =
  * Plans how to make a server the leader: a command to issue now, and those that follow. Returns null if no plan is
  * found.
  */
-export function startLeaderPlan(
+export function planToElectServer(
   world: World,
   id: NodeId,
   worldAfter: (command: SimulationCommand) => World,
-): (LeaderPlan & { readonly first: SimulationCommand }) | null {
+): (PlanToElectServer & { readonly first: SimulationCommand }) | null {
   const commands: SimulationCommand[] = [];
-  const ahead = leaderAheadOf(world, id);
+  const ahead = findLeaderWithNewerEntries(world, id);
   if (canTransfer(world, id)) commands.push({ do: 'transfer', to: id });
   if (ahead !== null) commands.push({ do: 'beat', node: ahead });
   commands.push(commandToCampaign(world, id));
@@ -107,15 +107,16 @@ export function startLeaderPlan(
 }
 
 /** Plans the remaining commands for an attempt that has already begun. Returns null if no plan is found. */
-export const resumeLeaderPlan = (world: World, id: NodeId): LeaderPlan | null =>
+export const resumePlanToElectServer = (world: World, id: NodeId): PlanToElectServer | null =>
   searchPlan(world, id, 'patient') ?? searchPlan(world, id, 'hurried');
 
 /** Lets time pass until the server wins, by itself or after more commands. */
-function searchPlan(start: World, id: NodeId, pace: Pace): LeaderPlan | null {
+function searchPlan(start: World, id: NodeId, pace: Pace): PlanToElectServer | null {
   if (!isConnectedToMajority(start, id)) return null;
   const leader = connectedLeader(start, id);
   const [, timeout] = start.settings.electionTimeout;
-  const repairMs = leaderAheadOf(start, id) === null ? 0 : leader!.log.length * roundTripMs(start);
+  const repairMs =
+    findLeaderWithNewerEntries(start, id) === null ? 0 : leader!.log.length * roundTripMs(start);
   const hasChance = leader !== undefined || hasElectableLog(start, id);
   const end = start.time + (hasChance ? MAX_TIMEOUTS_WAITED * timeout + repairMs : 0);
   const interval = Math.ceil(Math.min(timeout / TRIES_PER_TIMEOUT, roundTripMs(start)));
@@ -150,7 +151,8 @@ function* optionsAt(world: World, id: NodeId, pace: Pace): Generator<readonly Si
   const awaitsVotes =
     candidacy !== null &&
     world.exchanges.some(({ from, lost, held }) => from === id && lost === null && !held);
-  const waits = pace === 'patient' && (awaitsVotes || leaderAheadOf(world, id) !== null);
+  const waits =
+    pace === 'patient' && (awaitsVotes || findLeaderWithNewerEntries(world, id) !== null);
   if (waits || !hasElectableLog(world, id)) return;
   const timeOut = { do: 'time-out', node: id } as const;
   yield [timeOut];

@@ -5,7 +5,7 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { isAttemptToLead, isRefusedVote } from './latest-action.js';
+import { isViableElectionStart, isRefusedVote } from './latest-action.js';
 import { canKeepLeading } from './open-question.js';
 import { isAction, recentFacts } from './recent-facts.js';
 import { roundTripMs } from './leader-plan.js';
@@ -63,7 +63,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   // that the candidate lost.
   const isNewRound = (fact: (typeof starts)[number]): boolean =>
     fact.term > term &&
-    isAttemptToLead(world, fact) &&
+    isViableElectionStart(world, fact) &&
     (fact.node !== candidate || refusals.length > 0);
   if (starts.some(isNewRound)) return null;
   const isOutvoted = 2 * votersOf(refusals).length > otherVotersOf(node).length;

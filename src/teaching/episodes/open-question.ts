@@ -9,7 +9,7 @@ import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
-import { isAttemptToLead, isRefusedVote } from './latest-action.js';
+import { isViableElectionStart, isRefusedVote } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-log.js';
 import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
 
@@ -85,7 +85,7 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
       return { kind: 'handover', leader: fact.node, to: fact.to };
     if (fact.kind === 'became-leader' || fact.kind === 'transfer-given-up') break;
     if (isFaultOrRepair(fact)) break;
-    if (isAttemptToLead(run.world, fact))
+    if (isViableElectionStart(run.world, fact))
       attempts.set(fact.node, (attempts.get(fact.node) ?? 0) + 1);
   }
   if (situation.kind === 'handing-over')

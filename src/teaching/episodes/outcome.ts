@@ -17,7 +17,7 @@ import {
   hasAllReplicatedEntries,
   holdersOf,
   isEntryCommitted,
-  isPlainRaft,
+  isCorrectFixedMemberCluster,
   isRecording,
   lastCommittedEntry,
 } from '../explain/entry-status.js';
@@ -35,7 +35,7 @@ export interface DroppedWrites {
 }
 
 /** The last command that a leader has from an earlier term, if no server has marked it as committed. */
-export interface PendingWrite {
+export interface UncommittedEarlierTermWrite {
   readonly command: string;
   readonly index: number;
   /** Whether the entry is in fact committed, or null if that is unknown. */
@@ -43,7 +43,7 @@ export interface PendingWrite {
 }
 
 /** A server whose failed elections raised the term, and the leader that stepped down because of it. */
-export interface Disruption {
+export interface DisruptiveServerStepDown {
   readonly disruptor: NodeId;
   readonly deposed: NodeId;
 }
@@ -58,7 +58,7 @@ export interface WorkingCluster {
   /** A server that still leads an earlier term, because it has not heard of the current leader. */
   readonly deposed: NodeId | null;
   readonly dropped: DroppedWrites | null;
-  readonly pending: PendingWrite | null;
+  readonly pending: UncommittedEarlierTermWrite | null;
   /** True if the servers follow correct Raft. With a bug or an edit, the usual explanations may not hold. */
   readonly isCorrect: boolean;
   /** The number of the event that caused this outcome. */
@@ -78,7 +78,7 @@ export type Outcome = WorkingCluster &
         readonly isUnaware: boolean;
         /** True if correct rules and intact disks guarantee that any winner has these entries. */
         readonly isGuaranteed: boolean;
-        readonly disruption: Disruption | null;
+        readonly disruption: DisruptiveServerStepDown | null;
       }
     /** The run began with this leader, and these servers lack some of its entries. */
     | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
@@ -224,10 +224,13 @@ function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | nu
   const hasAll = (id: NodeId): boolean =>
     writes.every((write) => holdersOf(world, write.index, write).includes(id));
   const contender = world.servers.find(({ id }) => hasAll(id) && couldWinElection(world, id));
-  return { writes, contender: isPlainRaft(moment) ? (contender?.id ?? null) : null };
+  return {
+    writes,
+    contender: isCorrectFixedMemberCluster(moment) ? (contender?.id ?? null) : null,
+  };
 }
 
-function findPendingWrite(moment: Moment, leader: RaftNode): PendingWrite | null {
+function findPendingWrite(moment: Moment, leader: RaftNode): UncommittedEarlierTermWrite | null {
   const { log } = leader;
   const inherited = countInheritedEntries(moment, leader);
   const skipped = Math.max(countMarkedEntries(moment), log.start, inherited - MAX_ENTRIES_SEARCHED);
@@ -249,7 +252,7 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outc
     previousLeader: previousLeaderOf(moment, node)?.node ?? null,
     count,
     isUnaware: commitIndex < count,
-    isGuaranteed: isPlainRaft(moment),
+    isGuaranteed: isCorrectFixedMemberCluster(moment),
     disruption: findDisruption(moment, node),
   };
 }
@@ -258,7 +261,7 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outc
  * Finds the server whose rising term deposed the previous leader. That server must have timed out more than once under
  * that leader, and no other server may have timed out. Otherwise returns null.
  */
-function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
+function findDisruption(moment: Moment, leader: RaftNode): DisruptiveServerStepDown | null {
   const previous = previousLeaderOf(moment, leader);
   if (previous === null || moment.world.capabilities.includes('pre-vote')) return null;
   const candidates: NodeId[] = [];

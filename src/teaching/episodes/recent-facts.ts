@@ -31,12 +31,12 @@ export function findLastFact(
 }
 
 /** Returns true for a crash that only sets up the starting position of a run. */
-export const isStartingCrash = (fact: Fact, at: number): boolean =>
+export const isInitialSetupCrash = (fact: Fact, at: number): boolean =>
   at === 0 && fact.kind === 'killed' && fact.by !== 'you';
 
 /** True for an action or its refusal. Automatic requests and randomly lost messages are too frequent to count. */
 export function isAction({ fact, at, isAutomatic }: TimedFact): boolean {
-  if (isStartingCrash(fact, at)) return false;
+  if (isInitialSetupCrash(fact, at)) return false;
   const part = factTrait(fact, 'episode');
   return isAutomatic ? isFaultOrRepair(fact) : part === 'action' || part === 'refusal';
 }

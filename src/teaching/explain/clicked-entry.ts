@@ -11,7 +11,7 @@ import { findLeader, rulesOf, findServer } from '../../core/simulation/world.js'
 import {
   findEntryRisk,
   isEntryCommitted,
-  type CommitState,
+  type WorldWithCommitHistory,
   type EntryRisk,
 } from './entry-status.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
@@ -25,7 +25,7 @@ export interface EntryOnServer {
   readonly risk: EntryRisk | null;
 }
 
-export interface EntryWithLeader extends EntryOnServer {
+export interface EntryWithLatestLeader extends EntryOnServer {
   /** The latest leader. */
   readonly leader: NodeId;
   readonly term: number;
@@ -35,26 +35,26 @@ export interface EntryWithLeader extends EntryOnServer {
 export type ClickedEntry =
   | (EntryOnServer & { readonly kind: 'known' | 'down' | 'leaderless' })
   /** The leader knows that the entry is committed, and will inform the node. */
-  | (EntryWithLeader & { readonly kind: 'unaware' })
+  | (EntryWithLatestLeader & { readonly kind: 'unaware' })
   /** The leader knows that the entry is committed, but no longer sends the node anything. */
-  | (EntryWithLeader & { readonly kind: 'removed' })
+  | (EntryWithLatestLeader & { readonly kind: 'removed' })
   /** The leader's log has a different entry at this index, or none. */
-  | (EntryWithLeader & { readonly kind: 'replaced' | 'lacking' })
-  | (EntryWithLeader & {
+  | (EntryWithLatestLeader & { readonly kind: 'replaced' | 'lacking' })
+  | (EntryWithLatestLeader & {
       readonly kind: 'few-copies';
       readonly copies: number;
       readonly needed: number;
       readonly nodes: number;
     })
   /** Too few voters have the entry. The members can change, so the voters are listed by name. */
-  | (EntryWithLeader & PendingEntryTally & { readonly kind: 'few-voters' })
+  | (EntryWithLatestLeader & PendingEntryTally & { readonly kind: 'few-voters' })
   /** The leader has replaced this index with a snapshot. */
-  | (EntryWithLeader & { readonly kind: 'compacted' })
+  | (EntryWithLatestLeader & { readonly kind: 'compacted' })
   /**
    * The entry is from an earlier term. However many servers have it, the leader commits it only with an entry from its
    * own term (§5.4.2).
    */
-  | (EntryWithLeader & {
+  | (EntryWithLatestLeader & {
       readonly kind: 'earlier-term';
       readonly entryTerm: number;
       readonly isOnMajority: boolean;
@@ -62,7 +62,7 @@ export type ClickedEntry =
 
 /** Explains the commit status of a node's entry. Returns null if the node has no such entry or is unreachable. */
 export function explainClickedEntry(
-  state: CommitState,
+  state: WorldWithCommitHistory,
   id: NodeId,
   index: number,
 ): ClickedEntry | null {

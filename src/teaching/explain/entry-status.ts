@@ -18,7 +18,7 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { futureLeaders } from '../log-questions/solver/future-rounds.js';
 
 /** A world together with the record of its past commits. */
-export type CommitState = Pick<Moment, 'world' | 'safety' | 'commits'>;
+export type WorldWithCommitHistory = Pick<Moment, 'world' | 'safety' | 'commits'>;
 
 /** Returns the servers whose logs contain an entry, including crashed servers. */
 export function holdersOf({ servers }: World, index: number, entry: Entry): readonly NodeId[] {
@@ -30,7 +30,7 @@ export function holdersOf({ servers }: World, index: number, entry: Entry): read
  * safety history.
  */
 export function wasMarkedCommitted(
-  { world, safety }: CommitState,
+  { world, safety }: WorldWithCommitHistory,
   index: number,
   entry: Entry,
 ): boolean {
@@ -47,7 +47,11 @@ export function wasMarkedCommitted(
  * unobserved logs or leaders. It can also return null after a safety violation, because different entries may then have
  * been committed at one index.
  */
-export function isEntryCommitted(state: CommitState, index: number, entry: Entry): boolean | null {
+export function isEntryCommitted(
+  state: WorldWithCommitHistory,
+  index: number,
+  entry: Entry,
+): boolean | null {
   const { world, safety, commits } = state;
   if (wasMarkedCommitted(state, index, entry)) return true;
   const committer = findLastReplication(
@@ -90,7 +94,7 @@ export function couldWinElection(world: World, id: NodeId): boolean {
 }
 
 /** The last committed entry; its index is 0 if there is none. */
-export function lastCommittedEntry({ safety, commits }: CommitState): {
+export function lastCommittedEntry({ safety, commits }: WorldWithCommitHistory): {
   readonly index: number;
   readonly entry: Entry | null;
 } {
@@ -106,7 +110,10 @@ export function lastCommittedEntry({ safety, commits }: CommitState): {
  * True if a log has every entry that was replicated to a majority in the entry's own term. A snapshot is assumed to
  * cover only entries that were marked as committed.
  */
-export function hasAllReplicatedEntries({ safety, commits }: CommitState, log: Log): boolean {
+export function hasAllReplicatedEntries(
+  { safety, commits }: WorldWithCommitHistory,
+  log: Log,
+): boolean {
   const termAt = (index: number) => {
     if (log.has(index)) return log.at(index).term;
     return index <= Math.min(log.start, safety.committed.length)
@@ -119,7 +126,11 @@ export function hasAllReplicatedEntries({ safety, commits }: CommitState, log: L
 }
 
 /** True if an uncommitted entry conflicts with a committed entry, and so can never be committed. */
-function conflictsWithCommitted(state: CommitState, index: number, entry: Entry): boolean {
+function conflictsWithCommitted(
+  state: WorldWithCommitHistory,
+  index: number,
+  entry: Entry,
+): boolean {
   const last = lastCommittedEntry(state);
   return index <= last.index || entry.term < (last.entry?.term ?? 0);
 }
@@ -131,9 +142,13 @@ export type EntryRisk =
   | { readonly kind: 'at-risk'; readonly rival: NodeId };
 
 /** Classifies an entry as safe, lost or at risk. Returns null if the logs alone do not determine this. */
-export function findEntryRisk(state: CommitState, index: number, entry: Entry): EntryRisk | null {
+export function findEntryRisk(
+  state: WorldWithCommitHistory,
+  index: number,
+  entry: Entry,
+): EntryRisk | null {
   const { world } = state;
-  if (!isPlainRaft(state)) return null;
+  if (!isCorrectFixedMemberCluster(state)) return null;
   if (isEntryCommitted(state, index, entry) === true) return { kind: 'safe' };
   if (conflictsWithCommitted(state, index, entry)) return { kind: 'lost' };
   const holders = holdersOf(world, index, entry);
@@ -148,7 +163,7 @@ export function findEntryRisk(state: CommitState, index: number, entry: Entry): 
 /**
  * True for a simulation of correct Raft: no bugs, valid persistent disks and no safety violation. False for recordings.
  */
-export function followsCorrectRules(state: CommitState): boolean {
+export function followsCorrectRules(state: WorldWithCommitHistory): boolean {
   const { world, safety } = state;
   const hasBugs = Object.keys({ ...world.edits, ...world.oddities.mistakes }).length > 0;
   return (
@@ -161,7 +176,7 @@ export function followsCorrectRules(state: CommitState): boolean {
 }
 
 /** True for a simulated cluster with fixed members, correct rules and disks that have lost no committed entry. */
-export function isPlainRaft(state: CommitState): boolean {
+export function isCorrectFixedMemberCluster(state: WorldWithCommitHistory): boolean {
   const { world } = state;
   return (
     areAllLogsKnown(world) &&
@@ -174,15 +189,15 @@ export function isPlainRaft(state: CommitState): boolean {
  * True if committed entries cannot be lost: the servers run correct Raft, and no disk loss has endangered a committed
  * entry.
  */
-export const areCommitsSafe = (state: CommitState): boolean =>
+export const areCommitsSafe = (state: WorldWithCommitHistory): boolean =>
   followsCorrectRules(state) && areCommitsIntact(state);
 
 /** True for a recorded run, whose logs and links can be unknown. It is recognized by its empty safety checker state. */
-export const isRecording = ({ safety }: CommitState): boolean =>
+export const isRecording = ({ safety }: WorldWithCommitHistory): boolean =>
   safety.leaders.length + safety.stored.length === 0;
 
 /** True unless disk losses have left a committed entry on a minority, or allow a server to lead without it. */
-function areCommitsIntact(state: CommitState): boolean {
+function areCommitsIntact(state: WorldWithCommitHistory): boolean {
   const { index, entry } = lastCommittedEntry(state);
   if (entry === null) return true;
   const { servers } = state.world;
@@ -198,7 +213,7 @@ function areCommitsIntact(state: CommitState): boolean {
 }
 
 /** Returns the term of every entry. Terms of compacted entries come from the record of committed entries. */
-const termsOf = (log: Log, { safety }: CommitState): readonly number[] => [
+const termsOf = (log: Log, { safety }: WorldWithCommitHistory): readonly number[] => [
   ...safety.committed.slice(1, log.start).map(({ entry }) => entry.term),
   ...log.slice(log.start + 1).map(({ term }) => term),
 ];

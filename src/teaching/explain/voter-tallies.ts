@@ -39,7 +39,11 @@ export function downVotersNeededForQuorum(
  * Returns the index of the leader's first entry after commitIndex from its own term, or null. Copies of older entries
  * commit nothing (§5.4.2).
  */
-export function firstCountedIndex({ log, commitIndex, currentTerm }: RaftNode): number | null {
+export function firstUncommittedOwnTermIndex({
+  log,
+  commitIndex,
+  currentTerm,
+}: RaftNode): number | null {
   for (let index = commitIndex + 1; log.has(index); index++)
     if (log.at(index).term >= currentTerm) return index;
   return null;

@@ -37,7 +37,7 @@ export interface EntryId {
 }
 
 /** One term that has a leader: it wins, appends entries, and then sends a prefix of its log to each follower. */
-export interface Round {
+export interface LeaderRound {
   readonly term: number;
   readonly leader: number;
   /** A majority, which includes the leader. */
@@ -96,7 +96,7 @@ export type ImpossibleReason = {
 );
 
 /** The result of checking two logs in isolation from the other servers. */
-export interface LogPair {
+export interface LogPairCheckResult {
   readonly servers: readonly [number, number];
   /** Why the two logs cannot occur together; null if they can. */
   readonly reason: ImpossibleReason | null;
@@ -108,7 +108,7 @@ export interface ImpossibleLogs {
   /** True if the impossibility is proven. It can be false only with six or seven servers whose currentTerms differ. */
   readonly isCertain: boolean;
   /** Checks of the leader's log (or S1's) against each other non-empty log. Empty if they add nothing to `reason`. */
-  readonly pairs: readonly LogPair[];
+  readonly pairs: readonly LogPairCheckResult[];
 }
 
 /**
@@ -166,7 +166,7 @@ export interface EntryVerdict extends EntryId {
 export interface PossibleLogs {
   readonly possible: true;
   /** A sequence of rounds that produces these logs from empty logs. */
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly LeaderRound[];
   /** The term of the next election: above all rounds and all given currentTerms. */
   readonly nextTerm: number;
   /** The election result with each server as the candidate. */
@@ -180,7 +180,7 @@ export interface PossibleLogs {
 export type LogAnswer = PossibleLogs | ImpossibleLogs;
 
 /** Why a text or a question is refused. */
-export interface LogProblem {
+export interface LogInputProblem {
   readonly kind:
     | 'no-logs'
     | 'text-too-long'
@@ -212,7 +212,7 @@ export interface LogProblem {
 }
 
 /** A choice that was made in reading a text, and that the user should know about. */
-export type LogNote =
+export type LogParseNote =
   /** `112` was read as 1 1 2. */
   | { readonly kind: 'read-as-digits'; readonly text: string }
   /** `11` was read as one entry from term 11. */
@@ -237,5 +237,5 @@ export type LogNote =
   | { readonly kind: 'completed'; readonly given: number };
 
 export type ParsedLogs =
-  | { readonly question: LogQuestion; readonly notes: readonly LogNote[] }
-  | { readonly problem: LogProblem };
+  | { readonly question: LogQuestion; readonly notes: readonly LogParseNote[] }
+  | { readonly problem: LogInputProblem };

@@ -1,12 +1,12 @@
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
-import type { EntryId, LogQuestion, Round, TermLog } from './log-question.js';
+import type { EntryId, LogQuestion, LeaderRound, TermLog } from './log-question.js';
 
 export type TermLogs = readonly TermLog[];
 
 export const serverName = (server: number): string => `S${server + 1}`;
 
 /** Returns the user's name for a server, as shown in answers. Simulations always use `serverName`. */
-export const writtenName = ({ names }: LogQuestion, server: number): string =>
+export const userEnteredServerName = ({ names }: LogQuestion, server: number): string =>
   names?.[server] ?? serverName(server);
 
 export const serversOf = (logs: TermLogs): number[] => logs.map((_, server) => server);
@@ -39,7 +39,7 @@ export const entriesUpToTerm = (log: TermLog, term: number): TermLog =>
 export const compareLogs = (a: TermLog, b: TermLog): number =>
   lastTermOf(a) - lastTermOf(b) || a.length - b.length;
 
-export const newestFirst = (
+export const serversByMostUpToDateLog = (
   logs: TermLogs,
   servers: readonly number[] = serversOf(logs),
 ): number[] => servers.toSorted((a, b) => compareLogs(logOf(logs, b), logOf(logs, a)));
@@ -94,7 +94,7 @@ export interface RoundPlan {
 }
 
 /** Builds a round from a plan. The caller must check that the leader can win. */
-export function planRound(logs: TermLogs, plan: RoundPlan): Round {
+export function planRound(logs: TermLogs, plan: RoundPlan): LeaderRound {
   const { term, leader, appended = 0, sendUpTo = () => 0, absent } = plan;
   const leaderLog = withAppended(logOf(logs, leader), term, appended);
   const sentUpTo = logs.map((log, server) => {
@@ -104,7 +104,7 @@ export function planRound(logs: TermLogs, plan: RoundPlan): Round {
   return { term, leader, voters: votersFor(logs, leader, absent), appended, sentUpTo };
 }
 
-export function logsAfterRound(logs: TermLogs, round: Round): TermLogs {
+export function logsAfterRound(logs: TermLogs, round: LeaderRound): TermLogs {
   const leaderLog = withAppended(logOf(logs, round.leader), round.term, round.appended);
   return logs.map((log, server) => {
     const received =
@@ -115,12 +115,12 @@ export function logsAfterRound(logs: TermLogs, round: Round): TermLogs {
 }
 
 /** Each round of a history from empty logs, with the logs before it. */
-export function withLogsBefore(
+export function pairRoundsWithPriorLogs(
   servers: number,
-  rounds: readonly Round[],
-): readonly (readonly [TermLogs, Round])[] {
+  rounds: readonly LeaderRound[],
+): readonly (readonly [TermLogs, LeaderRound])[] {
   let logs: TermLogs = Array.from({ length: servers }, () => []);
-  const pairs: [TermLogs, Round][] = [];
+  const pairs: [TermLogs, LeaderRound][] = [];
   for (const round of rounds) {
     pairs.push([logs, round]);
     logs = logsAfterRound(logs, round);

@@ -31,7 +31,7 @@ export function* confirmInSimulation(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
 ): Generator<void, Counterexample | null> {
-  const played = yield* scriptMoves(cluster, moves);
+  const played = yield* movesToSimulationScript(cluster, moves);
   if (played?.script.violation == null) return null;
   const origin = { ...cluster.origin, agenda: played.script.agenda };
   const steps = annotateMovesWithResults(origin, played.steps);
@@ -44,7 +44,7 @@ interface ScriptedMoves {
 }
 
 /** Turns moves into commands, up to the first violation. Null if the simulation cannot follow the model. */
-export function* scriptMoves(
+export function* movesToSimulationScript(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
 ): Generator<void, ScriptedMoves | null> {

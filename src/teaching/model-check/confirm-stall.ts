@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
-import { scriptMoves } from './confirm-in-simulation.js';
+import { movesToSimulationScript } from './confirm-in-simulation.js';
 import { annotateMovesWithResults, type CounterexampleStep } from './counterexample-steps.js';
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
@@ -40,7 +40,7 @@ export function* confirmStall(
   moves: readonly ModelMove[],
   positions: readonly number[],
 ): Generator<void, Stall | null> {
-  const played = yield* scriptMoves(cluster, moves);
+  const played = yield* movesToSimulationScript(cluster, moves);
   if (played === null) return null;
   const voters = cluster.origin.members ?? cluster.world.servers.map(({ id }) => id);
   const majority = voters.filter((_, at) => positions.includes(at));

@@ -52,7 +52,7 @@ export function verdictOf({ broken, stall }: ModelCheckResult): Verdict {
 export const DEFAULT_CLUSTER_SIZES = [3, 4, 5] as const;
 
 /** Returns the default cluster sizes, plus `size` if the simulation supports it. */
-export const clusterSizesWith = (size: number): readonly number[] => [
+export const defaultClusterSizesIncluding = (size: number): readonly number[] => [
   ...new Set([...DEFAULT_CLUSTER_SIZES, size].filter(isValidClusterSize)),
 ];
 

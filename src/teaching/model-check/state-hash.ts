@@ -10,7 +10,7 @@ import type { ModelState } from './model-state.js';
 export function hashModelState(state: ModelState): number {
   const nodes = state.servers.map(({ node }) => node);
   const hasCapabilities = state.cluster.world.capabilities.length > 0;
-  const localKeys = nodes.map((node) => localKeyOf(node));
+  const localKeys = nodes.map((node) => nodeStateKey(node));
   const order = nodes
     .map((_, i) => i)
     .sort((a, b) => compareKeys(localKeys[a] ?? '', localKeys[b] ?? ''));
@@ -53,7 +53,7 @@ export function hashModelState(state: ModelState): number {
 const compareKeys = (a: string, b: string) => Number(a > b) - Number(a < b);
 
 /** A node's term, role, commitIndex and log. */
-export function localKeyOf(node: RaftNode): string {
+export function nodeStateKey(node: RaftNode): string {
   let text = `${node.currentTerm}${roleOf(node)[0]}${node.commitIndex}`;
   for (const { term, command, configuration } of node.log) {
     text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;

@@ -3,7 +3,7 @@ import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { hasLeaderStickiness } from './model-cluster.js';
 import type { ModelAction } from './model-move.js';
 import { applyMove, modelNodeAt, type ModelState } from './model-state.js';
-import { localKeyOf } from './state-hash.js';
+import { nodeStateKey } from './state-hash.js';
 
 /** The limit on attempts to commit. It is enough to replace an old leader, catch up on terms, win and commit. */
 const MAX_ROUNDS = 6;
@@ -20,7 +20,7 @@ export function* findStuckMajorities(
   const { servers, cluster } = state;
   // Skip states after a membership change, because the nodes can then disagree on what a majority is.
   if (servers.some(({ node }) => (node.log.configured?.index ?? 0) > 0)) return;
-  const keys = servers.map(({ node }) => localKeyOf(node));
+  const keys = servers.map(({ node }) => nodeStateKey(node));
   for (const majority of listMajorities(cluster.origin.members?.length ?? servers.length)) {
     const key = [servers.length, ...majority.map((at) => keys[at] ?? '').toSorted()].join('|');
     if (seen.has(key)) continue;

@@ -8,7 +8,7 @@ import type { LessonProblemKind } from './validate-lesson.js';
  * Warns if a lesson step does something other than its button's label says. Labels are free text, so only the editor's
  * default labels (`labelsOf`) can be checked.
  */
-export function findButtonWarnings(
+export function findMislabelledStepButtons(
   { do: label }: LessonStep,
   { commands }: LessonStepRange,
   { origin, branches }: RunData,

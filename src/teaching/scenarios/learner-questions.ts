@@ -1,7 +1,7 @@
 import type { ScenarioName } from './scenario-names.js';
 
 /** A position in a scenario. Stop 0 is the start, and the end is numbered after the last stop. */
-export interface ScenarioPlace {
+export interface ScenarioStopRef {
   readonly scenario: ScenarioName;
   readonly stop: number;
 }
@@ -10,7 +10,7 @@ export interface ScenarioPlace {
  * Maps learners' questions, most common first, to the scenario stop that answers them (null if none does). The keys
  * appear in URLs and must not change.
  */
-export const PLACE_BY_QUESTION = {
+export const SCENARIO_STOP_BY_QUESTION = {
   raft: { scenario: 'replication', stop: 5 },
   'who-leads': { scenario: 'first-election', stop: 3 },
   'leader-crashes': { scenario: 'leader-crash', stop: 3 },
@@ -59,8 +59,8 @@ export const PLACE_BY_QUESTION = {
   'joint-consensus': { scenario: 'with-joint-consensus', stop: 3 },
   'remove-leader': { scenario: 'leader-leaves', stop: 3 },
   'log-grows': { scenario: 'with-snapshots', stop: 1 },
-} as const satisfies Readonly<Record<string, ScenarioPlace | null>>;
+} as const satisfies Readonly<Record<string, ScenarioStopRef | null>>;
 
-export type QuestionName = keyof typeof PLACE_BY_QUESTION;
+export type QuestionName = keyof typeof SCENARIO_STOP_BY_QUESTION;
 
-export const QUESTION_NAMES = Object.keys(PLACE_BY_QUESTION) as readonly QuestionName[];
+export const QUESTION_NAMES = Object.keys(SCENARIO_STOP_BY_QUESTION) as readonly QuestionName[];

@@ -35,7 +35,7 @@ export interface PlayedCommand extends TimedCommand {
 }
 
 /** True if the latest event is one that a step's `command` can name. */
-export const isAtNumberedCommand = ({ event }: World): boolean =>
+export const isAtUserOrScriptCommand = ({ event }: World): boolean =>
   event.kind === 'command' && event.by !== 'weather';
 
 const namedCommandOf = (step: LessonStep): number | undefined =>
@@ -78,7 +78,7 @@ export function computeStepRanges({
     if (run.nextAt(id, moment) > deadline) return false;
     const next = run.next(id, moment);
     const { event, events, time } = next.world;
-    const number = isAtNumberedCommand(next.world) ? commandCount() + 1 : null;
+    const number = isAtUserOrScriptCommand(next.world) ? commandCount() + 1 : null;
     if (number === limit.command || events === limit.event) return false;
     moment = next;
     facts.push(...event.facts);

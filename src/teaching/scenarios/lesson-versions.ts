@@ -18,5 +18,5 @@ const SPLIT_FROM = new Map([
 ]);
 
 /** True if `key` belongs to a version of this built-in lesson, or to the lesson from which it was split off. */
-export const includesLesson = (key: string, name: string): boolean =>
+export const versionKeyCoversLesson = (key: string, name: string): boolean =>
   isBuiltInLesson(name) && (key.split('@')[0] === name || key === SPLIT_FROM.get(name));

@@ -20,7 +20,7 @@ const rolesAndLogsOf = ({ world }: Moment): string =>
  * search period starts at the branch's next action, or at `time` if there is none. If nothing changes, the result
  * allows one heartbeat interval. The branch is not extended.
  */
-export function findOutcomeTime(
+export function findClusterSettleTime(
   run: Pick<Run, 'branch' | 'nextAt' | 'peek'>,
   branch: number,
   from: Moment,

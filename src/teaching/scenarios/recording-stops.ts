@@ -1,9 +1,9 @@
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
-import type { WrittenStops } from './scenario-stops.js';
+import type { ScenarioStopFields } from './scenario-stops.js';
 
 /** The story of each recording that comes with the page. `from`, in ms, skips the silence before its first event. */
 export const RECORDING_STOPS: Readonly<
-  Record<BuiltInTraceName, Required<WrittenStops> & { readonly from: number }>
+  Record<BuiltInTraceName, Required<ScenarioStopFields> & { readonly from: number }>
 > = {
   'real-etcd': {
     from: 4822,

@@ -27,7 +27,11 @@ import {
 import type { RunData } from '../../core/history/run.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
-import { checkStopTimes, writtenStopsValidator, type WrittenStops } from './scenario-stops.js';
+import {
+  checkStopTimes,
+  scenarioStopFieldsValidator,
+  type ScenarioStopFields,
+} from './scenario-stops.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import {
@@ -45,7 +49,7 @@ import {
 import type { ScenarioOutline } from '../story/story-items.js';
 
 /** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
-export interface RunDescription extends WrittenStops {
+export interface RunDescription extends ScenarioStopFields {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
   readonly recording?: BuiltInTraceName;
@@ -113,7 +117,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const nodes = maxClusterSizeIn(value);
     const validate = mergeValidators(
       mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
-      mergeValidators(descriptionValidator(value.raftarium), writtenStopsValidator(nodes)),
+      mergeValidators(descriptionValidator(value.raftarium), scenarioStopFieldsValidator(nodes)),
     );
     const fields = validate(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
@@ -166,7 +170,7 @@ export function documentForLesson(description: RunDescription, lesson: Lesson): 
 
 export const STOP_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
-export const MAX_LATER_PARTS = 9;
+export const MAX_EXTRA_LESSON_PARTS = 9;
 
 const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 
@@ -224,7 +228,10 @@ const descriptionValidator = (fileVersion: number) =>
     version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
     challenge: orNull(challengeValidator),
     test: validatorWithDefault(false, booleanValidator),
-    next: validatorWithDefault([], listValidator(MAX_LATER_PARTS, laterPartValidator(fileVersion))),
+    next: validatorWithDefault(
+      [],
+      listValidator(MAX_EXTRA_LESSON_PARTS, laterPartValidator(fileVersion)),
+    ),
     part: validatorWithDefault(0, time),
   });
 

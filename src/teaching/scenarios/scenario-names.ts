@@ -21,8 +21,8 @@ const COMPARED_CAPABILITIES: readonly CapabilityName[] = [
 /** Each capability has two scenarios on one seed: the problem without it, and the fix with it. */
 const COMPARISON_SIDES = ['without', 'with'] as const;
 
-export type WithOrWithout = (typeof COMPARISON_SIDES)[number];
-export type ComparisonScenarioName = `${WithOrWithout}-${CapabilityName}`;
+export type CapabilityComparisonSide = (typeof COMPARISON_SIDES)[number];
+export type ComparisonScenarioName = `${CapabilityComparisonSide}-${CapabilityName}`;
 
 /** All scenarios by topic, in the order in which to watch them. */
 export const SCENARIOS_BY_TOPIC = {

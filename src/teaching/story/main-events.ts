@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
 import { isClientTimeout } from '../episodes/client-disagreement.js';
 import { findStoredEntries } from '../explain/event-summary.js';
-import { addStoryEvent, runStartOf, noteAppendedRequest } from './merge-events.js';
+import { addStoryEvent, mergeableTailStartIndex, noteAppendedRequest } from './merge-events.js';
 import { storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
 
 type Feed = PersistentList<TimedFact>;
@@ -77,7 +77,7 @@ function isGivenUp(feed: Feed, position: number): boolean {
 }
 
 function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkpoint): Checkpoint {
-  const runStart = runStartOf(items);
+  const runStart = mergeableTailStartIndex(items);
   return { feed, runStart, run: items.slice(runStart), previous };
 }
 
@@ -101,7 +101,7 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   // Do not look up the commands if a bug was involved, because the follower's indexes may then differ from the
   // leader's.
   const entries = fact.despite ? { from, to } : entriesOf(feed, position, leader, from, to, term);
-  const runStartEvent = items[runStartOf(items) - 1]?.event ?? 0;
+  const runStartEvent = items[mergeableTailStartIndex(items) - 1]?.event ?? 0;
   const isCatchUp =
     storedAt(feed, position)?.isCatchUp === true && !hasKeptUp(feed, position, node, runStartEvent);
   return { ...event, entries, ...(isCatchUp && { kind: 'catch-up' }) };

@@ -15,12 +15,12 @@ const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
 };
 
 /** Returns the index at which the trailing run of mergeable events starts. */
-export const runStartOf = (items: readonly StoryEvent[]): number =>
+export const mergeableTailStartIndex = (items: readonly StoryEvent[]): number =>
   items.findLastIndex(({ kind }) => MERGED_FROM[kind] === undefined) + 1;
 
 /** Adds an event to the end of the Story, or merges it with similar ones. */
 export function addStoryEvent(items: StoryEvent[], added: StoryEvent): void {
-  const runStart = runStartOf(items);
+  const runStart = mergeableTailStartIndex(items);
   const run = items.slice(runStart);
   items.splice(runStart, run.length, ...runWith(run, added));
 }
@@ -133,7 +133,7 @@ export function noteAppendedRequest(
   items: StoryEvent[],
   { node: leader, index, command }: Extract<Fact, { kind: 'entry-stored' }>,
 ): void {
-  const runStart = runStartOf(items);
+  const runStart = mergeableTailStartIndex(items);
   for (let i = items.length - 1; i >= runStart; i--) {
     const item = items[i];
     if (item?.fact.kind !== 'client-asked' || item.appended?.count === item.count) continue;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
-import { findLogLandmarks } from '../../../src/app/diagrams/log/log-landmarks.js';
+import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
 import { placeHighlight } from '../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import type {
   Highlight,
-  CountAnnotation,
+  QuorumCountAnnotation,
 } from '../../../src/teaching/annotations/annotation-types.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
@@ -15,7 +15,7 @@ const span = { left: 0, width: 400 };
 const geometry = {
   logs: servers.map(({ id, node }) => ({ node: id, length: node.log.length })),
   rows: layOutRows(300, 14, servers.length),
-  columns: layOutColumns(findLogLandmarks(servers, []), span.width, 14),
+  columns: layOutColumns(findImportantLogIndexes(servers, []), span.width, 14),
   spans: { term: span, vote: span, cells: span },
   em: 14,
 };
@@ -24,7 +24,7 @@ it.each([
   [true, 'tick'],
   [false, 'hollow'],
 ])('If a count is enough (%s), each counted copy has the sign “%s”', (isEnough, sign) => {
-  const count: CountAnnotation = {
+  const count: QuorumCountAnnotation = {
     kind: 'count',
     node: 'S1',
     column: 1,

@@ -5,13 +5,13 @@ import { Log } from '../../../src/core/raft/log.js';
 import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
 import { findServer } from '../../../src/core/simulation/world.js';
 import {
-  indexRangeBounds,
+  indexRangePixelBounds,
   CELL_WIDTH_EM,
   layOutColumns,
   type LogColumns,
 } from '../../../src/app/diagrams/log/log-columns.js';
 import { cellWidthForCommands, layOutCell } from '../../../src/app/diagrams/log/log-cell.js';
-import { findLogLandmarks } from '../../../src/app/diagrams/log/log-landmarks.js';
+import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
 import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/is-repairing-follower-log.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import { applyUserCommand, playFor } from '../../support/moments.js';
@@ -64,7 +64,7 @@ describe('The columns of the logs', () => {
         expect(x(0)).toBeCloseTo(0);
         expect(x(ranges.at(-1)?.to ?? 0)).toBeCloseTo(width);
         for (const column of ranges)
-          expect(indexRangeBounds(columns, column).width).toBeGreaterThan(0);
+          expect(indexRangePixelBounds(columns, column).width).toBeGreaterThan(0);
       }),
     );
   });
@@ -95,7 +95,7 @@ describe('The columns of the logs', () => {
         const pinned = outline.pinned.slice(0, 4);
         const columns = layOutColumns({ ...outline, pinned }, WIDTH.laptop, EM);
         for (const column of columns.ranges)
-          expect(indexRangeBounds(columns, column).width).toBeGreaterThanOrEqual(24);
+          expect(indexRangePixelBounds(columns, column).width).toBeGreaterThanOrEqual(24);
       }),
     );
   });
@@ -123,7 +123,7 @@ describe('The columns of the logs', () => {
       '1114444',
       '11122233333',
     ];
-    const outline = findLogLandmarks(
+    const outline = findImportantLogIndexes(
       logs.map((terms) => withLog(Array.from(terms, Number))),
       [],
     );
@@ -136,7 +136,7 @@ describe('The columns of the logs', () => {
       [...repeat(1, 40), ...repeat(2, 21)],
       repeat(1, 20),
     ].map(withLog);
-    const columns = layOutColumns(findLogLandmarks(servers, [100]), WIDTH.phone, EM);
+    const columns = layOutColumns(findImportantLogIndexes(servers, [100]), WIDTH.phone, EM);
     expect([1, 20, 41, 61, 100, 199, 200].filter((index) => !isUnfolded(columns, index))).toEqual(
       [],
     );
@@ -145,7 +145,7 @@ describe('The columns of the logs', () => {
   it('read only a few of 100,000 entries', () => {
     const servers = [repeat(1, 100_000), repeat(1, 70_000)].map(withLog);
     const at = vi.spyOn(Log.prototype, 'at');
-    const columns = layOutColumns(findLogLandmarks(servers, []), WIDTH.laptop, EM);
+    const columns = layOutColumns(findImportantLogIndexes(servers, []), WIDTH.laptop, EM);
     expect(at.mock.calls.length).toBeLessThan(200);
     at.mockRestore();
     expect(columns.ranges.length).toBeLessThan(20);
@@ -199,13 +199,13 @@ it.each([true, false])(
     const log = Log.of(repeat(1, 30).map((term, i) => ({ term, command: `SET x = ${i + 1}` })));
     const servers = [{ ...empty, node: { ...empty.node, log } }];
     const columns = layOutColumns(
-      findLogLandmarks(servers, []),
+      findImportantLogIndexes(servers, []),
       WIDTH.laptop,
       EM,
       null,
       cellWidthForCommands(servers, isTall),
     );
-    const widthEm = indexRangeBounds(columns, { from: 30, to: 30 }).width / EM;
+    const widthEm = indexRangePixelBounds(columns, { from: 30, to: 30 }).width / EM;
     const { className, text } = layOutCell('x=30', 1, { widthEm, isTall });
     expect(className).not.toContain('term-only');
     expect(text).toBe('x=30');

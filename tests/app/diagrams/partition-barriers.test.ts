@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { lineIntersectsBox } from '../../../src/app/diagrams/space-time/collision-map.js';
 import { placeSpaceTimeElements } from '../../../src/app/diagrams/space-time/element-placement.js';
 import {
-  groupLanesBySide,
+  sortLanesByPartitionSide,
   partitionBarrierBoxes,
 } from '../../../src/app/diagrams/space-time/partition-barriers.js';
 import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
@@ -24,7 +24,7 @@ type Sides = ReturnType<typeof against>;
 /** The times at which bands start, for a partition at 0 ms that holds the playhead and another at 100 ms. */
 function bandStartsOf(current: Sides, next: Sides): readonly number[] {
   const spans = [current, next].map((groups, i) => ({ from: 100 * i, to: 100 * (i + 1), groups }));
-  const layout = groupLanesBySide(layOutSpaceTime(IDS, SIZE, 14), current, spans);
+  const layout = sortLanesByPartitionSide(layOutSpaceTime(IDS, SIZE, 14), current, spans);
   return partitionBarrierBoxes(spans, layout, x).map((band) => band.x);
 }
 
@@ -65,7 +65,11 @@ it('No message crosses a band in random runs with several partitions in view', a
         SIZE,
         14,
       );
-      const layout = groupLanesBySide(ungrouped, findPartitionGroups(world), traffic.partitions);
+      const layout = sortLanesByPartitionSide(
+        ungrouped,
+        findPartitionGroups(world),
+        traffic.partitions,
+      );
       const { flights, bands } = placeSpaceTimeElements(traffic, layout, x, words);
       // A lost message may touch the edge.
       const insides = bands

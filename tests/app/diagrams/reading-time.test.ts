@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
+import { startFirstVisitGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
 import { GREETING_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { nextStop } from '../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
@@ -39,7 +39,7 @@ function readEpisode(run: EpisodeRun, words: Words): Reader {
 function readFirstVisit(words: Words): Reader {
   const preferences = { ...returningVisitorPreferences, language: words.language, skipQuiet: true };
   const raftarium = createRaftarium(GREETING_RUN_ORIGIN, preferences);
-  startGreeting(raftarium);
+  startFirstVisitGreeting(raftarium);
   raftarium.play();
   const reader = new Reader(raftarium, words);
   reader.watch(EPISODE_MS);

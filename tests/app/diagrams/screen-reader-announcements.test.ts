@@ -11,7 +11,7 @@ import {
   describeViewAndModeChanges,
   describeMomentChange,
   describeNewHeadline,
-  describeNewReply,
+  describeNewClientReply,
   describeSelectionChange,
 } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
@@ -119,7 +119,7 @@ describe('The screen reader', () => {
     raftarium.sendClientRequest('SET z = 9');
     raftarium.play();
     const [now, before] = statesAround(raftarium, () => raftarium.tick(8000, 1000));
-    expect(describeNewReply(before, now, en)).toMatch(/z ?= ?9/);
+    expect(describeNewClientReply(before, now, en)).toMatch(/z ?= ?9/);
   });
 
   it('does not announce a scenario’s planned command as a user action', () => {

@@ -13,7 +13,7 @@ import {
   pixelsPerMs,
   type SpaceTimeLayout,
 } from '../../../src/app/diagrams/space-time/space-time-layout.js';
-import { groupLanesBySide } from '../../../src/app/diagrams/space-time/partition-barriers.js';
+import { sortLanesByPartitionSide } from '../../../src/app/diagrams/space-time/partition-barriers.js';
 import { boxesCollide, distanceToBox } from '../../../src/app/diagrams/stage/geometry.js';
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import {
@@ -94,7 +94,7 @@ function draw(
   const traffic = withoutConnectionErrors(collectSpaceTimeData(run, run.branch(0), ...window));
   const x = (at: number) => (at - window[0]) * pxPerMs;
   const words = { ...loadedWords(language), spaceTime: spaceTimeWords[language] };
-  const grouped = groupLanesBySide(layout, [], traffic.partitions);
+  const grouped = sortLanesByPartitionSide(layout, [], traffic.partitions);
   return {
     layout: grouped,
     picture: placeSpaceTimeElements(traffic, grouped, x, words, 0, x(reached)),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
+import { startFirstVisitGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
 import { suggestedAction } from '../../../src/app/features/actions/action-bar-actions.js';
 import {
   DEFAULT_RUN_ORIGIN,
@@ -19,7 +19,7 @@ let clock = 0;
 function openAsNewcomer(): Raftarium {
   const preferences = { ...returningVisitorPreferences, newcomer: true, skipQuiet: true };
   const raftarium = createRaftarium(GREETING_RUN_ORIGIN, preferences);
-  startGreeting(raftarium);
+  startFirstVisitGreeting(raftarium);
   raftarium.play();
   return raftarium;
 }

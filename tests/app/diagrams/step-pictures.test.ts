@@ -10,7 +10,7 @@ import { boxesCollide } from '../../../src/app/diagrams/stage/geometry.js';
 import { listDrawnMessages } from '../../../src/app/diagrams/stage/messages/drawn-messages.js';
 import {
   placeMessages,
-  progressAt,
+  flightProgressAt,
   type PlacedStageMessage,
 } from '../../../src/app/diagrams/stage/messages/message-placement.js';
 import {
@@ -23,11 +23,11 @@ import {
   type StepLabel,
 } from '../../../src/app/diagrams/stage/messages/step-label-placement.js';
 import {
-  createPartLookup,
-  findStepCause,
+  createMessageRoleLookup,
+  findStepTriggerMessage,
   formatCauseLabel,
   formatMessageLabel,
-  type SteppedEvent,
+  type WorldsAroundStep,
 } from '../../../src/app/diagrams/stage/messages/step-messages.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 import type { World } from '../../../src/core/simulation/world.js';
@@ -46,7 +46,7 @@ const SCREENS = [
 const CASES = cross(SCREENS, [3, 5, 7], (screen, nodes) => ({ ...screen, nodes }));
 
 interface Still {
-  readonly step: SteppedEvent;
+  readonly step: WorldsAroundStep;
   readonly obstacles: StageObstacles;
   /** The messages in the last frame before the event. */
   readonly arriving: readonly PlacedStageMessage[];
@@ -55,7 +55,7 @@ interface Still {
   readonly labels: readonly StepLabel[];
 }
 
-function stillOf(step: SteppedEvent, screen: (typeof SCREENS)[number]): Still {
+function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Still {
   const { before, after } = step;
   const geometry = layOutStage(
     after.servers.map(({ id }) => id),
@@ -63,7 +63,7 @@ function stillOf(step: SteppedEvent, screen: (typeof SCREENS)[number]): Still {
     screen.em,
   );
   const obstacles = { geometry, texts: placedLabelsOf(after, geometry).map(({ box }) => box) };
-  const place = (world: World, shown: SteppedEvent | null): readonly PlacedStageMessage[] =>
+  const place = (world: World, shown: WorldsAroundStep | null): readonly PlacedStageMessage[] =>
     placeMessages(
       listDrawnMessages(geometry, world, {
         step: shown,
@@ -71,7 +71,7 @@ function stillOf(step: SteppedEvent, screen: (typeof SCREENS)[number]): Still {
         selected: null,
         minFlightMs: 0,
       }),
-      (message) => progressAt(message, after.time),
+      (message) => flightProgressAt(message, after.time),
       obstacles,
     );
   const placed = place(after, step);
@@ -90,8 +90,8 @@ function stillOf(step: SteppedEvent, screen: (typeof SCREENS)[number]): Still {
 }
 
 /** Picks one step for each kind of message and each outcome that it has. */
-function distinctMessageSteps(steps: readonly SteppedEvent[]): readonly SteppedEvent[] {
-  const byKind = new Map<string, SteppedEvent>();
+function distinctMessageSteps(steps: readonly WorldsAroundStep[]): readonly WorldsAroundStep[] {
+  const byKind = new Map<string, WorldsAroundStep>();
   for (const step of steps) {
     const { event } = step.after;
     if (event.kind !== 'message' || event.exchange.from === 'client') continue;
@@ -164,7 +164,7 @@ describe.each(sampleOf(CASES))(
       const { run, steps } = playEventfulSteps(screen.nodes);
       const words = { ...en, spaceTime: spaceTimeWords.en };
       for (const step of distinctMessageSteps(steps).filter(
-        (one) => findStepCause(one)?.failure === null,
+        (one) => findStepTriggerMessage(one)?.failure === null,
       )) {
         const layout = layOutSpaceTime(
           step.after.servers.map(({ id }) => id),
@@ -176,7 +176,7 @@ describe.each(sampleOf(CASES))(
           collectSpaceTimeData(run, run.branch(0), ...window),
         );
         const emphasis = {
-          partOf: createPartLookup(step),
+          partOf: createMessageRoleLookup(step),
           causeLabel: formatCauseLabel(step, en, false),
         };
         const x = scaleLinear(window, [0, layout.width]);

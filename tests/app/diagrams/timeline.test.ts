@@ -8,8 +8,8 @@ import {
   placeTimelineEvents,
   placeTimelineStops,
   placeTicks,
-  stopWidth,
-  type PlacedText,
+  stopMarkerWidthPx,
+  type PlacedTimelineLabel,
 } from '../../../src/app/diagrams/timeline/marker-placement.js';
 import {
   createTimeScale,
@@ -228,7 +228,7 @@ const anyItems = <Item extends StoryItem>(anyItem: fc.Arbitrary<Item>, maxLength
     .map((items) => items.toSorted((a, b) => a.at - b.at));
 
 /** The labels that overlap the one before them or an edge. */
-function overlapping(labels: readonly PlacedText[]): readonly PlacedText[] {
+function overlapping(labels: readonly PlacedTimelineLabel[]): readonly PlacedTimelineLabel[] {
   let free = 0;
   return labels
     .toSorted((a, b) => a.x - b.x)
@@ -275,7 +275,9 @@ describe('The timeline’s markers', () => {
         const placed = placeTimelineStops(stops, stops[index], labelOf, wholeRun, layout);
         expect(placed.map(({ item }) => item)).toEqual(stops);
         for (const [i, { x }] of placed.entries()) {
-          expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(stopWidth(layout) - 0.01);
+          expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(
+            stopMarkerWidthPx(layout) - 0.01,
+          );
         }
         for (const { x, label } of placed) {
           if (label === null) continue;

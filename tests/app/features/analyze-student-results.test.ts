@@ -9,7 +9,7 @@ import { toRunDocument, openRunDocument } from '../../../src/app/store/runs/run-
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {
   latestSubmissions,
-  findTaskMismatches,
+  findChallengeMismatches,
   describeAnswers,
   findStudentWithSameRun,
   type CheckedSubmission,
@@ -17,7 +17,7 @@ import {
 import { answerColumns } from '../../../src/app/features/lesson/answer-columns.js';
 import {
   countWrongAnswers,
-  findIntactCopy,
+  findUndamagedSubmission,
   groupByAssignment,
   withCorrectAnswerTexts,
 } from '../../../src/app/features/lesson/class-summary.js';
@@ -122,10 +122,10 @@ it('A run is flagged when its task differs from the original or from the most co
     submissionWith({ at: 3 }, 'a'),
   ];
   const [a, b, c] = all.map(({ line }) => line);
-  expect([...findTaskMismatches(all, null)]).toEqual([[b, 'otherTask']]);
+  expect([...findChallengeMismatches(all, null)]).toEqual([[b, 'otherTask']]);
   // In a tie, the order of the lines decides nothing.
-  expect([...findTaskMismatches(all.slice(0, 2), null).keys()]).toEqual([a, b]);
-  expect([...findTaskMismatches(all, { about: result.about, task: 'b' })]).toEqual([
+  expect([...findChallengeMismatches(all.slice(0, 2), null).keys()]).toEqual([a, b]);
+  expect([...findChallengeMismatches(all, { about: result.about, task: 'b' })]).toEqual([
     [a, 'notYours'],
     [c, 'notYours'],
   ]);
@@ -202,7 +202,7 @@ it('A damaged line is matched with its intact copy, but never with another stude
   const line = formatResultLine(result);
   const intact = [{ ...submissionWith({}), line }];
   const hasCopy = (text: string) =>
-    findResultLines(text).some((one) => findIntactCopy(one, intact) !== undefined);
+    findResultLines(text).some((one) => findUndamagedSubmission(one, intact) !== undefined);
   for (const text of [line.slice(0, -15), line.slice(10), line.slice(0, 50) + line.slice(53)])
     expect(hasCopy(text)).toBe(true);
   for (const change of [{ studentName: 'Ann Leeds' }, { about: 'Other' }]) {

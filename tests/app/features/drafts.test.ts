@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { SHOWN_RULES_DRAFT } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
+import { SHOWN_RULES_DRAFT_KEY } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
 import {
-  findClosedLessonDraft,
-  LESSON_DRAFT,
+  findUnopenedLessonDraft,
+  LESSON_DRAFT_KEY,
   openLessonDraft,
-  tryLesson,
+  previewLessonAsLearner,
 } from '../../../src/app/features/lesson/lesson-draft.js';
 import {
   addStepAtPlayhead,
@@ -16,8 +16,8 @@ import {
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
 import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
-import { LOGS_DRAFT } from '../../../src/app/features/log-questions/open-log-sheet.js';
-import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
+import { LOGS_DRAFT_KEY } from '../../../src/app/features/log-questions/open-log-sheet.js';
+import { SETUP_DRAFT_KEY, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
 import { textDraftKey, type DraftKey } from '../../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RunDescription } from '../../../src/teaching/scenarios/scenario-document.js';
@@ -57,13 +57,13 @@ it('Lesson drafts from two tabs both survive when the tabs are closed', () => {
   });
   vi.stubGlobal('sessionStorage', undefined);
   const [first, second] = [loadPage().drafts, loadPage().drafts];
-  first.write(LESSON_DRAFT, 'a');
-  second.write(LESSON_DRAFT, 'b');
-  first.write(LESSON_DRAFT, 'a, longer');
+  first.write(LESSON_DRAFT_KEY, 'a');
+  second.write(LESSON_DRAFT_KEY, 'b');
+  first.write(LESSON_DRAFT_KEY, 'a, longer');
   for (const expected of ['a, longer', 'b', undefined]) {
     const { drafts } = loadPage();
-    expect(drafts.read(LESSON_DRAFT)).toBe(expected);
-    drafts.write(LESSON_DRAFT, undefined);
+    expect(drafts.read(LESSON_DRAFT_KEY)).toBe(expected);
+    drafts.write(LESSON_DRAFT_KEY, undefined);
   }
   vi.unstubAllGlobals();
 });
@@ -71,25 +71,25 @@ it('Lesson drafts from two tabs both survive when the tabs are closed', () => {
 it('loads another tab’s newer lesson draft in an old tab, also after a reload', () => {
   vi.stubGlobal('localStorage', new MemoryStorage());
   const [old, oldSession] = [loadPage().drafts, sessionStorage];
-  old.write(LESSON_DRAFT, 'begun');
+  old.write(LESSON_DRAFT_KEY, 'begun');
   vi.stubGlobal('sessionStorage', new MemoryStorage());
   const { drafts } = loadPage();
-  drafts.write(LESSON_DRAFT, `${drafts.read(LESSON_DRAFT)}, continued`);
+  drafts.write(LESSON_DRAFT_KEY, `${drafts.read(LESSON_DRAFT_KEY)}, continued`);
   vi.stubGlobal('sessionStorage', oldSession);
   for (const tab of [loadPage().drafts, old])
-    expect(tab.read(LESSON_DRAFT)).toBe('begun, continued');
+    expect(tab.read(LESSON_DRAFT_KEY)).toBe('begun, continued');
   vi.unstubAllGlobals();
 });
 
 it('keeps the newer lesson of a tab when local storage is full', () => {
   vi.stubGlobal('localStorage', new MemoryStorage());
   const { drafts } = loadPage();
-  drafts.write(LESSON_DRAFT, 'short');
+  drafts.write(LESSON_DRAFT_KEY, 'short');
   vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
     throw new Error('full');
   });
-  drafts.write(LESSON_DRAFT, 'longer');
-  for (const tab of [drafts, loadPage().drafts]) expect(tab.read(LESSON_DRAFT)).toBe('longer');
+  drafts.write(LESSON_DRAFT_KEY, 'longer');
+  for (const tab of [drafts, loadPage().drafts]) expect(tab.read(LESSON_DRAFT_KEY)).toBe('longer');
   vi.unstubAllGlobals();
 });
 
@@ -104,9 +104,9 @@ const setup = setupDraftOf(loadPage().playhead().moment.world);
 
 it.each<[DraftKey<unknown>, unknown, unknown]>([
   [NOTE, 'text', 7],
-  [SETUP_DRAFT, setup, { ...setup, nodes: 99 }],
-  [SHOWN_RULES_DRAFT, { vote: 'half (' }, { vote: null }],
-  [LOGS_DRAFT, { hash: '#logs=1/1/-', rows: [null, 'x'] }, { hash: '#logs=x', rows: [] }],
+  [SETUP_DRAFT_KEY, setup, { ...setup, nodes: 99 }],
+  [SHOWN_RULES_DRAFT_KEY, { vote: 'half (' }, { vote: null }],
+  [LOGS_DRAFT_KEY, { hash: '#logs=1/1/-', rows: [null, 'x'] }, { hash: '#logs=x', rows: [] }],
 ])('A reload keeps a valid draft of $name, and drops a damaged one', (key, valid, damaged) => {
   loadPage().drafts.write(key, valid);
   expect(loadPage().drafts.read(key)).toEqual(valid);
@@ -115,8 +115,8 @@ it.each<[DraftKey<unknown>, unknown, unknown]>([
 });
 
 it('A corrupt lesson draft is ignored', () => {
-  loadPage().drafts.write(LESSON_DRAFT, '{"steps":');
-  expect(findClosedLessonDraft(loadPage())).toBeUndefined();
+  loadPage().drafts.write(LESSON_DRAFT_KEY, '{"steps":');
+  expect(findUnopenedLessonDraft(loadPage())).toBeUndefined();
 });
 
 it('An edited lesson of the course stays open, and Try it returns from its last run', async () => {
@@ -128,9 +128,9 @@ it('An edited lesson of the course stays open, and Try it returns from its last 
     0,
   );
   updateStep(page, 0, { ask: 'Mine' });
-  expect(findClosedLessonDraft(page)).toBeUndefined();
+  expect(findUnopenedLessonDraft(page)).toBeUndefined();
   const runDescription = descriptionOf(page);
-  tryLesson(page, runDescription);
+  previewLessonAsLearner(page, runDescription);
   openLessonStep(page, runDescription, countLessonSteps(runDescription.lesson!) - 1);
   page.exit();
   expect(page.store.getState()).toMatchObject({ sheet: 'make', runDescription, tool: null });
@@ -153,7 +153,8 @@ const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
   (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
   (page) => page.undo(),
   (page) => page.startNewRun({ seed: 2 }),
-  (page) => (descriptionOf(page) === null ? undefined : tryLesson(page, descriptionOf(page))),
+  (page) =>
+    descriptionOf(page) === null ? undefined : previewLessonAsLearner(page, descriptionOf(page)),
 ];
 
 it('The editor reopens with the last edit after any sequence of actions', async () => {
@@ -174,7 +175,7 @@ it('The editor reopens with the last edit after any sequence of actions', async 
         const before = written();
         for (const slip of slips) page = slip(page) ?? page;
         await openLessonDraft(page);
-        expect(findClosedLessonDraft(page)).toBeUndefined();
+        expect(findUnopenedLessonDraft(page)).toBeUndefined();
         expect(written()).toEqual(before);
       }
     }),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import {
   explainCurrentEvent,
   explainEntry,
-  clickedEntryAt,
+  clickedEntryExplanation,
 } from '../../../src/app/features/causes/explain-actions.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
@@ -21,7 +21,7 @@ it.each([0, 5])('Every entry from an initial disk is explained after %i events',
       explainEntry(raftarium, id, index);
       const state = raftarium.store.getState();
       expect(state.causalChain).toMatchObject({ effect: 0, entry: { node: id, index } });
-      expect(clickedEntryAt(state)).toMatchObject({ index });
+      expect(clickedEntryExplanation(state)).toMatchObject({ index });
     }
   }
 });

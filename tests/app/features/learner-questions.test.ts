@@ -6,14 +6,14 @@ import {
 } from '../../../src/app/features/scenarios/open-search-destination.js';
 import { openQuestionByName } from '../../../src/app/features/scenarios/open-scenario.js';
 import { overlayHashOf } from '../../../src/app/urls/overlay-hash.js';
-import { demonstratedQuestion } from '../../../src/app/store/modes/mode-stack.js';
+import { questionAnsweredByRun } from '../../../src/app/store/modes/mode-stack.js';
 import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
 import { currentStop } from '../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { questionWords } from '../../../src/i18n/catalogs/questions.js';
 import { localizeText } from '../../../src/i18n/localized-text.js';
 import {
-  PLACE_BY_QUESTION,
+  SCENARIO_STOP_BY_QUESTION,
   QUESTION_NAMES,
 } from '../../../src/teaching/scenarios/learner-questions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
@@ -32,7 +32,7 @@ it('Each answer has one or two sentences', () => {
   expect(answers.filter((answer) => splitSentences(answer).length > 2)).toEqual([]);
 });
 
-const SHOWN_QUESTIONS = QUESTION_NAMES.filter((name) => PLACE_BY_QUESTION[name] !== null);
+const SHOWN_QUESTIONS = QUESTION_NAMES.filter((name) => SCENARIO_STOP_BY_QUESTION[name] !== null);
 
 /** The snapshot shows when a new or moved stop makes a question lead somewhere else. */
 it('Each question opens the stop that shows its answer', () => {
@@ -53,7 +53,7 @@ it.each(sampleOf(SHOWN_QUESTIONS))(
     showAnswer(raftarium, 'raft');
     raftarium.toggleSheet('scenarios');
     showAnswer(raftarium, name);
-    expect([getState().sheet, demonstratedQuestion(getState())]).toEqual([null, name]);
+    expect([getState().sheet, questionAnsweredByRun(getState())]).toEqual([null, name]);
     raftarium.exit();
     expect(overlayHashOf(getState())).toBe(`#question=${name}`);
     expect(raftarium.run()).toBe(ownRun);

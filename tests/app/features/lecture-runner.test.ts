@@ -8,7 +8,7 @@ import {
 } from '../../../src/app/features/faults/fault-tools.js';
 import {
   loadCourseLessons,
-  secondPartMissingFromLecture,
+  omittedSplitLessonHalf,
 } from '../../../src/app/features/lesson/syllabus.js';
 import { startAddServerDraft } from '../../../src/app/features/members/draft-actions.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
@@ -263,8 +263,7 @@ it('A lecture offers the second part of a split lesson, unless it has that part 
   const course = await loadCourseLessons();
   const offered = (items: readonly string[]) =>
     course.flatMap(
-      (runDescription) =>
-        secondPartMissingFromLecture(course, runDescription, items)?.lesson?.name ?? [],
+      (runDescription) => omittedSplitLessonHalf(course, runDescription, items)?.lesson?.name ?? [],
     );
   expect(offered([])).toEqual(['leases', 'joint-consensus']);
   expect(offered(['lesson/joint-consensus'])).toEqual(['leases']);

@@ -18,11 +18,14 @@ import {
   setLessonSteps,
   playheadTimeMs,
   currentPartSteps,
-  startStepAtPlayhead,
+  moveStepStartToPlayhead,
   updateStep,
 } from '../../../src/app/features/lesson/lesson-editing.js';
 import { removeStep } from '../../../src/app/features/lesson/lesson-editing-removal.js';
-import { editorSteps, showStepStart } from '../../../src/app/features/lesson/lesson-editing-run.js';
+import {
+  editorSteps,
+  seekToStepStart,
+} from '../../../src/app/features/lesson/lesson-editing-run.js';
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { cachedStepRanges } from '../../../src/app/features/lesson/step-lookup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
@@ -65,7 +68,7 @@ const anyAction = fc.record({
 const EDITS = {
   remove: removeStep,
   add: addStepAtPlayhead,
-  start: startStepAtPlayhead,
+  start: moveStepStartToPlayhead,
   end: (raftarium, step) =>
     updateStep(raftarium, step, { until: { at: playheadTimeMs(raftarium) } }),
   branch(raftarium, step) {
@@ -216,7 +219,7 @@ it('asks every question at the moment at which it was written, after any sequenc
     for (const [i, { ask }] of currentPartSteps(runDescription).entries()) {
       openLessonStep(student, runDescription, i);
       expect(pictureOf(student)).toEqual(pictures.get(ask));
-      showStepStart(author, i);
+      seekToStepStart(author, i);
       expect(pictureOf(author)).toEqual(pictures.get(ask));
     }
   });

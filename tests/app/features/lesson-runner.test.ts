@@ -38,7 +38,7 @@ import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-ques
 import reasons from '../../../src/teaching/scenarios/reasons.json';
 import {
   loadCourseLessons,
-  findDueTest,
+  findEndOfCourseTest,
   isLessonFinished,
 } from '../../../src/app/features/lesson/syllabus.js';
 import {
@@ -243,13 +243,13 @@ describe('A course test', () => {
     const all = ['one-two', 'majority'].map(readLesson);
     const courseTests = ['../tests/test-a', '../tests/test-b'].map(readLesson);
     for (const runDescription of [...all, ...courseTests]) resetLessonProgress(runDescription);
-    expect(findDueTest(all, courseTests)).toBeUndefined();
+    expect(findEndOfCourseTest(all, courseTests)).toBeUndefined();
     finish(courseTests[0]!);
-    expect(findDueTest(all, courseTests)).toBeUndefined();
+    expect(findEndOfCourseTest(all, courseTests)).toBeUndefined();
     finish(all[0]!);
-    expect(findDueTest(all, courseTests)).toBeUndefined();
+    expect(findEndOfCourseTest(all, courseTests)).toBeUndefined();
     finish(all[1]!);
-    expect(findDueTest(all, courseTests)).toBe(courseTests[1]);
+    expect(findEndOfCourseTest(all, courseTests)).toBe(courseTests[1]);
     for (const runDescription of [...all, ...courseTests]) resetLessonProgress(runDescription);
   });
 

@@ -2,13 +2,13 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   withoutServer,
   withPastedText,
-  withRaisedTerm,
+  withEntryTermRaised,
 } from '../../../src/app/features/log-questions/edit-question.js';
 import {
   findInputProblem,
-  inputOf,
+  createLogEditorState,
   withEmptyRow,
-  withFinishedRow,
+  withRowEditingEnded,
   withoutRow,
   withPaste,
   withQuestion,
@@ -21,12 +21,12 @@ import {
 } from '../../../src/app/features/log-questions/open-log-sheet.js';
 import {
   continueFromLogs,
-  openWitness,
+  playRunProducingLogs,
 } from '../../../src/app/features/log-questions/open-witness.js';
 import {
   fieldTextOf,
-  readTypedLog,
-  type TypedLog,
+  parseEditedLogField,
+  type LogFieldState,
 } from '../../../src/app/features/log-questions/type-in-log.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
@@ -54,20 +54,20 @@ function openPage(sheet?: LogSheet): Raftarium {
 }
 
 /** `<` is Backspace. */
-function type(keys: string, start: TypedLog = { log: [], caret: 0, mode: 'digits' }) {
+function type(keys: string, start: LogFieldState = { log: [], caret: 0, mode: 'digits' }) {
   return keys.split('').reduce(({ log, caret, mode }, key) => {
     const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
     const typed =
       key === '<'
-        ? readTypedLog(before.slice(0, -1), after, '', mode)
-        : readTypedLog(before + key, after, key, mode);
+        ? parseEditedLogField(before.slice(0, -1), after, '', mode)
+        : parseEditedLogField(before + key, after, key, mode);
     if (typeof typed === 'string') throw new Error(`Not a log: ${typed}`);
     return typed;
   }, start).log;
 }
 
 const raise = (term: number) =>
-  withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
+  withEntryTermRaised({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
 
 describe('Typing in a log', () => {
   it.each([
@@ -88,15 +88,15 @@ describe('Typing in a log', () => {
 });
 
 describe('Input that is not a log', () => {
-  const start = inputOf(FIGURE_8);
+  const start = createLogEditorState(FIGURE_8);
   const gap = { kind: 'hole', name: 'S2' };
 
   it.each(['_', '-', '.', '?', 'x'])('keeps a typed %s', (key) => {
-    expect(readTypedLog(`1 1 ${key}`, '2 ', key, 'after-space')).toBe(`1 1 ${key}2 `);
+    expect(parseEditedLogField(`1 1 ${key}`, '2 ', key, 'after-space')).toBe(`1 1 ${key}2 `);
   });
 
   it('keeps the second of two commas, and does not join a lone 0 to the term before it', () => {
-    expect(readTypedLog('1 1 ,', '', ',', 'after-comma')).toBe('1 1 ,,');
+    expect(parseEditedLogField('1 1 ,', '', ',', 'after-comma')).toBe('1 1 ,,');
     expect(type('1 0')).toEqual([1, 0]);
   });
 
@@ -117,11 +117,11 @@ describe('Input that is not a log', () => {
   it('keeps a trailing dash until the row loses focus', () => {
     const input = withRowText(start, 1, '1 1 -');
     expect([input.drafts[1], input.question.logs[1]]).toEqual(['1 1 -', [1, 1]]);
-    expect(withFinishedRow(input, 1).drafts[1]).toBeUndefined();
+    expect(withRowEditingEnded(input, 1).drafts[1]).toBeUndefined();
   });
 
   it('keeps a gap while other rows change, until its row is corrected or cleared', () => {
-    const input = withFinishedRow(withRowText(start, 1, '1 1 _22'), 1);
+    const input = withRowEditingEnded(withRowText(start, 1, '1 1 _22'), 1);
     expect(findInputProblem(withQuestion(input, FIGURE_8))).toMatchObject(gap);
     expect(findInputProblem(withoutRow(input, 0))).toMatchObject({ ...gap, name: 'S1' });
     for (const cleared of [withRowText(input, 1, ''), withEmptyRow(input, 1)])
@@ -237,7 +237,10 @@ describe('The log questions screen', () => {
     const raftarium = openPage(sheet);
     const freePlay = raftarium.run();
     raftarium.setPresenting(presenting);
-    await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
+    await playRunProducingLogs(raftarium, FIGURE_8, answerOf(FIGURE_8), {
+      kind: 'elect',
+      server: 4,
+    });
     expect(modeOf(raftarium)).toBe('demonstration');
     raftarium.exit();
     expect(sheetOf(raftarium)).toBe(sheet);

@@ -6,7 +6,7 @@ import {
 } from '../../../src/app/features/members/draft-actions.js';
 import { summarizeMembershipDraft } from '../../../src/app/features/members/draft-headline.js';
 import {
-  writesToRepeat,
+  commandsToCopyClusterData,
   type MembershipDraft,
 } from '../../../src/app/features/members/draft-plan.js';
 import {
@@ -150,7 +150,7 @@ it('A new cluster does not repeat a request that was skipped as a duplicate', ()
   raftarium.dispatch(add);
   advance(raftarium, 200);
   expect(commandsOnS1(raftarium).slice(-2)).toEqual(['ADD x 1', 'ADD x 1']);
-  expect(writesToRepeat(worldOf(raftarium))).toEqual(['SET x = 2']);
+  expect(commandsToCopyClusterData(worldOf(raftarium))).toEqual(['SET x = 2']);
 });
 
 it('Add server keeps a write that is sent while it replays the run', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   commandsToTimeOutAll,
-  leaderDecidesVote,
+  leaderVoteGivesMajority,
 } from '../../../src/app/features/actions/time-out-all.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
@@ -14,7 +14,7 @@ function press(seed: number, nodes: number, time: number, crashesLeader: boolean
   raftarium.seekBy(time);
   const leader = world().servers.find(({ node }) => node.leadership !== null)?.id;
   if (crashesLeader && leader !== undefined) raftarium.dispatch({ do: 'kill', node: leader });
-  const wasWarned = leaderDecidesVote(world());
+  const wasWarned = leaderVoteGivesMajority(world());
   for (const command of commandsToTimeOutAll(world())) raftarium.dispatch(command);
   let splits = false;
   for (const end = time + 300; world().time < end && !splits; raftarium.stepEvent())

@@ -12,7 +12,7 @@ import {
   indexNeedingSnapshot,
   worldAfterSnapshot,
 } from '../../../src/app/features/state-machine/snapshot-preview.js';
-import { entryAppearancesOf } from '../../../src/app/diagrams/log/entry-appearance.js';
+import { createEntryAppearanceLookup } from '../../../src/app/diagrams/log/entry-appearance.js';
 import { applyUserCommand, playFor, playUntil } from '../../support/moments.js';
 
 function ledByS1(capabilities: CapabilityName[], more: Partial<Origin> = {}): Moment {
@@ -34,7 +34,7 @@ const server = ({ world }: Pick<Moment, 'world'>, id: string) =>
   findServer(world, id) as RaftServer;
 const cellLooks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) =>
-    entryAppearancesOf(server(moment, id), moment, enVotesAndLogAnnotations)(i + 1),
+    createEntryAppearanceLookup(server(moment, id), moment, enVotesAndLogAnnotations)(i + 1),
   );
 
 it.each(['DEL p/ and more', 'transaction', 'lease ends'])(

@@ -13,7 +13,7 @@ import {
 import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
 import {
   continueFromLogs,
-  openWitness,
+  playRunProducingLogs,
 } from '../../../src/app/features/log-questions/open-witness.js';
 import {
   startAddServerDraft,
@@ -105,7 +105,7 @@ export const OPENINGS = {
   showMe: (page) => showAnswer(page, 'two-leaders'),
   showHow: (page) => {
     page.showLogSheet({ question: LOGS, hidden: [] });
-    return openWitness(page, LOGS, ANSWER);
+    return playRunProducingLogs(page, LOGS, ANSWER);
   },
   knownBug: (page, choice) =>
     openBugRepro(page, pick(Object.keys(BUG_EDITS).slice(0, 4) as BugName[], choice)),

@@ -5,7 +5,7 @@ import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-
 import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
 import { lessonProgressOf, type SuspendedRun } from '../../../src/app/store/state/app-state.js';
-import { ownRunOf } from '../../../src/app/store/playback/suspended-run.js';
+import { freePlayRunOf } from '../../../src/app/store/playback/suspended-run.js';
 import { isOnDetour } from '../../../src/app/store/modes/detour.js';
 import { isFreePlay } from '../../../src/app/store/modes/mode-stack.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
@@ -44,7 +44,7 @@ function workIn(run: Run): unknown {
   return toRunFileJson({ origin, branches: unplayed }, RUN_FILE_DEFAULTS.view);
 }
 
-const ownRun = (page: Raftarium): Run => ownRunOf(page.captureRun()).position.run;
+const ownRun = (page: Raftarium): Run => freePlayRunOf(page.captureRun()).position.run;
 
 function seen(page: Raftarium): object {
   const state = page.store.getState();

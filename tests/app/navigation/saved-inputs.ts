@@ -1,9 +1,12 @@
-import { TYPED_RULES_DRAFT } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
+import { TYPED_RULES_DRAFT_KEY } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
 import {
   loadLessonProgress,
   saveFreeTextAnswer,
 } from '../../../src/app/features/lesson/progress-storage.js';
-import { LESSON_DRAFT, tryLesson } from '../../../src/app/features/lesson/lesson-draft.js';
+import {
+  LESSON_DRAFT_KEY,
+  previewLessonAsLearner,
+} from '../../../src/app/features/lesson/lesson-draft.js';
 import {
   updateRunDescription,
   updateStep,
@@ -18,7 +21,7 @@ import {
   loadBestChallengeScores,
   saveChallengeScore,
 } from '../../../src/app/features/scenarios/challenge-scores.js';
-import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
+import { SETUP_DRAFT_KEY, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
 import { readPreferences, writePreferences } from '../../../src/app/store/state/preferences.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
@@ -37,23 +40,23 @@ export type InputAction = (page: Raftarium, choice: number) => SavedInput | Prom
 export const DRAFTS: Readonly<Record<string, InputAction>> = {
   typeRule(page, choice) {
     const value = { vote: `term > ${choice} &&` };
-    page.drafts.write(TYPED_RULES_DRAFT, value);
-    return { name: 'rules', value, read: ({ drafts }) => drafts.read(TYPED_RULES_DRAFT) };
+    page.drafts.write(TYPED_RULES_DRAFT_KEY, value);
+    return { name: 'rules', value, read: ({ drafts }) => drafts.read(TYPED_RULES_DRAFT_KEY) };
   },
   writeLesson(page, choice) {
     const title = `My lesson ${choice}`;
     updateRunDescription(page, { title });
     updateStep(page, 0, { say: 'Watch.' });
-    if (choice % 2 === 0) tryLesson(page, page.store.getState().runDescription!);
+    if (choice % 2 === 0) previewLessonAsLearner(page, page.store.getState().runDescription!);
     return {
       name: 'lesson',
       value: true,
-      read: ({ drafts }) => drafts.read(LESSON_DRAFT)?.includes(title),
+      read: ({ drafts }) => drafts.read(LESSON_DRAFT_KEY)?.includes(title),
     };
   },
   fillSetup(page, seed) {
-    page.drafts.write(SETUP_DRAFT, { ...setupDraftOf(page.playhead().moment.world), seed });
-    return { name: 'setup', value: seed, read: ({ drafts }) => drafts.read(SETUP_DRAFT)?.seed };
+    page.drafts.write(SETUP_DRAFT_KEY, { ...setupDraftOf(page.playhead().moment.world), seed });
+    return { name: 'setup', value: seed, read: ({ drafts }) => drafts.read(SETUP_DRAFT_KEY)?.seed };
   },
 };
 

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { keepLatestResult } from '../../../src/app/ui/keep-latest-result.js';
+import { ignoreStaleResults } from '../../../src/app/ui/keep-latest-result.js';
 
 const resolveAfter = (ms: number, result: string) =>
   new Promise<string>((resolve) => {
@@ -9,7 +9,7 @@ const resolveAfter = (ms: number, result: string) =>
 it('Only the result of the task that started last is passed on, even when an older one ends later', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   const results: string[] = [];
-  const track = keepLatestResult<string>((result) => results.push(result));
+  const track = ignoreStaleResults<string>((result) => results.push(result));
   const both = Promise.all([
     track(resolveAfter(20, 'without')),
     track(resolveAfter(10, 'with a note')),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { splitIntoNames } from '../../../src/app/ui/split-into-names.js';
+import { splitTextAtObjectNames } from '../../../src/app/ui/split-into-names.js';
 import { createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Log } from '../../../src/core/raft/log.js';
 
@@ -30,7 +30,7 @@ function createMoment(): Moment {
 }
 
 const marked = (text: string) =>
-  splitIntoNames(text, createMoment())
+  splitTextAtObjectNames(text, createMoment())
     .map((piece) =>
       piece.object ? `[${piece.text}|${piece.object.term} ${piece.object.state}]` : piece.text,
     )
@@ -56,11 +56,11 @@ describe('A sentence', () => {
     ['a term that has not begun', 'term 4, term 12, 任期 4'],
     ['markup', '<b>S</b> $& \\d'],
   ])('stays plain for %s', (_, text) => {
-    expect(splitIntoNames(text, createMoment())).toEqual([{ text, object: null }]);
+    expect(splitTextAtObjectNames(text, createMoment())).toEqual([{ text, object: null }]);
   });
 
   it('names an entry by the text of its cell', () => {
-    const [piece] = splitIntoNames('x = 2', createMoment());
+    const [piece] = splitTextAtObjectNames('x = 2', createMoment());
     expect(piece?.object?.name).toEqual({ kind: 'entry', command: 'x=2' });
   });
 });

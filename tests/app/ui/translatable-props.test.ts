@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { translatableProps } from '../../../src/app/ui/jsx/translatable-props.js';
+import { browserTranslationSafeProps } from '../../../src/app/ui/jsx/translatable-props.js';
 
 const bold = createElement('b', { key: 'b' });
 
@@ -11,7 +11,7 @@ it.each<[string, string, ReactNode, string]>([
   ['wraps SVG text in a tspan', 'text', ['a', bold], '<text><tspan>a</tspan><b></b></text>'],
   ['keeps code from being translated', 'code', 'x', '<code translate="no">x</code>'],
 ])('The JSX runtime %s', (_, tag, children, markup) => {
-  expect(renderToStaticMarkup(createElement(tag, translatableProps(tag, { children })))).toBe(
-    markup,
-  );
+  expect(
+    renderToStaticMarkup(createElement(tag, browserTranslationSafeProps(tag, { children }))),
+  ).toBe(markup);
 });

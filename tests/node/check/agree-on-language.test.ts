@@ -3,19 +3,23 @@ import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import {
   ProgramUnderTest,
-  type LanguageHints,
+  type WireProtocolHints,
 } from '../../../src/node/check/program-under-test.js';
 import { editedExampleCommand, OTHER_LANGUAGES, type Edit } from './example-node.js';
 import { simulatedNodes } from './simulated-node.js';
 
-function programOf({ onTestFinished }: TestContext, edits: readonly Edit[], hints?: LanguageHints) {
+function programOf(
+  { onTestFinished }: TestContext,
+  edits: readonly Edit[],
+  hints?: WireProtocolHints,
+) {
   const program = new ProgramUnderTest(editedExampleCommand(...edits), hints);
   onTestFinished(() => program.close());
   return program;
 }
 
 /** Listens to the program's first election, as the first case does, and then probes it. */
-async function agreeWith(test: TestContext, edits: readonly Edit[], hints?: LanguageHints) {
+async function agreeWith(test: TestContext, edits: readonly Edit[], hints?: WireProtocolHints) {
   const program = programOf(test, edits, hints);
   const terms: number[] = [];
   const node = await program.startNode(3, ({ request }) => terms.push(request.term));

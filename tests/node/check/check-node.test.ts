@@ -5,8 +5,12 @@ import { withEdits } from '../../../src/core/edits/with-edits.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { keepPersistentState, type RaftNode } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../../src/core/raft/rules.js';
-import { CaseDecider } from '../../../src/node/check/case-decider.js';
-import { STAGES, type CaseResult, type CheckOptions } from '../../../src/node/check/case-result.js';
+import { TestCaseRunner } from '../../../src/node/check/case-decider.js';
+import {
+  TEST_CASE_GROUPS,
+  type CaseResult,
+  type CheckOptions,
+} from '../../../src/node/check/case-result.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
@@ -17,7 +21,7 @@ const check = (start: StartNode, options: Partial<CheckOptions> = {}) =>
   checkNode(start, { canSubmit: true, isDurable: true, concurrency: 1, ...options });
 
 const decide = (name: string, start: StartNode, electionTimeouts: readonly number[]) =>
-  new CaseDecider(start, 1, electionTimeouts).decide(
+  new TestCaseRunner(start, 1, electionTimeouts).decide(
     CASES.find((one) => one.name === name) as Case,
   );
 
@@ -391,7 +395,7 @@ describe('checkNode', () => {
 
 describe('the list of cases', () => {
   it('is in the order of the stages', () => {
-    const stages = CASES.map(({ stage }) => STAGES.indexOf(stage));
+    const stages = CASES.map(({ stage }) => TEST_CASE_GROUPS.indexOf(stage));
     expect(stages).toEqual(stages.toSorted((a, b) => a - b));
   });
 

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { AppendEntries } from '../../../src/core/raft/messages.js';
 import {
   DEFAULT_DIALECT,
-  entryFormatsLike,
+  entryFormatsFromSample,
   learnDialect,
   parseBody,
   readAppendEntries,
   readAppendReply,
   readRequestVote,
   readVoteReply,
-  TEXT_ENTRIES,
+  TEXT_COMMAND_ENTRY_FORMAT,
   writeAppendEntries,
   writeRequestVote,
 } from '../../../src/node/dialect/dialect.js';
-import { learnReplyExtras } from '../../../src/node/check/reply-extras.js';
+import { inferExtraReplyFields } from '../../../src/node/check/reply-extras.js';
 
 const ADDRESSES = ['127.0.0.1:21000', '127.0.0.1:40001', '127.0.0.1:40002'] as const;
 const learn = (request: object) => learnDialect({ ...request }, ADDRESSES[0]);
@@ -56,14 +56,16 @@ describe('a dialect', () => {
     ['http://127.0.0.1:21000', 'http://127.0.0.1:40002'],
   ])('calls the first server %j and the third %j', (own, third) => {
     const dialect = learn({ ...EMPTY_LOG_VOTE, candidateId: own });
-    expect(writeAppendEntries(append(1, 0, 0), dialect, ADDRESSES, TEXT_ENTRIES)['leaderId']).toBe(
-      third,
-    );
+    expect(
+      writeAppendEntries(append(1, 0, 0), dialect, ADDRESSES, TEXT_COMMAND_ENTRY_FORMAT)[
+        'leaderId'
+      ],
+    ).toBe(third);
   });
 
   it('shifts every index of AppendEntries for a log that starts at 0', () => {
     const dialect = learn({ term: 1, candidate_id: 0, last_log_index: -1, last_log_term: -1 });
-    const body = writeAppendEntries(append(2, 0, 1), dialect, ADDRESSES, TEXT_ENTRIES);
+    const body = writeAppendEntries(append(2, 0, 1), dialect, ADDRESSES, TEXT_COMMAND_ENTRY_FORMAT);
     expect(body).toEqual({
       term: 2,
       leader_id: 2,
@@ -77,7 +79,7 @@ describe('a dialect', () => {
 
   it('numbers the copies of a sample entry', () => {
     const own = { Term: 9, LogIndex: 1, Data: 'eA==' };
-    const [format = TEXT_ENTRIES] = entryFormatsLike(own, own);
+    const [format = TEXT_COMMAND_ENTRY_FORMAT] = entryFormatsFromSample(own, own);
     expect(
       writeAppendEntries(append(2, 4, 2), DEFAULT_DIALECT, ADDRESSES, format)['entries'],
     ).toEqual([
@@ -107,7 +109,7 @@ describe('a dialect', () => {
 describe('extra fields of replies', () => {
   it('follow the request, name the sender, or stay constant, as in the samples', () => {
     const fixed = { Success: true, From: 0, XTerm: -1, XLen: 0, Why: 'ok' };
-    const extras = learnReplyExtras(
+    const extras = inferExtraReplyFields(
       { request: append(10, 0, 2), reply: { ...fixed, Term: 10, Next: 3, Count: 2, Asked: 10 } },
       { request: append(20, 2, 5), reply: { ...fixed, Term: 20, Next: 8, Count: 5, Asked: 20 } },
       0,

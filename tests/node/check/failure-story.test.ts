@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
-import { CaseDecider } from '../../../src/node/check/case-decider.js';
+import { TestCaseRunner } from '../../../src/node/check/case-decider.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
-import { buildFailureStory, simulateCase } from '../../../src/node/check/failure-story.js';
+import { buildFailedCaseScenario, simulateCase } from '../../../src/node/check/failure-story.js';
 import type { StartNode } from '../../../src/node/check/node-under-test.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import {
@@ -15,7 +15,7 @@ import { simulatedNodes } from './simulated-node.js';
 type Request = RequestVote | AppendEntries;
 
 const storyOf = (testCase: Case, correct: string, observed = 'Your node did something else.') =>
-  buildFailureStory({ ...testCase, verdict: 'broken', observed, correct, exchanges: [] });
+  buildFailedCaseScenario({ ...testCase, verdict: 'broken', observed, correct, exchanges: [] });
 
 /** Replaces terms by their rank, and leaves out repetitions: both depend on the node's timers. */
 function normalize(requests: readonly Request[]): string[] {
@@ -39,7 +39,7 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
     node.appendEntries = (request) => (requests.push(request), appendEntries(request));
     return node;
   };
-  await new CaseDecider(startRecorded, 1, [150, 225, 300]).decide(testCase);
+  await new TestCaseRunner(startRecorded, 1, [150, 225, 300]).decide(testCase);
   return requests;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import { checkTexts } from '../../../src/node/check/check-texts.js';
-import { findMissingEvidence } from '../../../src/node/check/missing-evidence.js';
+import { whyCheckIsInconclusive } from '../../../src/node/check/missing-evidence.js';
 import { NoReplyError } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes } from './simulated-node.js';
 
@@ -20,7 +20,7 @@ async function problemsOf(
     },
     { canSubmit: false, isDurable: false, concurrency: 1 },
   );
-  return [false, true].map((isStrict) => findMissingEvidence(results, { isStrict }));
+  return [false, true].map((isStrict) => whyCheckIsInconclusive(results, { isStrict }));
 }
 
 describe('a node that breaks no rule', () => {

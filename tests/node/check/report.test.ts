@@ -1,15 +1,18 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { CaseResult } from '../../../src/node/check/case-result.js';
 import { CASES } from '../../../src/node/check/cases.js';
-import { FIRST_CASE } from '../../../src/node/check/cases/first-case.js';
+import { STARTS_ELECTION_CASE } from '../../../src/node/check/cases/first-case.js';
 import { CheckProgress } from '../../../src/node/check/progress.js';
 import { formatReport } from '../../../src/node/check/report.js';
-import { Translator } from '../../../src/node/check/translator.js';
+import { RpcBodyTranslator } from '../../../src/node/check/translator.js';
 
 const reportOf = (results: readonly CaseResult[]) =>
-  formatReport({ results, problem: null, notes: [], translator: new Translator() }, new Map());
+  formatReport(
+    { results, problem: null, notes: [], translator: new RpcBodyTranslator() },
+    new Map(),
+  );
 
-const failure = { ...FIRST_CASE, verdict: 'broken', correct: '', exchanges: [] } as const;
+const failure = { ...STARTS_ELECTION_CASE, verdict: 'broken', correct: '', exchanges: [] } as const;
 
 it('shows the output of a later crash once, and does not report it as a rule violation', () => {
   const crash = { ...failure, rule: 'Leaders 9', isCrash: true } as const;
@@ -23,7 +26,7 @@ it('shows the output of a later crash once, and does not report it as a rule vio
 });
 
 it('shows the output once for cases that are undecided for the same reason', () => {
-  const undecided = { ...FIRST_CASE, verdict: 'undecided' } as const;
+  const undecided = { ...STARTS_ELECTION_CASE, verdict: 'undecided' } as const;
   const report = reportOf([1, 2].map((n) => ({ ...undecided, reason: `Silence.\npanic ${n}` })));
   expect(report.match(/panic \d/g)).toEqual(['panic 1']);
 });
@@ -34,13 +37,13 @@ it('prints which case is pending, and afterwards why a case was inconclusive', (
   const lines: string[] = [];
   const progress = new CheckProgress((line) => void lines.push(line));
   vi.advanceTimersByTime(14_000);
-  progress.show({ ...FIRST_CASE, verdict: 'undecided', reason: 'Quick.' });
+  progress.show({ ...STARTS_ELECTION_CASE, verdict: 'undecided', reason: 'Quick.' });
   vi.advanceTimersByTime(14_000);
-  expect(lines).toEqual(['Votes', `  undecided  ${FIRST_CASE.title}`]);
+  expect(lines).toEqual(['Votes', `  undecided  ${STARTS_ELECTION_CASE.title}`]);
   vi.advanceTimersByTime(16_000);
   expect(lines.at(-1)).toContain(`Waiting for “${CASES[1]?.title}” (30 s)`);
-  progress.show({ ...FIRST_CASE, verdict: 'passed' });
-  progress.show({ ...FIRST_CASE, verdict: 'undecided', reason: 'Slow.\nOutput' });
+  progress.show({ ...STARTS_ELECTION_CASE, verdict: 'passed' });
+  progress.show({ ...STARTS_ELECTION_CASE, verdict: 'undecided', reason: 'Slow.\nOutput' });
   expect(lines.at(-1)?.trim()).toBe('Slow.');
   progress.stop();
   expect(vi.getTimerCount()).toBe(0);

@@ -13,7 +13,7 @@ import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   NoReplyError,
   TESTED_SERVER,
-  type NodeCall,
+  type RpcFromTestedNode,
   type NodeUnderTest,
   type StartNode,
 } from '../../../src/node/check/node-under-test.js';
@@ -50,13 +50,13 @@ class SimulatedNode implements NodeUnderTest {
   readonly #rules: Rules;
   readonly #options: SimulatedNodeOptions;
   readonly #random: () => number;
-  readonly #onCall: (call: NodeCall) => void;
+  readonly #onCall: (call: RpcFromTestedNode) => void;
 
   constructor(
     options: SimulatedNodeOptions,
     random: () => number,
     servers: number,
-    onCall: (call: NodeCall) => void,
+    onCall: (call: RpcFromTestedNode) => void,
   ) {
     this.#options = options;
     this.#random = random;
@@ -141,7 +141,14 @@ class SimulatedNode implements NodeUnderTest {
     this.#later(() => {
       if (path === '/pre_vote') return reply({ term: request.term - 1, voteGranted: true });
       this.#calls++;
-      return this.#onCall({ path, to, request, at: this.#time, reply, drop() {} } as NodeCall);
+      return this.#onCall({
+        path,
+        to,
+        request,
+        at: this.#time,
+        reply,
+        drop() {},
+      } as RpcFromTestedNode);
     });
   }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { responseToRefusal } from '../../../src/node/etcd/gateway-client.js';
+import { responseForEtcdRejection } from '../../../src/node/etcd/gateway-client.js';
 
 it.each([
   [9, 'etcdserver: rpc not supported for learner', 'not-leader'],
@@ -7,7 +7,7 @@ it.each([
   [3, 'etcdserver: user name is empty', 'etcdserver: user name is empty'],
   [2, 'raft proposal dropped', 'raft proposal dropped'],
 ])('etcd’s error %i “%s” is passed on as a refusal', (code, message, error) => {
-  expect(responseToRefusal({ code, message })?.body).toEqual({ error });
+  expect(responseForEtcdRejection({ code, message })?.body).toEqual({ error });
 });
 
 it.each([
@@ -16,5 +16,5 @@ it.each([
   // The put that exceeds the quota can still be applied.
   [8, 'etcdserver: mvcc: database space exceeded'],
 ])('etcd’s error %i “%s” leaves the outcome unknown', (code, message) => {
-  expect(responseToRefusal({ code, message })).toBeNull();
+  expect(responseForEtcdRejection({ code, message })).toBeNull();
 });

@@ -4,7 +4,7 @@ import {
   parseLiveNodeInfo,
   parseStepEvent,
 } from '../../../src/external/live/parse-node-responses.js';
-import type { NamedRoutes } from '../../../src/node/dialect/routes.js';
+import type { UserSpecifiedRoutes } from '../../../src/node/dialect/routes.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { watchCliTexts } from '../../../src/node/watch/cli-texts.js';
 import { WatchedCluster } from '../../../src/node/watch/watched-cluster.js';
@@ -12,7 +12,7 @@ import { readEvents } from '../../support/event-stream-reader.js';
 import { createNodeClient, type NodeClient } from '../../support/real-processes.js';
 import { editedExampleCommand, OTHER_LANGUAGES } from '../check/example-node.js';
 
-function createCluster(command: readonly string[], routes: NamedRoutes = {}) {
+function createCluster(command: readonly string[], routes: UserSpecifiedRoutes = {}) {
   const lines: string[] = [];
   const print = (line: string) => void lines.push(line);
   const program = { command, routes: { submit: '/submit', ...routes }, isDurable: true, print };

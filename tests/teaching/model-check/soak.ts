@@ -11,7 +11,7 @@ import {
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import {
   searchForCounterexample,
-  clusterSizesWith,
+  defaultClusterSizesIncluding,
   type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
 import { answerOf, EXAM_EDITS } from './exam-edits.js';
@@ -29,7 +29,7 @@ const isSelected = (...names: readonly string[]) =>
 function report(name: string, query: Omit<ModelCheckQuery, 'nodes'>, size = 3): string {
   const start = cpuUsage();
   const result = runGeneratorToEnd(
-    searchForCounterexample({ ...query, nodes: clusterSizesWith(size) }),
+    searchForCounterexample({ ...query, nodes: defaultClusterSizesIncluding(size) }),
   );
   const { broken, searched } = result;
   const { user, system } = cpuUsage(start);

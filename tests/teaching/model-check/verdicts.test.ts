@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isSearchConclusiveFor } from '../../../src/app/features/break-it/counterexample-controller.js';
+import { canReuseSearchFor } from '../../../src/app/features/break-it/counterexample-controller.js';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import { ETCD_CAPABILITIES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
@@ -13,7 +13,7 @@ import {
   type Stall,
 } from '../../../src/teaching/model-check/confirm-stall.js';
 import {
-  clusterSizesWith,
+  defaultClusterSizesIncluding,
   searchForCounterexample,
   type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
@@ -63,7 +63,7 @@ function expectTrueStall({ origin, kind, majority, crashed }: Stall): void {
 
 describe('The verdict on an edit', { timeout: 120_000 }, () => {
   it.each(EXAM_EDITS)('%j is %s', (edits, answer, size) => {
-    const result = search(edits, answer, size === 3 ? [3] : clusterSizesWith(size));
+    const result = search(edits, answer, size === 3 ? [3] : defaultClusterSizesIncluding(size));
     expect(answerOf(result)).toBe(answer);
     if (result.stall !== null) expectTrueStall(result.stall);
     // Only broken safety is answered with "No".
@@ -89,7 +89,11 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
   });
 
   it('is withdrawn when the screen shows a size that was not searched', () => {
-    const question = { edits: { majority: '3' }, capabilities: [], nodes: clusterSizesWith(3) };
+    const question = {
+      edits: { majority: '3' },
+      capabilities: [],
+      nodes: defaultClusterSizesIncluding(3),
+    };
     const searched = { nodes: question.nodes, steps: 6, randomRuns: 0 };
     const last = {
       question,
@@ -99,7 +103,11 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
       costs: null,
       state: 'done',
     } as const;
-    expect(isSearchConclusiveFor(last, { ...question, nodes: clusterSizesWith(5) })).toBe(true);
-    expect(isSearchConclusiveFor(last, { ...question, nodes: clusterSizesWith(7) })).toBe(false);
+    expect(canReuseSearchFor(last, { ...question, nodes: defaultClusterSizesIncluding(5) })).toBe(
+      true,
+    );
+    expect(canReuseSearchFor(last, { ...question, nodes: defaultClusterSizesIncluding(7) })).toBe(
+      false,
+    );
   });
 });

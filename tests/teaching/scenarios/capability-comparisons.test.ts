@@ -14,7 +14,7 @@ import {
 } from '../../../src/teaching/scenarios/capability-comparisons.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type {
-  WithOrWithout,
+  CapabilityComparisonSide,
   ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
 import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-joint-quorums.js';
@@ -41,7 +41,7 @@ function playUntil(origin: Origin, until: number) {
   return { last, all, between, results };
 }
 
-function playSide(capability: CapabilityName, side: WithOrWithout) {
+function playSide(capability: CapabilityName, side: CapabilityComparisonSide) {
   const difference = comparisonForCapability(capability);
   return playUntil(difference[side], difference.to);
 }
@@ -72,7 +72,7 @@ describe('The two runs of a capability', () => {
   });
 
   // Leaders, terms and values are expectations in the files.
-  it.each<[CapabilityName, WithOrWithout, Measure]>([
+  it.each<[CapabilityName, CapabilityComparisonSide, Measure]>([
     ['no-op', 'with', (run) => run.between('became-leader', 'committed')],
     ['fast-backup', 'without', repair],
     ['fast-backup', 'with', repair],

@@ -7,7 +7,7 @@
  * 4. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
-import { isNamedTarget } from '../../../teaching/annotations/annotation-types.js';
+import { isTargetReferencedByText } from '../../../teaching/annotations/annotation-types.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
@@ -16,13 +16,16 @@ import { formatHeadline } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { pausesForAnimations, waitsForDeviation } from '../../store/playback/visible-highlight.js';
+import {
+  pausesForAnimations,
+  pausesToExplainEditedRule,
+} from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { nextStopHint } from '../../store/playback/stop-hint.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment, notableFactsOf } from './headline-content.js';
-import { leaderAttemptHeadline } from './leader-attempt-headline.js';
+import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
@@ -31,11 +34,11 @@ import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
-  const ofAttempt = leaderAttemptHeadline(state, words);
+  const ofAttempt = makeLeaderStatusHeadline(state, words);
   if (ofAttempt !== null) return ofAttempt;
   if (
     !state.playing ||
-    (state.isAnimatingHighlight && waitsForDeviation(state, state.highlight?.latest))
+    (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
   )
     return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
   const title = nextStopHint(state, words);
@@ -50,7 +53,7 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
 }
 
 function headlineFactsOf(state: AppState): readonly Fact[] {
-  const world = headlineEventOf(state);
+  const world = worldAfterHeadlineEvent(state);
   const annotated = state.highlight?.latest;
   const deviation =
     annotated?.after.events === world?.events ? annotated?.deviations?.current : null;
@@ -72,9 +75,9 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
  * rule at work, the headline describes that event. Otherwise it describes the highlighted event. Returns null if no
  * event is highlighted either.
  */
-export function headlineEventOf({ moment, highlight }: AppState): World | null {
+export function worldAfterHeadlineEvent({ moment, highlight }: AppState): World | null {
   if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
-  if (highlight === null || isNamedTarget(highlight.latest.fact)) return null;
+  if (highlight === null || isTargetReferencedByText(highlight.latest.fact)) return null;
   // After a seek, the highlight holds a replayed copy of the playhead's world, so compare event numbers.
   return highlight.latest.after.events === moment.world.events
     ? moment.world

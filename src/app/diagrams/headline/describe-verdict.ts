@@ -2,7 +2,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
-import { headlineEventOf } from './current-headline.js';
+import { worldAfterHeadlineEvent } from './current-headline.js';
 
 /**
  * Describes a server's decision in the event at which the run is paused, with the values that the server compared. The
@@ -10,7 +10,7 @@ import { headlineEventOf } from './current-headline.js';
  */
 export function describeVerdict(state: AppState, words: Words): string {
   if (state.playing) return '';
-  const events = headlineEventOf(state)?.events;
+  const events = worldAfterHeadlineEvent(state)?.events;
   const verdict = visibleVerdicts(state).find(({ event }) => event.after.events === events);
   // Skip safety violations, because their headline already names the two things that conflict.
   if (verdict === undefined || verdict.tone === 'violation') return '';

@@ -44,7 +44,7 @@ const SIDE_EFFECTS: ReadonlySet<ServerBehaviour['does']> = new Set([
  * Describes what a server did because of an edited rule, and what it would have done without the edit. `facts` are the
  * event's facts.
  */
-export function deviationHeadline(
+export function editedRuleEffectHeadline(
   deviation: DeviationFact,
   facts: readonly Fact[],
   words: Words,

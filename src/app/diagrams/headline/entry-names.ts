@@ -8,7 +8,7 @@ import { commandInSentence } from '../../../i18n/short-command-formats.js';
  * phrases with a `command` and an `index`. `keepsCommand` uses both names. It is for a headline that answers the
  * previous headline's question about a client's command.
  */
-export function withEntryAsShown(
+export function withEntryNamedAsInLogCell(
   table: PhraseTemplates,
   item: Phrase,
   showsCommands: boolean,

@@ -2,31 +2,31 @@ import { factTrait } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findClientDisagreement } from '../../../teaching/episodes/client-disagreement.js';
-import { findSettingsCause } from '../../../teaching/episodes/election-cause.js';
+import { findSettingCausingElections } from '../../../teaching/episodes/election-cause.js';
 import {
-  findLatestDisagreement,
+  findLatestClientDisagreement,
   conclusionOf,
   type ClosedEpisode,
   type Episode,
   type EpisodeReport,
 } from '../../../teaching/episodes/episode.js';
 import {
-  isAttemptToLead,
+  isViableElectionStart,
   isRefusedVote,
   type LatestAction,
 } from '../../../teaching/episodes/latest-action.js';
 import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import { actionPhrase } from '../../../i18n/describe/actions.js';
 import {
-  disagreementPhrases,
+  clientDisagreementPhrases,
   electionCausePhrase,
-  noOpAnswerPhrase,
+  noOpCommittedPhrase,
 } from '../../../i18n/describe/episode-notes.js';
 import { openQuestionPhrases, openQuestionReasons } from '../../../i18n/describe/open-questions.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import {
   shortStatePhrases,
-  untakenRequestPhrase,
+  unacceptedRequestPhrase,
 } from '../../../i18n/describe/state-after-action.js';
 import {
   factHeadlinePhrases,
@@ -42,7 +42,7 @@ export interface HeadlinePhrases {
 }
 
 /** The title of an outcome or a situation, with all its reasons. */
-export function closedEpisodePhrases(episode: ClosedEpisode): HeadlinePhrases {
+export function outcomeOrSituationPhrases(episode: ClosedEpisode): HeadlinePhrases {
   const phrases =
     episode.phase === 'decided'
       ? outcomeHeadlinePhrases(episode.outcome)
@@ -67,7 +67,7 @@ export function episodePhrases(report: EpisodeReport, isFast: boolean): Headline
   if (noOpCommitter === null) return { title, why: secondLinePhrases(report, why.slice(0, 1)) };
   const reason = why.slice(0, 1).filter(isLastingReason);
   return {
-    title: [noOpAnswerPhrase(noOpCommitter)],
+    title: [noOpCommittedPhrase(noOpCommitter)],
     why: secondLinePhrases(report, reason.length > 0 ? reason : title),
   };
 }
@@ -94,9 +94,9 @@ function secondLinePhrases(
 ): readonly Phrase[] {
   const phrasesOf = (...kinds: readonly SideEffect['kind'][]): readonly Phrase[] =>
     sideEffects.filter(({ kind }) => kinds.includes(kind)).flatMap<Phrase>(sideEffectPhrases);
-  if (disagreement?.kind === 'repeated') return disagreementPhrases(disagreement);
+  if (disagreement?.kind === 'repeated') return clientDisagreementPhrases(disagreement);
   if (disagreement !== null)
-    return [...phrasesOf('older-writes', 'deleted'), ...disagreementPhrases(disagreement)];
+    return [...phrasesOf('older-writes', 'deleted'), ...clientDisagreementPhrases(disagreement)];
   if (settingsCause !== null)
     return [
       electionCausePhrase(settingsCause),
@@ -122,7 +122,7 @@ const statePhrases = (episode: Episode): HeadlinePhrases =>
         title: openQuestionPhrases(episode.opening, null),
         why: openQuestionReasons(episode.opening),
       }
-    : closedEpisodePhrases(episode);
+    : outcomeOrSituationPhrases(episode);
 
 /** Returns true once the action has a result, which then replaces the action in the title. */
 function isAnswered(action: LatestAction, episode: Episode): boolean {
@@ -151,7 +151,7 @@ function phrasesAfterAction(
   const named = short === null ? own.slice(0, 1) : [short];
   const state = statePhrases(episode);
   if (hasRandomFaults(episode)) return { title: named, why: state.title };
-  const request = untakenRequestPhrase(action);
+  const request = unacceptedRequestPhrase(action);
   if (request !== null || factTrait(action.fact, 'episode') === 'refusal') {
     const title = request === null ? named : [...named, request];
     return {
@@ -174,18 +174,20 @@ function phrasesAfterAction(
 /**
  * Returns context that an event's facts lack: the setting that caused a timeout, or what a commit means to its client.
  */
-export const eventNotePhrases = (moment: Moment, facts: readonly Fact[]): readonly Phrase[] => [
-  ...disagreementPhrases(findClientDisagreement(moment, facts)),
-  ...(facts.some((fact) => isAttemptToLead(moment.world, fact)) ? settingsPhrases(moment) : []),
+export const eventContextPhrases = (moment: Moment, facts: readonly Fact[]): readonly Phrase[] => [
+  ...clientDisagreementPhrases(findClientDisagreement(moment, facts)),
+  ...(facts.some((fact) => isViableElectionStart(moment.world, fact))
+    ? settingsPhrases(moment)
+    : []),
 ];
 
-/** Like `eventNotePhrases`, but for a run that is paused between events. */
-export const betweenEventsNotePhrases = (moment: Moment): readonly Phrase[] => [
-  ...disagreementPhrases(findLatestDisagreement(moment)),
+/** Like `eventContextPhrases`, but for a run that is paused between events. */
+export const betweenEventsContextPhrases = (moment: Moment): readonly Phrase[] => [
+  ...clientDisagreementPhrases(findLatestClientDisagreement(moment)),
   ...settingsPhrases(moment),
 ];
 
 function settingsPhrases(moment: Moment): readonly Phrase[] {
-  const cause = findSettingsCause(moment);
+  const cause = findSettingCausingElections(moment);
   return cause === null ? [] : [electionCausePhrase(cause)];
 }

@@ -1,6 +1,6 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { NamedText } from '../../ui/named-text.js';
+import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
@@ -48,7 +48,7 @@ export function HeadlineText({
     <div className="headline" ref={container}>
       {/* Without the label, browsers add spaces around each name. */}
       <h1 aria-label={title}>
-        <NamedText text={title} hasTabStops />
+        <TextWithStyledNames text={title} hasTabStops />
       </h1>
       <p>
         {withNonBreakingPhrases(why)} {cite !== undefined && <span className="cite">{cite}</span>}{' '}

@@ -2,7 +2,10 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatHeadline, joinSentences, phrase } from '../../../i18n/phrases.js';
-import { hasElectableLog, leaderAheadOf } from '../../../teaching/episodes/leader-plan.js';
+import {
+  hasElectableLog,
+  findLeaderWithNewerEntries,
+} from '../../../teaching/episodes/leader-plan.js';
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
 import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes.js';
@@ -12,14 +15,14 @@ import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.
 /**
  * Describes what the "Make leader" action is waiting for, or why it failed. Returns null if the usual headline applies.
  */
-export function leaderAttemptHeadline(state: AppState, words: Words): HeadlineContent | null {
+export function makeLeaderStatusHeadline(state: AppState, words: Words): HeadlineContent | null {
   const { leaderAttempt, branch, moment, playing } = state;
   const { world } = moment;
   if (leaderAttempt?.branch !== branch.id || world.events < leaderAttempt.firstEvent) return null;
   const { node, resultEvent } = leaderAttempt;
   if (world.events < resultEvent) {
     const isWaiting = playing && world.events <= (branch.actions.at(-1)?.after ?? 0);
-    const leader = isWaiting ? leaderAheadOf(world, node) : null;
+    const leader = isWaiting ? findLeaderWithNewerEntries(world, node) : null;
     return leader === null ? null : { title: words.headline.waitsForEntries(node, leader) };
   }
   return playing || world.events === resultEvent ? lossHeadline(state, node, words) : null;

@@ -173,7 +173,7 @@ function describeNewSplitVote(moment: Moment, before: AppState, words: Words): r
 }
 
 /** Describes a new reply to the user's request, or returns null if none has arrived since `before`. */
-export function describeNewReply(
+export function describeNewClientReply(
   before: AppState,
   { clientRequest }: AppState,
   words: Words,

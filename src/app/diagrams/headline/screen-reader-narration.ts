@@ -8,7 +8,7 @@ import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { isAwaitingQuizAnswer } from '../../store/modes/is-awaiting-quiz-answer.js';
 import {
-  describeNewReply,
+  describeNewClientReply,
   describeShortcutEffects,
   describeViewAndModeChanges,
   describeMomentChange,
@@ -66,7 +66,7 @@ export function startScreenReaderNarration(
       announcer.clearQueue();
       announcer.announceNow(momentText, 'moment');
     }
-    const reply = describeNewReply(before, now, words());
+    const reply = describeNewClientReply(before, now, words());
     if (!now.playing) {
       announcer.announceNow(reply ?? '');
       return;

@@ -6,7 +6,7 @@ import type { Raftarium } from '../../store/store.js';
  * Starts the first-visit greeting, whose run must already be open. Any action ends it, except crashing the first
  * leader.
  */
-export function startGreeting(raftarium: Raftarium): void {
+export function startFirstVisitGreeting(raftarium: Raftarium): void {
   const { store } = raftarium;
   raftarium.showGreetingAt(GREETING_TIME_MS);
   const unsubscribe = store.subscribe(({ showsGreeting }, before) => {

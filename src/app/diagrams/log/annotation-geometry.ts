@@ -4,11 +4,11 @@ import { contradictionOf } from '../../../teaching/annotations/contradiction-ann
 import type {
   Highlight,
   AnnotatedEvent,
-  RowPlace,
+  LogDiagramCellRef,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { Box, Point } from '../stage/geometry.js';
-import { indexRangeBounds, type LogColumns } from './log-columns.js';
-import { placesOfAnnotation, type PlaceWithCheckSymbol } from './annotation-places.js';
+import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import { annotationSymbolPositions, type CheckSymbolPosition } from './annotation-places.js';
 import type { RowLayout } from './row-layout.js';
 
 /** The horizontal extent of a column, in px from the left of the rows. */
@@ -28,8 +28,8 @@ export interface LogGeometry {
 }
 
 /** A tick, cross or dot at the edge of a cell, term or vote. */
-export interface Badge extends Point {
-  readonly sign: PlaceWithCheckSymbol['sign'];
+export interface CheckSymbolBadge extends Point {
+  readonly sign: CheckSymbolPosition['sign'];
   readonly radius: number;
 }
 
@@ -39,7 +39,7 @@ interface DrawnAnnotations {
   /** Compared slots that have no entry. */
   readonly emptySlots: readonly Box[];
   readonly lines: readonly (readonly Point[])[];
-  readonly badges: readonly Badge[];
+  readonly badges: readonly CheckSymbolBadge[];
 }
 
 export interface PlacedHighlight {
@@ -57,14 +57,14 @@ const MAX_JOINED_CHECKS = 3;
  * The minimum cell width for a badge at the side, in em. In a narrower cell it would cover the text, so it moves to the
  * corner.
  */
-export const WIDE_CELL_EM = 5;
+export const SIDE_BADGE_MIN_CELL_WIDTH_EM = 5;
 const BADGE_RADIUS_EM = { side: 0.56, corner: 0.46, dot: 0.22 } as const;
 const BALLOT_WIDTH_EM = 2.1;
 
 /**
  * Returns the box of a server's cell, term or vote, or null if it is not drawn. The first slot represents an empty log.
  */
-function boxOf({ node, column }: RowPlace, geometry: LogGeometry): Box | null {
+function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box | null {
   const { logs, rows, columns, spans, em } = geometry;
   const row = logs.findIndex((log) => log.node === node);
   // The logs have no width before their first layout, and while they are hidden.
@@ -78,7 +78,7 @@ function boxOf({ node, column }: RowPlace, geometry: LogGeometry): Box | null {
   const index = Math.max(1, column);
   const range = columns.ranges.find(({ from, to }) => from <= index && index <= to);
   if (range === undefined) return null;
-  const { left, width } = indexRangeBounds(columns, range);
+  const { left, width } = indexRangePixelBounds(columns, range);
   return { x: spans.cells.left + left, width, ...vertical };
 }
 
@@ -87,12 +87,16 @@ const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
   y: y + height / 2,
 });
 
-function badgeAt(box: Box, sign: Badge['sign'], { em, rows }: LogGeometry): Badge {
+function badgeAt(
+  box: Box,
+  sign: CheckSymbolBadge['sign'],
+  { em, rows }: LogGeometry,
+): CheckSymbolBadge {
   const point = rightMiddleOf(box);
   if (sign === 'dot') return { ...point, sign, radius: BADGE_RADIUS_EM.dot * em };
   // Put the badge at the side only in a tall, wide cell. In a short row, a long name or a deleted entry can reach that
   // edge.
-  if (rows.isTall && box.width >= WIDE_CELL_EM * em)
+  if (rows.isTall && box.width >= SIDE_BADGE_MIN_CELL_WIDTH_EM * em)
     return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
   return { x: point.x, y: box.y + 0.1 * em, sign, radius: BADGE_RADIUS_EM.corner * em };
 }
@@ -131,11 +135,11 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
   const contradiction = contradictionOf(event);
   const annotations = contradiction ? [contradiction] : event.annotations;
   const { logs } = geometry;
-  const isEmpty = ({ node, column }: RowPlace) =>
+  const isEmpty = ({ node, column }: LogDiagramCellRef) =>
     typeof column === 'number' &&
     Math.max(1, column) > (logs.find((log) => log.node === node)?.length ?? 0);
   const rows = logs.map(({ node }) => node);
-  const chains = annotations.map((annotation) => placesOfAnnotation(annotation, rows).signs);
+  const chains = annotations.map((annotation) => annotationSymbolPositions(annotation, rows).signs);
   const placed = chains.map((chain) =>
     chain.flatMap((place) => {
       const box = boxOf(place, geometry);
@@ -144,7 +148,7 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
   );
   const all = placed.flat();
   const plainSpots = annotations
-    .flatMap((annotation) => placesOfAnnotation(annotation, rows).spots ?? [])
+    .flatMap((annotation) => annotationSymbolPositions(annotation, rows).spots ?? [])
     .flatMap((place) => boxOf(place, geometry) ?? []);
   return {
     spots: [...all.map(({ box }) => box), ...plainSpots],
@@ -172,6 +176,6 @@ export function placeHighlight(highlight: Highlight, geometry: LogGeometry): Pla
 export function annotatedIndexesOf({ events }: Highlight): readonly number[] {
   const columns = events
     .flatMap(({ annotations }) => annotations)
-    .flatMap((annotation) => placesOfAnnotation(annotation, []).columns);
+    .flatMap((annotation) => annotationSymbolPositions(annotation, []).columns);
   return columns.filter((column) => typeof column === 'number');
 }

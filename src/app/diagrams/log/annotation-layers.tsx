@@ -1,7 +1,7 @@
 import { useWords } from '../../ui/app-context.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import type { Badge, PlacedHighlight } from './annotation-geometry.js';
+import type { CheckSymbolBadge, PlacedHighlight } from './annotation-geometry.js';
 
 type EventAnnotations = PlacedHighlight['events'][number];
 
@@ -89,7 +89,7 @@ function EventBadges({ badges, emptySlots, isLatest }: EventAnnotations) {
         </g>
       ))}
       {badges.map((badge) => (
-        <BadgeShape key={`${badge.x} ${badge.y}`} {...badge} />
+        <CheckSymbolBadgeShape key={`${badge.x} ${badge.y}`} {...badge} />
       ))}
     </g>
   );
@@ -103,7 +103,7 @@ const SIGN_PATHS = {
 /** The radius of the circle for which the signs are drawn. */
 const SIGN_RADIUS = 9;
 
-export function BadgeShape({ x, y, sign, radius }: Badge) {
+export function CheckSymbolBadgeShape({ x, y, sign, radius }: CheckSymbolBadge) {
   return (
     <g
       className={`badge ${sign}`}

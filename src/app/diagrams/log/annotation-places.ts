@@ -1,22 +1,25 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Annotation, RowPlace } from '../../../teaching/annotations/annotation-types.js';
+import type {
+  Annotation,
+  LogDiagramCellRef,
+} from '../../../teaching/annotations/annotation-types.js';
 
 /**
  * A position in a log row, with the symbol drawn there. A `dot` marks the other value of a comparison. A `hollow` tick
  * marks a copy of an entry while the counted copies are not enough to commit it.
  */
-export interface PlaceWithCheckSymbol extends RowPlace {
+export interface CheckSymbolPosition extends LogDiagramCellRef {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';
 }
 
 /** The parts of the logs that an annotation uses. */
 interface AnnotationPlaces {
   /** Positions that get a yellow background and a symbol, and are joined by a line. */
-  readonly signs: readonly PlaceWithCheckSymbol[];
+  readonly signs: readonly CheckSymbolPosition[];
   /** Positions that get only a yellow background. */
-  readonly spots?: readonly RowPlace[];
+  readonly spots?: readonly LogDiagramCellRef[];
   /** Columns that must not be collapsed. */
-  readonly columns: readonly RowPlace['column'][];
+  readonly columns: readonly LogDiagramCellRef['column'][];
 }
 
 type AnnotationByKind = {
@@ -55,7 +58,7 @@ const ANNOTATION_PLACES: {
   'next-index': drawnByRow,
   compare({ node, column, other, passes }) {
     const verdict = passes ? 'tick' : 'cross';
-    const own: PlaceWithCheckSymbol = { node, column, sign: passes === null ? 'dot' : verdict };
+    const own: CheckSymbolPosition = { node, column, sign: passes === null ? 'dot' : verdict };
     return other === null
       ? { signs: [own], columns: [column] }
       : { signs: [{ ...other, sign: 'dot' }, own], columns: [column, other.column] };
@@ -83,7 +86,7 @@ const ANNOTATION_PLACES: {
   }),
 };
 
-export function placesOfAnnotation<Kind extends Annotation['kind']>(
+export function annotationSymbolPositions<Kind extends Annotation['kind']>(
   annotation: AnnotationByKind[Kind] & { readonly kind: Kind },
   rows: readonly NodeId[],
 ): AnnotationPlaces {

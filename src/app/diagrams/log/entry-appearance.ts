@@ -23,7 +23,7 @@ export interface EntryAppearance {
  * Returns a function that gives the appearance of a server's entry by index. With `showsNumbers`, a cell begins with
  * its client and sequence number, which a narrow cell shows in place of the command.
  */
-export function entryAppearancesOf(
+export function createEntryAppearanceLookup(
   server: RaftServer,
   moment: Moment,
   words: VotesAndLogAnnotationsWords,

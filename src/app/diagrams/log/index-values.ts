@@ -19,7 +19,7 @@ const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode 
  * Returns a label such as "commitIndex 3" for each highlighted server. A label lists only the Figure 2 variables that
  * the text of the current scenario stop or lesson step mentions.
  */
-export function namedIndexValues(state: AppState): readonly VerdictText[] {
+export function indexVariableLabels(state: AppState): readonly VerdictText[] {
   const highlight = visibleHighlight(state);
   if (highlight?.latest.fact.kind !== 'servers-named' || hasOpenLessonQuestion(state)) return [];
   const stop = currentStop(state);

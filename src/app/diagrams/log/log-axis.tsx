@@ -3,7 +3,7 @@ import { showsFigure2Names } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
-import { indexRangeBounds, type LogColumns } from './log-columns.js';
+import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
 
 interface Props {
   readonly columns: LogColumns;
@@ -37,7 +37,7 @@ export function LogAxis({ columns, length = Infinity, trackRef }: Props) {
       <div ref={trackRef}>
         {columns.ranges.map(({ from, to }) => {
           if (from > Math.max(1, length)) return null;
-          const box = indexRangeBounds(columns, { from, to });
+          const box = indexRangePixelBounds(columns, { from, to });
           const labels =
             from === to ? [`${to}`, `…${`${to}`.slice(-2)}`] : [`${from}–${to}`, `…${to}`];
           return (

@@ -11,7 +11,7 @@ import { shortenCommand } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { EntryAppearance } from './entry-appearance.js';
 import { CELL_WIDTH_EM } from './log-columns.js';
-import { WIDE_CELL_EM } from './annotation-geometry.js';
+import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 
 export type CellState = keyof Words['log']['states'];
@@ -60,7 +60,8 @@ export function layOutCell(
   const textEm = smallWidthEm(text);
   const isWide = widthEm >= MIN_WIDTH_EM.beside;
   const restEm = widthEm - smallWidthEm(`${term}`);
-  const besideEm = restEm - (widthEm >= WIDE_CELL_EM ? SPARE_EM.wide : SPARE_EM.narrow);
+  const besideEm =
+    restEm - (widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM ? SPARE_EM.wide : SPARE_EM.narrow);
   const aboveEm = widthEm - SPARE_EM.above;
   const fitsBeside = textEm <= besideEm;
   const fitsAbove = isTall && widthEm >= MIN_WIDTH_EM.above && textEm <= aboveEm;

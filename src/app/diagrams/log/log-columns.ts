@@ -15,7 +15,7 @@ export interface LogColumns {
 }
 
 /** The log indexes that decide which entries to collapse when the logs do not fit in their rows. */
-export interface LogLandmarks {
+export interface ImportantLogIndexes {
   /** Length of the longest log. */
   readonly length: number;
   /** The last index that snapshots have replaced in every log. */
@@ -41,7 +41,7 @@ const MIN_COLUMNS = 3;
  * the range that the user expanded. The cost depends on the width, not on the length of the logs.
  */
 export function layOutColumns(
-  landmarks: LogLandmarks,
+  landmarks: ImportantLogIndexes,
   width: number,
   em: number,
   opened: number | null = null,
@@ -79,7 +79,7 @@ const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
  * Chooses which entries to collapse. It starts with those that must be visible, and adds detail while there is room.
  */
 function foldToFit(
-  { length, compacted, pinned, breaks }: LogLandmarks,
+  { length, compacted, pinned, breaks }: ImportantLogIndexes,
   opened: number | null,
   capacity: number,
   slotsOf: (column: IndexRange) => number,
@@ -128,7 +128,7 @@ function placeColumns(
 }
 
 /** The position of some indexes in their row, in px. */
-export function indexRangeBounds(
+export function indexRangePixelBounds(
   { x }: Pick<LogColumns, 'x'>,
   { from, to }: IndexRange,
 ): { readonly left: number; readonly width: number } {

@@ -7,14 +7,14 @@ import type {
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { usePointedName, type PointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import { entryAppearancesOf } from './entry-appearance.js';
+import { createEntryAppearanceLookup } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
-import { indexRangeBounds, type IndexRange, type LogColumns } from './log-columns.js';
+import { indexRangePixelBounds, type IndexRange, type LogColumns } from './log-columns.js';
 import { CollapsedEntries } from './collapsed-entries.js';
-import { WIDE_CELL_EM } from './annotation-geometry.js';
+import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
 import { SnapshotBlock } from './snapshot-block.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
 
@@ -44,13 +44,15 @@ export function LogEntries(props: Props) {
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
-  const words = useCatalogWords(votesAndLogAnnotationsWords);
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const em = useRootFontSizePx();
   const { id } = server;
   const { moment, runDescription } = raftarium.store.getState();
   const isLesson = runDescription?.lesson !== undefined;
   const appearanceOf =
-    log === server.node.log ? entryAppearancesOf(server, moment, words, isLesson) : undefined;
+    log === server.node.log
+      ? createEntryAppearanceLookup(server, moment, words, isLesson)
+      : undefined;
 
   function showValues(): void {
     raftarium.select({ kind: 'node', id });
@@ -61,7 +63,7 @@ export function LogEntries(props: Props) {
     const from = Math.max(column.from, log.start + 1);
     if (from > column.to) return null;
     const to = from > log.length ? column.to : Math.min(column.to, log.length);
-    const slot = indexRangeBounds(columns, { from, to });
+    const slot = indexRangePixelBounds(columns, { from, to });
     const taken = struck.find(({ index }) => index === to)?.taken ?? 0;
     const box = { left: slot.left + taken, width: slot.width - taken };
     const widthEm = box.width / em;
@@ -98,7 +100,7 @@ export function LogEntries(props: Props) {
     const fill = annotationOfKind('fill');
     const classes = [
       annotationOfKind('land') && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
-      widthEm >= WIDE_CELL_EM && 'wide',
+      widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM && 'wide',
       (isPointed || (!isFold && isEntryNamed(log.at(to), pointed))) && 'pointed',
     ];
     return (

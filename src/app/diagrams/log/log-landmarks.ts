@@ -2,7 +2,7 @@ import { greatest, min } from 'd3';
 import { isSameEntry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
-import type { LogLandmarks } from './log-columns.js';
+import type { ImportantLogIndexes } from './log-columns.js';
 
 /** The maximum number of term boundaries to find. No screen has room for more collapsed ranges. */
 const MAX_TERM_BREAKS = 12;
@@ -11,10 +11,10 @@ const MAX_TERM_BREAKS = 12;
  * Finds the indexes that decide which entries may be collapsed, such as conflicts between logs. Entries at the
  * `mentioned` indexes always stay visible.
  */
-export function findLogLandmarks(
+export function findImportantLogIndexes(
   servers: readonly RaftServer[],
   mentioned: readonly number[],
-): LogLandmarks {
+): ImportantLogIndexes {
   const logs = servers.map(({ node }) => node.log).filter(({ length }) => length > 0);
   const longest = greatest(logs, ({ length }) => length) ?? Log.empty;
   const conflicts = logs.flatMap((a, i) =>

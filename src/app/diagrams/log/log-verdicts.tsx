@@ -1,10 +1,10 @@
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { useWords } from '../../ui/app-context.js';
-import { NamedText } from '../../ui/named-text.js';
+import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
-import { namedIndexValues } from './index-values.js';
+import { indexVariableLabels } from './index-values.js';
 import type { VerdictBelowRows, VerdictInRow, VerdictText } from './verdict-layout.js';
 
 export function useVerdictTexts(): readonly VerdictText[] {
@@ -16,7 +16,7 @@ export function useVerdictTexts(): readonly VerdictText[] {
       text: formatPhrase(verdicts, phrase),
       compared: compared === undefined ? '' : formatPhrase(verdicts, compared),
     })),
-    ...namedIndexValues(state),
+    ...indexVariableLabels(state),
   ]);
 }
 
@@ -54,7 +54,7 @@ export function VerdictsBelowRows({
       {verdicts.map(({ nodes, ...verdict }) => (
         <div key={verdict.node} className={`log-verdict line below ${verdict.tone}`} role="note">
           <span>
-            <NamedText text={nodes.join(' ')} />
+            <TextWithStyledNames text={nodes.join(' ')} />
           </span>{' '}
           <VerdictWords {...verdict} />
         </div>

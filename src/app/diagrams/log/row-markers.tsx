@@ -4,7 +4,7 @@ import { useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import { indexRangeBounds, type LogColumns } from './log-columns.js';
+import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
 
 interface FollowerProps {
@@ -26,7 +26,7 @@ export function MissingEntriesLabel({
   readonly columns: LogColumns;
 }) {
   const text = useWords().log.behind(behind);
-  const box = indexRangeBounds(columns, { from: length + 1, to: length + behind });
+  const box = indexRangePixelBounds(columns, { from: length + 1, to: length + behind });
   const fits = box.width >= BEHIND_WORDS_EM * useRootFontSizePx();
   return (
     <p className="log-behind line" style={box} title={text}>
@@ -101,7 +101,7 @@ function NextTriangle() {
 }
 
 /** The legend for the matchIndex line and the nextIndex triangle. */
-export function MatchAndNextKey() {
+export function MatchAndNextIndexLegend() {
   const { match, next } = useWords().log;
   return (
     <p className="log-mark-key line">
@@ -116,7 +116,9 @@ export function MatchAndNextKey() {
  */
 export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
   const conflict = useDeepEqualSlice(({ moment }) => findConflictRange(moment.world, follower));
-  return conflict && <div className="skipped-term" style={indexRangeBounds(columns, conflict)} />;
+  return (
+    conflict && <div className="skipped-term" style={indexRangePixelBounds(columns, conflict)} />
+  );
 }
 
 function findConflictRange({ event, exchanges }: World, id: string) {

@@ -1,7 +1,7 @@
 import { Archive } from 'lucide-react';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Log } from '../../../core/raft/log.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
@@ -18,7 +18,7 @@ const MIN_WIDTH_EM = { name: 4.7, term: 6.8, range: 11 } as const;
 
 /** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
-  const words = useCatalogWords(votesAndLogAnnotationsWords);
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const widthEm = x(start) / useRootFontSizePx();
   if (snapshot === null) return null;
   const button = press && {

@@ -2,7 +2,7 @@ import type { Entry } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
-import { indexRangeBounds, type LogColumns } from './log-columns.js';
+import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
 
 export interface PlacedStruckOutEntry {
   readonly index: number;
@@ -51,7 +51,7 @@ export function layOutStruckOutEntries(
     const index = column.from;
     const entry = entries[index - strike.index];
     if (entry === undefined || column.to > index) return [];
-    const box = indexRangeBounds(columns, column);
+    const box = indexRangePixelBounds(columns, column);
     const term = `t${entry.term}`;
     const spareEmOf = (text: string): number => box.width / em - widthEmOf(text) - ROOM_EM.gaps;
     const fitting = [`${shortCommand(entry.command)} ${term}`, term].find(

@@ -9,7 +9,7 @@ import { layOutCell, type CellSpace } from './log-cell.js';
  * Sets `cellsShowCommands` in the store, so that the headline names entries as the cells do. `space` is the size of the
  * newest cell, or null if it is not on the page.
  */
-export function useReportCellCommands(
+export function useSyncCellsShowCommands(
   servers: readonly RaftServer[],
   space: CellSpace | null,
 ): void {

@@ -4,7 +4,7 @@ import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
-import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useNodeIds, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
@@ -17,7 +17,7 @@ const MAX_TERMS = 30;
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
-  const words = useCatalogWords(votesAndLogAnnotationsWords);
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const termName = useWords().term;
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
@@ -101,7 +101,7 @@ function VoterSetTallyRows({
   readonly votes: TermVotes;
   readonly columns: number;
 }) {
-  const words = useCatalogWords(votesAndLogAnnotationsWords).votes;
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords).votes;
   return Object.entries(voters ?? {}).map(([candidate, sets]) => (
     <tr key={candidate} className="by-set">
       <td colSpan={columns}>
@@ -128,7 +128,7 @@ function VoteCell({
   readonly voter: string;
   readonly ballots: readonly Ballot[];
 }) {
-  const words = useCatalogWords(votesAndLogAnnotationsWords);
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const shown = granted.length > 0 ? granted : ballots.slice(-1);
   if (shown.length === 0) {
@@ -178,7 +178,7 @@ interface OutcomeProps {
 }
 
 function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: OutcomeProps) {
-  const words = useCatalogWords(votesAndLogAnnotationsWords);
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));

@@ -6,11 +6,11 @@ export interface LineSegment {
 }
 
 export function lineIntersectsBox(line: LineSegment, box: Box): boolean {
-  return lineFractionAtBox(line, box) !== null;
+  return lineBoxIntersectionFraction(line, box) !== null;
 }
 
 /** The fraction of a line at which it enters a box; null if it misses the box. */
-export function lineFractionAtBox({ from, to }: LineSegment, box: Box): number | null {
+export function lineBoxIntersectionFraction({ from, to }: LineSegment, box: Box): number | null {
   let enter = 0;
   let leave = 1;
   for (const [start, delta, low, size] of [

@@ -7,7 +7,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
-import { useWords, useCatalogWords } from '../../ui/app-context.js';
+import { useWords, useLocalizedCatalog } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../stage/messages/message-descriptions.js';
 import { formatMs } from '../../ui/formatting.js';
 
@@ -16,7 +16,7 @@ export type SpaceTimeDiagramWords = Words & { readonly spaceTime: SpaceTimeWords
 
 export function useSpaceTimeWords(): SpaceTimeDiagramWords {
   const words = useWords();
-  const spaceTime = useCatalogWords(spaceTimeWords);
+  const spaceTime = useLocalizedCatalog(spaceTimeWords);
   return useMemo(() => ({ ...words, spaceTime }), [spaceTime, words]);
 }
 

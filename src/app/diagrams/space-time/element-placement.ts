@@ -8,7 +8,7 @@ import { messageKeyOf } from '../../../teaching/explain/space-time-data.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { distanceToBox, type Box, type Point } from '../stage/geometry.js';
 import {
-  GLYPH_EM_PX,
+  GLYPH_BASE_TEXT_SIZE_PX,
   isHeartbeat,
   messageGlyphOf,
   type MessageGlyph,
@@ -17,7 +17,7 @@ import { textWidth } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/messages/message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from '../stage/messages/messages-in-flight.js';
 import { placeCauseLabel } from './cause-label-placement.js';
-import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
+import { partitionCrossingFraction, partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
@@ -58,12 +58,12 @@ export interface SpaceTimePlacement {
 }
 
 /** What the diagram shows of the current step. */
-export interface StepEmphasis {
+export interface StepMessageHighlights {
   readonly partOf: (message: Exchange) => MessageRoleInStep | null;
   readonly causeLabel: string;
 }
 
-const NO_STEP: StepEmphasis = { partOf: () => null, causeLabel: '' };
+const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: '' };
 
 /** Maximum number of messages that can be told apart. */
 const MAX_MESSAGES = 150;
@@ -109,7 +109,7 @@ export function placeSpaceTimeElements(
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   bandsRight = layout.width,
-  { partOf, causeLabel }: StepEmphasis = NO_STEP,
+  { partOf, causeLabel }: StepMessageHighlights = NO_STEP,
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
@@ -232,7 +232,7 @@ function lineOf(
   };
   if (arrives(flight)) return { line: fullLine, endsAtBand: false };
   const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
-  const atBand = lineFractionAtPartition(fullLine, bands);
+  const atBand = partitionCrossingFraction(fullLine, bands);
   const end = Math.min(fraction, atBand ?? (flight.lost ? LOST_AT_FRACTION : 1));
   return {
     line: { from: fullLine.from, to: pointAlongLine(fullLine, end) },
@@ -288,7 +288,7 @@ export const spaceTimeGlyphOf = (exchange: Exchange): MessageGlyph =>
   messageGlyphOf(exchange, GLYPH_ROOM_PX);
 
 function glyphHalfWidth(exchange: Exchange, { em }: SpaceTimeLayout): number {
-  return (spaceTimeGlyphOf(exchange).size.halfWidth * em) / GLYPH_EM_PX;
+  return (spaceTimeGlyphOf(exchange).size.halfWidth * em) / GLYPH_BASE_TEXT_SIZE_PX;
 }
 
 function glyphBoxAt(middle: Point, exchange: Exchange, layout: SpaceTimeLayout): Box {

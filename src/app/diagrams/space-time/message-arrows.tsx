@@ -2,9 +2,9 @@ import { select } from 'd3';
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { MessageFlight } from '../../../teaching/explain/space-time-data.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { drawMessageShape, messageTerm } from '../stage/messages/draw-message-shapes.js';
-import { GLYPH_EM_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
-import { middleOf } from '../stage/geometry.js';
+import { drawMessageShape, termForMessageColor } from '../stage/messages/draw-message-shapes.js';
+import { GLYPH_BASE_TEXT_SIZE_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
+import { boxCenterOf } from '../stage/geometry.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
@@ -80,7 +80,7 @@ export const MessageShapes = memo(function MessageShapes({
       {glyph !== null && (
         <g
           className="glyph"
-          transform={`translate(${glyph.x},${glyph.y}) scale(${em / GLYPH_EM_PX})`}
+          transform={`translate(${glyph.x},${glyph.y}) scale(${em / GLYPH_BASE_TEXT_SIZE_PX})`}
         >
           <Glyph exchange={flight.exchange} />
         </g>
@@ -99,7 +99,7 @@ function FramedLabel({ label: { text, ...box } }: { readonly label: PlacedLabel 
   return (
     <>
       <rect className="label-frame" {...box} rx={box.height / 4} />
-      <text {...middleOf(box)} dy="0.35em">
+      <text {...boxCenterOf(box)} dy="0.35em">
         {text}
       </text>
     </>
@@ -116,7 +116,7 @@ function flightClassNames(
   return [
     'message',
     exchange.phase,
-    termColorClass(messageTerm(exchange)),
+    termColorClass(termForMessageColor(exchange)),
     isHeartbeat(exchange) && 'heartbeat',
     isDrawnAsPlainLine(exchange) && 'plain',
     (lost || !arrives) && 'undelivered',

@@ -2,7 +2,7 @@ import { greatest, min, range, sort } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { PartitionSpan } from '../../../teaching/explain/space-time-data.js';
 import type { Box } from '../stage/geometry.js';
-import { lineFractionAtBox, type LineSegment } from './collision-map.js';
+import { lineBoxIntersectionFraction, type LineSegment } from './collision-map.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 /**
@@ -18,7 +18,7 @@ type Sides = PartitionSpan['groups'];
  * Reorders the lanes so that servers on the same side of the `current` partition are adjacent. Within a side, lanes are
  * grouped by the other visible partitions, starting with the latest.
  */
-export function groupLanesBySide(
+export function sortLanesByPartitionSide(
   layout: SpaceTimeLayout,
   current: Sides,
   partitions: readonly PartitionSpan[],
@@ -85,6 +85,6 @@ export function partitionBarrierBoxes(
 }
 
 /** The fraction of a line at which it first meets a band; null if it meets none. */
-export function lineFractionAtPartition(line: LineSegment, bands: readonly Box[]): number | null {
-  return min(bands, (band) => lineFractionAtBox(line, band)) ?? null;
+export function partitionCrossingFraction(line: LineSegment, bands: readonly Box[]): number | null {
+  return min(bands, (band) => lineBoxIntersectionFraction(line, band)) ?? null;
 }

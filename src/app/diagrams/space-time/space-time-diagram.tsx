@@ -11,12 +11,12 @@ import type { TimeWindow } from '../../store/state/app-state.js';
 import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
-import { useNodeView } from '../../ui/use-node-view.js';
+import { useNodePerspective } from '../../ui/use-node-view.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
-import { groupLanesBySide } from './partition-barriers.js';
+import { sortLanesByPartitionSide } from './partition-barriers.js';
 import { TimeAxis } from './time-axis.js';
 import { LaneEventMarkers } from './lane-events.js';
 import { usePanZoomHandlers } from './use-pan-zoom-handlers.js';
@@ -25,7 +25,7 @@ import { NodeLanes } from './node-lanes.js';
 import { layOutSpaceTime, type SpaceTimeLayout } from './space-time-layout.js';
 import { MessageShapes, MessageArrows } from './message-arrows.js';
 import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
-import { useStepEmphasis } from './use-step-emphasis.js';
+import { useStepMessageHighlights } from './use-step-emphasis.js';
 import { LaneNames } from './lane-names.js';
 import {
   placeSpaceTimeElements,
@@ -78,7 +78,7 @@ export function SpaceTimeDiagram() {
   );
   const sides = useDeepEqualSlice(({ moment }) => findPartitionGroups(moment.world));
   const grouped = useMemo(
-    () => groupLanesBySide(layout, sides, traffic.partitions),
+    () => sortLanesByPartitionSide(layout, sides, traffic.partitions),
     [layout, sides, traffic],
   );
   return (
@@ -133,7 +133,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const { width } = layout;
   const causalChain = useCausalChain();
   const highlighted = useMemo(() => messageKeysInChain(causalChain), [causalChain]);
-  const nodeView = useNodeView();
+  const nodeView = useNodePerspective();
   const viewer = nodeView?.knowledge.node ?? null;
   const servers = useAppState((state) => state.moment.world.servers);
   const selected = selection?.kind === 'message' ? selection.exchange.id : null;
@@ -152,7 +152,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const labelsLeft =
     renderTime === null ? 0 : x(earliestTimeKeptInView(renderTime, playing, layout));
   const reachedX = x(Math.max(branch.tip.world.time, renderTime ?? 0));
-  const step = useStepEmphasis();
+  const step = useStepMessageHighlights();
   const placement = useMemo(
     () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft, reachedX, step),
     [labelsLeft, reachedX, layout, step, traffic, words, x],

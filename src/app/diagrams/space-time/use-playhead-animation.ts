@@ -1,7 +1,7 @@
 import { useLayoutEffect, type RefObject } from 'react';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import { useApp } from '../../ui/app-context.js';
-import { skipUnchanged } from '../../ui/frame-loop.js';
+import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import { useKeepPlayheadInView } from '../timeline/use-keep-playhead-in-view.js';
 import { pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
 import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
@@ -44,7 +44,7 @@ export function usePlayheadAnimation(
   useLayoutEffect(() => {
     const pxPerMs = pixelsPerMs(layout, drawnWindow);
     const slide = (part: RefObject<HTMLElement | SVGElement | null>) =>
-      skipUnchanged((px: number) => {
+      skipUnchangedWrites((px: number) => {
         if (part.current !== null) part.current.style.transform = `translateX(${px}px)`;
       });
     const [slideDrawing, slideVeil, slidePlayhead] = [slide(drawing), slide(veil), slide(playhead)];

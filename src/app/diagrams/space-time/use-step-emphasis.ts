@@ -2,21 +2,21 @@ import { useMemo } from 'react';
 import { showsFigure2Names } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import {
-  createPartLookup,
-  findSteppedEvent,
+  createMessageRoleLookup,
+  findWorldsAroundStep,
   formatCauseLabel,
 } from '../stage/messages/step-messages.js';
-import type { StepEmphasis } from './element-placement.js';
+import type { StepMessageHighlights } from './element-placement.js';
 
 /** Returns how each message relates to the current step, and the label of the message that caused the step. */
-export function useStepEmphasis(): StepEmphasis {
+export function useStepMessageHighlights(): StepMessageHighlights {
   const { raftarium } = useApp();
   const words = useWords();
   const namesRpcs = useAppState(showsFigure2Names);
-  const step = useAppState((state) => findSteppedEvent(state, raftarium.playhead()));
+  const step = useAppState((state) => findWorldsAroundStep(state, raftarium.playhead()));
   return useMemo(
     () => ({
-      partOf: createPartLookup(step),
+      partOf: createMessageRoleLookup(step),
       causeLabel: step === null ? '' : formatCauseLabel(step, words, namesRpcs),
     }),
     [namesRpcs, step, words],

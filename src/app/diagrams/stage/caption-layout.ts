@@ -64,7 +64,7 @@ export function splitStatusIntoTwoLines(text: string): readonly [first: string, 
 }
 
 /** The attributes that condense a long word, such as "Pre-candidate", to the width of its caption. */
-export function condensedToFit(
+export function svgTextFitAttributes(
   text: string,
   fontSize: number,
   font: Font,

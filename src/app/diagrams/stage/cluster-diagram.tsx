@@ -14,7 +14,7 @@ import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
 import { useDiagramLayers } from '../diagram-layers.js';
-import { useNodeView } from '../../ui/use-node-view.js';
+import { useNodePerspective } from '../../ui/use-node-view.js';
 import { layOutStage } from './stage-layout.js';
 import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
@@ -22,8 +22,8 @@ import { SelectableNode, type NodeDecoration } from './node-disc.js';
 import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { useHighlight } from '../../ui/use-highlight.js';
-import { ServerBands } from './server-bands.js';
-import { RaysAndFallingCrowns, ServerSpotlights } from './server-highlights.js';
+import { ServerGroupBackgrounds } from './server-bands.js';
+import { TimeoutAndStepDownEffects, ServerSpotlights } from './server-highlights.js';
 import type { ServerGroup } from './server-groups.js';
 import { StageNote } from './labels/stage-note.js';
 import { useServerGroups } from './use-server-groups.js';
@@ -69,7 +69,7 @@ export function ClusterDiagram({
   );
   const highlight = useHighlight();
   const causalChain = useCausalChain();
-  const nodeView = useNodeView();
+  const nodeView = useNodePerspective();
   const tool = useAppState((state) => state.tool?.name);
   const planned = useAppState((state) => plannedPartitionGroupsOf(state.tool));
   const { groups, sides } = useServerGroups(world, voterSets);
@@ -109,7 +109,7 @@ export function ClusterDiagram({
               role="group"
               aria-label={words.stage.label}
             >
-              <ServerBands groups={groups} geometry={geometry} />
+              <ServerGroupBackgrounds groups={groups} geometry={geometry} />
               <ServerSpotlights highlight={highlight} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry, sides }} />}>
                 <layers.ClickableNetworkLinks
@@ -165,7 +165,7 @@ export function ClusterDiagram({
             />
             <svg className="over" role="presentation" width={size.width} height={size.height}>
               {notes.filter(({ owner }) => owner.at === 'ring').map(renderNote)}
-              <RaysAndFallingCrowns highlight={highlight} geometry={geometry} />
+              <TimeoutAndStepDownEffects highlight={highlight} geometry={geometry} />
               <Suspense>
                 {causalChain !== null && (
                   <layers.StageCauseNumbers chain={causalChain} geometry={geometry} />

@@ -5,7 +5,7 @@ import type { Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/state/playhead.js';
-import { writeText, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
+import { writeText, skipUnchangedWrites, type FrameCallback } from '../../ui/frame-loop.js';
 import {
   findNodePlacement,
   type LabelBox,
@@ -208,7 +208,7 @@ function appendText(
   else rest.attr('x', x).attr('y', secondLineY - spot.y);
   const number = elementOfD3Selection(rest.append('tspan').attr('class', 'ms'));
   rest.append('tspan').text(` ${unit}`);
-  return skipUnchanged((remaining: string) => writeText(number, remaining));
+  return skipUnchangedWrites((remaining: string) => writeText(number, remaining));
 }
 
 /** The arc is drawn in straight pieces of this many degrees, too short to be noticed. */
@@ -235,11 +235,11 @@ function appendArc(
   );
   const prefixes = corners.map((_, i) => corners.slice(0, i + 1).join(' '));
   const element = elementOfD3Selection(arc);
-  const writeIsExpiring = skipUnchanged((isExpiring: boolean) =>
+  const writeIsExpiring = skipUnchangedWrites((isExpiring: boolean) =>
     arc.classed('expiring', isExpiring).attr('stroke-width', ringWidth + (isExpiring ? 1.5 : 0)),
   );
   // The arc runs clockwise from 12 o'clock. It is a polyline, because points are cheaper to update than path data.
-  const writeEnd = skipUnchanged((degrees: number) => {
+  const writeEnd = skipUnchangedWrites((degrees: number) => {
     const prefix = prefixes[Math.max(0, Math.ceil(degrees / ARC_SEGMENT_DEGREES) - 1)];
     element.setAttribute('points', `${prefix} ${formatSvgPoints([pointOnCircle(ring, degrees)])}`);
   });
@@ -268,7 +268,7 @@ function appendHeartbeatDots(
   marker.append('circle').attr('class', 'heartbeat-dot left').attr('r', size);
   const line = group.append('polyline').attr('class', 'heartbeat-dots');
   for (const corner of ['start', 'mid', 'end']) line.attr(`marker-${corner}`, url);
-  const write = skipUnchanged((left: number) =>
+  const write = skipUnchangedWrites((left: number) =>
     line.attr('points', formatSvgPoints(positions.slice(0, left))),
   );
   return (fraction) => write(countFilledHeartbeatDots(fraction));

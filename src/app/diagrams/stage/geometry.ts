@@ -60,7 +60,7 @@ export function findNodePlacement(geometry: StageGeometry, id: NodeId): NodePlac
   return geometry.spots.find((spot) => spot.id === id);
 }
 
-export function middleOf({ x, y, width, height }: Box): Point {
+export function boxCenterOf({ x, y, width, height }: Box): Point {
   return { x: x + width / 2, y: y + height / 2 };
 }
 

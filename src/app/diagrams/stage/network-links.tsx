@@ -120,14 +120,16 @@ export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) 
     <g className={isBetweenSides && !selected ? 'between-sides' : undefined}>
       <path className={`halo ${selected ? 'selected' : ''}`} d={path} />
       {both ? (
-        <FaultyLine lane={axis} fault={both} em={em} />
+        <FaultyLinkLine lane={axis} fault={both} em={em} />
       ) : (
         <>
           <path className={`link ${isIdle ? 'idle' : ''}`} d={path} />
           {there && (
-            <FaultyLine lane={laneBetween(geometry, a, b)} fault={there} em={em} isOneWay />
+            <FaultyLinkLine lane={laneBetween(geometry, a, b)} fault={there} em={em} isOneWay />
           )}
-          {back && <FaultyLine lane={laneBetween(geometry, b, a)} fault={back} em={em} isOneWay />}
+          {back && (
+            <FaultyLinkLine lane={laneBetween(geometry, b, a)} fault={back} em={em} isOneWay />
+          )}
         </>
       )}
     </g>
@@ -145,7 +147,7 @@ function Slashes({ x, y, angle }: Point & { readonly angle: number }) {
   );
 }
 
-export interface FaultyLineProps {
+export interface FaultyLinkLineProps {
   readonly lane: MessageLane;
   readonly fault: LinkFault | 'cut';
   readonly em: number;
@@ -153,7 +155,7 @@ export interface FaultyLineProps {
 }
 
 /** Draws a faulty link. A cut link is dotted and crossed by slashes, a slow link is wavy, and a lossy link has gaps. */
-export function FaultyLine({ lane, fault, em, isOneWay = false }: FaultyLineProps): Markup {
+export function FaultyLinkLine({ lane, fault, em, isOneWay = false }: FaultyLinkLineProps): Markup {
   const end = pointOnLane(lane, 1);
   return (
     <>

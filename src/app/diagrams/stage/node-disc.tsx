@@ -5,9 +5,9 @@ import {
   roleOrStatusOf,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
-import { findUnseenLeader } from '../../../teaching/explain/situations/unseen-leader.js';
+import { findLeaderUnreachableFromPage } from '../../../teaching/explain/situations/unseen-leader.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
-import { useApp, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
+import { useApp, useAppState, useIsRecorded, useSimulationStartMs } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
@@ -18,7 +18,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { Box, LabelBox, StageGeometry, NodePlacement } from './geometry.js';
 import { latestWriteLabel } from './latest-write.js';
 import {
-  condensedToFit,
+  svgTextFitAttributes,
   layOutCaption,
   splitStatusIntoTwoLines,
   type CaptionLayout,
@@ -88,7 +88,8 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
 
 const useIsUnseenLeader = (server: RaftServer): boolean =>
   useAppState(
-    ({ moment }) => wasNeverReached(server) && findUnseenLeader(moment.world)?.leader === server.id,
+    ({ moment }) =>
+      wasNeverReached(server) && findLeaderUnreachableFromPage(moment.world)?.leader === server.id,
   );
 
 const boxOf = ({ x, y, width, height }: Box): Box => ({ x, y, width, height });
@@ -186,7 +187,7 @@ function Caption({
   note,
   eventWord,
 }: ShapeProps) {
-  const isSimulated = useSimulatedSince() !== null;
+  const isSimulated = useSimulationStartMs() !== null;
   const isRecording = useIsRecorded() && !isSimulated;
   // Neither a recording nor messages show what a crashed server has on its disk.
   const isInferred = useAppState(({ liveSource }) => liveSource?.isInferred === true);
@@ -203,7 +204,7 @@ function Caption({
       {(eventWord === undefined || lines.hasStatus) && (
         <text
           {...lines.role}
-          {...condensedToFit(role, SMALL_TEXT_EM * geometry.em, 'bold', caption)}
+          {...svgTextFitAttributes(role, SMALL_TEXT_EM * geometry.em, 'bold', caption)}
         >
           <tspan className="role">{role}</tspan>
           {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
@@ -213,7 +214,7 @@ function Caption({
         <text
           className="event"
           {...(lines.hasStatus ? lines.status : lines.role)}
-          {...condensedToFit(eventWord, geometry.em, 'serif', caption)}
+          {...svgTextFitAttributes(eventWord, geometry.em, 'serif', caption)}
         >
           {eventWord}
         </text>
@@ -221,7 +222,7 @@ function Caption({
       {status && lines.hasStatus && eventWord === undefined && (
         <text className={server.panic === null ? 'note' : 'note panicked'} {...lines.status}>
           {typeof status === 'string' ? (
-            <WrappedStatus text={status} lines={lines} />
+            <MultilineNodeStatus text={status} lines={lines} />
           ) : (
             status(lines)
           )}
@@ -232,7 +233,7 @@ function Caption({
 }
 
 /** A status on one or two lines. If it is a function of the playhead's time, the frame loop writes it. */
-export function WrappedStatus({
+export function MultilineNodeStatus({
   text,
   lines: { status, secondLineY },
 }: {

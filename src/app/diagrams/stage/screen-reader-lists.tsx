@@ -4,7 +4,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
-import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
+import { useWords, useScreenReaderState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
@@ -19,7 +19,7 @@ import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 /** Nodes, their groups, clients and messages in flight as text lists for screen readers. */
 export function StageScreenReaderLists({ groups }: { readonly groups: readonly ServerGroup[] }) {
   const words = useWords();
-  const clientText = useCatalogWords(clientStatusWords);
+  const clientText = useLocalizedCatalog(clientStatusWords);
   const appState = useScreenReaderState();
   const { world } = appState.moment;
   const clients = visibleClients(appState);

@@ -13,7 +13,7 @@ const NECKS_EM = [1, 0.65] as const;
 const BRIDGE_SEGMENTS = 12;
 
 /** One connected area: a circle around each server, and polygons that are widened by `neck`. Lengths are in px. */
-export interface BandShape {
+export interface ServerGroupOutline {
   readonly servers: readonly NodePlacement[];
   readonly radius: number;
   readonly polygons: readonly (readonly Point[])[];
@@ -23,11 +23,11 @@ export interface BandShape {
 }
 
 /** Returns the shape of the tinted band behind a group of servers. It is drawn over the bands of the groups `below`. */
-export function bandShapeOf(
+export function serverGroupOutlineOf(
   ids: readonly NodeId[],
   below: readonly (readonly NodeId[])[],
   geometry: StageGeometry,
-): BandShape {
+): ServerGroupOutline {
   const { spots, outerRadius, em } = geometry;
   const level = below.flat().some((id) => ids.includes(id)) ? 1 : 0;
   const radius = outerRadius + MARGINS_EM[level] * em;

@@ -1,6 +1,6 @@
 import type { Point, StageGeometry } from './geometry.js';
 import { formatSvgPoints, unitVector } from './messages/message-lanes.js';
-import { bandShapeOf, type BandShape } from './server-band-shapes.js';
+import { serverGroupOutlineOf, type ServerGroupOutline } from './server-band-shapes.js';
 import type { ServerGroup } from './server-groups.js';
 
 const EDGE_PX = 1;
@@ -12,12 +12,12 @@ interface Props {
 }
 
 /** A tinted band under each group of servers. Bands that may cross have an edge, because the tints are much alike. */
-export function ServerBands({ groups, geometry }: Props) {
+export function ServerGroupBackgrounds({ groups, geometry }: Props) {
   return groups
     .toSorted((a, b) => b.ids.length - a.ids.length)
     .map(({ ids, tone }, i, sorted) => {
       const below = sorted.slice(0, i).map((group) => group.ids);
-      const shape = bandShapeOf(ids, below, geometry);
+      const shape = serverGroupOutlineOf(ids, below, geometry);
       const edge = shape.isScattered ? EDGE_PX : 0;
       return (
         <g key={`${tone} ${ids.join()}`} className={`server-band ${tone}`} aria-hidden="true">
@@ -32,7 +32,7 @@ export function ServerBands({ groups, geometry }: Props) {
     });
 }
 
-function BandArea({ servers, radius, polygons, neck }: BandShape) {
+function BandArea({ servers, radius, polygons, neck }: ServerGroupOutline) {
   return (
     <>
       {polygons.map(formatSvgPoints).map((points) => (

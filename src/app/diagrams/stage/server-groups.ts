@@ -3,11 +3,11 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { ViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import type { NetworkSide } from '../../../teaching/annotations/network-sides.js';
 import {
-  noteVariantOf,
+  measureNoteLayout,
   plainLine,
   strongLine,
   verdictLine,
-  type NoteVariant,
+  type NoteLayout,
 } from './labels/note-forms.js';
 
 /** Servers that share a band: a side of a partition, a set of voters, or the voters of a leader. */
@@ -15,12 +15,12 @@ export interface ServerGroup {
   readonly ids: readonly NodeId[];
   readonly tone: 'cool' | 'warm' | 'broken';
   /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
-  readonly forms: readonly NoteVariant[];
+  readonly forms: readonly NoteLayout[];
   /** The text for screen readers. */
   readonly description: string;
 }
 
-export function groupsOfSides(
+export function serverGroupsOfPartition(
   sides: readonly NetworkSide[],
   { stage }: Words,
 ): readonly ServerGroup[] {
@@ -33,13 +33,13 @@ export function groupsOfSides(
       ids: side.ids,
       tone: side.isMajority ? 'cool' : 'warm',
       forms: [
-        noteVariantOf([plainLine(connected), verdictLine(verdict)]),
-        noteVariantOf([
+        measureNoteLayout([plainLine(connected), verdictLine(verdict)]),
+        measureNoteLayout([
           plainLine(count),
           plainLine(stage.side.connected('').trim()),
           strongLine(verdict),
         ]),
-        noteVariantOf([strongLine(verdict)]),
+        measureNoteLayout([strongLine(verdict)]),
       ],
       description: stage.side.inWords(side.ids, connected, verdict),
     };
@@ -50,7 +50,7 @@ export function groupsOfSides(
  * Groups the voters of two leaders in one term, and the servers that both have counted. If the leaders may have miscounted,
  * their voters are not called a majority.
  */
-export function groupsOfTwoLeaders(
+export function voterGroupsOfRivalLeaders(
   { majorities, shared }: Extract<ViolationProof, { kind: 'majorities' }>,
   isCountDoubtful: boolean,
   { stage }: Words,
@@ -63,7 +63,7 @@ export function groupsOfTwoLeaders(
   ) => {
     const lines = [plainLine(ids.join(' ')), ...remarks.map(strongLine)];
     const forms = [verdictLine(title), strongLine(title)].map((line) =>
-      noteVariantOf([line, ...lines]),
+      measureNoteLayout([line, ...lines]),
     );
     return { ids, tone, forms, description: stage.groupInWords(title, [...ids, ...remarks]) };
   };

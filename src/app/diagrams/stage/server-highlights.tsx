@@ -8,7 +8,7 @@ import { usePointedName } from '../../ui/use-pointed-name.js';
 import type { NodePlacement, StageGeometry } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
 import { crownPlacementOn } from './node-disc.js';
-import { RAYS_EM } from './labels/label-candidates.js';
+import { TIMEOUT_RAYS_SIZE_EM } from './labels/label-candidates.js';
 
 interface Props {
   readonly highlight: Highlight | null;
@@ -38,7 +38,7 @@ export function ServerSpotlights({ highlight, geometry: { spots, outerRadius, em
 }
 
 /** The rays of a timer that has run out, and the falling crown of a leader that steps down. */
-export function RaysAndFallingCrowns({ highlight, geometry }: Props) {
+export function TimeoutAndStepDownEffects({ highlight, geometry }: Props) {
   if (useAppState((state) => partsHiddenByLesson(state).includes('elections'))) return null;
   return geometry.spots.map((spot) => {
     const found = findServerEvent(highlight, spot.id);
@@ -66,7 +66,7 @@ const RAY_GAP_EM = 0.4;
 
 function Rays({ spot, geometry: { ring, outerRadius, em }, isMoving }: AnnotationProps) {
   // Shorten the rays if they would cross the top of the stage.
-  const length = Math.min(outerRadius + RAYS_EM.height * em, spot.y - 1) - ring;
+  const length = Math.min(outerRadius + TIMEOUT_RAYS_SIZE_EM.height * em, spot.y - 1) - ring;
   return (
     <g ref={useHighlightAnimation(isMoving)} transform={`translate(${spot.x},${spot.y - ring})`}>
       <g className="rays phase">

@@ -6,7 +6,11 @@ import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
-import { groupsOfSides, groupsOfTwoLeaders, type ServerGroup } from './server-groups.js';
+import {
+  serverGroupsOfPartition,
+  voterGroupsOfRivalLeaders,
+  type ServerGroup,
+} from './server-groups.js';
 
 /**
  * Returns the groups of servers that get a tinted band. It uses the first of these that exists: the partition that the
@@ -40,9 +44,9 @@ export function useServerGroups(
   }
   if (voterSets.length > 0) return { groups: voterSets, sides: [] };
   if (proof?.kind === 'majorities')
-    return { groups: groupsOfTwoLeaders(proof, isCountDoubtful, words), sides: [] };
+    return { groups: voterGroupsOfRivalLeaders(proof, isCountDoubtful, words), sides: [] };
   const sides = findNetworkSides(world);
-  const groups = groupsOfSides(sides, words);
+  const groups = serverGroupsOfPartition(sides, words);
   // Hide the notes during a lesson's question, which is often about which side has a majority.
   return { groups: isAsking ? groups.map((group) => ({ ...group, forms: [] })) : groups, sides };
 }

@@ -9,7 +9,7 @@ export type MarkerKind = (typeof MARKER_KINDS_BY_PRIORITY)[number];
  * The kind of marker for each event. `store` has none, because each write is stored several times, which would crowd
  * the timeline.
  */
-export const MARKER_KINDS: Readonly<Record<StoryEventKind, MarkerKind | null>> = {
+export const MARKER_KIND_BY_EVENT: Readonly<Record<StoryEventKind, MarkerKind | null>> = {
   store: null,
   'catch-up': 'medium',
   crash: 'fault',

@@ -2,23 +2,23 @@ import { bisector } from 'd3';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
-import { MARKER_KINDS, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';
+import { MARKER_KIND_BY_EVENT, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
 /** Returns the label under an item's marker, which can be empty. */
-export type LabelOf = (item: StoryItem) => string;
+export type MarkerLabelGetter = (item: StoryItem) => string;
 
 /** A text under the band, centred at `x` in px. */
-export interface PlacedText {
+export interface PlacedTimelineLabel {
   readonly text: string;
   readonly x: number;
 }
 
-export interface PlacedItem {
+export interface PlacedTimelineMarker {
   readonly item: StoryItem;
   readonly kind: MarkerKind | 'stop';
   readonly x: number;
-  readonly label: PlacedText | null;
+  readonly label: PlacedTimelineLabel | null;
 }
 
 /* All of these are in em of the labels. */
@@ -34,10 +34,10 @@ const STOP_WIDTH = { em: 1.6, px: 24 };
  */
 export function placeTimelineEvents(
   events: readonly StoryEvent[],
-  labelOf: LabelOf,
+  labelOf: MarkerLabelGetter,
   scale: TimeScale,
   layout: TimelineLayout,
-): readonly PlacedItem[] {
+): readonly PlacedTimelineMarker[] {
   const markers = new Row(layout.width, 0);
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
   const radius = (MARKER_WIDTH_EM * layout.fontSize) / 2;
@@ -62,7 +62,7 @@ function spacedEvents(
 ): Record<MarkerKind, readonly StoryEvent[]> {
   const kept: Record<MarkerKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
   for (const event of events) {
-    const kind = MARKER_KINDS[event.kind];
+    const kind = MARKER_KIND_BY_EVENT[event.kind];
     if (kind !== null && event.at >= (kept[kind].at(-1)?.at ?? -Infinity) + gapMs)
       kept[kind].push(event);
   }
@@ -76,19 +76,19 @@ function spacedEvents(
 export function placeTimelineStops(
   stops: readonly StoryStop[],
   current: StoryStop | undefined,
-  labelOf: LabelOf,
+  labelOf: MarkerLabelGetter,
   scale: TimeScale,
   layout: TimelineLayout,
-): readonly PlacedItem[] {
+): readonly PlacedTimelineMarker[] {
   const visible = itemsInView(stops, scale);
   const positions = spreadWithoutOverlap(
     visible.map(({ at }) => scale(at)),
-    layout.hasMarkerRow ? stopWidth(layout) : MARKER_WIDTH_EM * layout.fontSize,
+    layout.hasMarkerRow ? stopMarkerWidthPx(layout) : MARKER_WIDTH_EM * layout.fontSize,
     layout.width,
   );
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
-  const radius = stopWidth(layout) / 2;
-  const place = (item: StoryStop): PlacedItem => {
+  const radius = stopMarkerWidthPx(layout) / 2;
+  const place = (item: StoryStop): PlacedTimelineMarker => {
     const i = visible.indexOf(item);
     const [before = -Infinity, x = 0, after = Infinity] = [i - 1, i, i + 1].map(
       (at) => positions[at],
@@ -100,18 +100,18 @@ export function placeTimelineStops(
   return visible.map((item) => (item === first?.item ? first : place(item)));
 }
 
-export function stopWidth({ fontSize }: TimelineLayout): number {
+export function stopMarkerWidthPx({ fontSize }: TimelineLayout): number {
   return Math.max(STOP_WIDTH.px, STOP_WIDTH.em * fontSize);
 }
 
 /** Places tick labels at round times, wherever the items' labels leave room. */
 export function placeTicks(
-  placed: readonly PlacedItem[],
+  placed: readonly PlacedTimelineMarker[],
   scale: TimeScale,
   { width, fontSize }: TimelineLayout,
-): readonly PlacedText[] {
+): readonly PlacedTimelineLabel[] {
   const labels = new Row(width, 2 * LABEL_GAP_EM * fontSize);
-  const claim = ({ text, x }: PlacedText) =>
+  const claim = ({ text, x }: PlacedTimelineLabel) =>
     labels.claim(x, textWidth(text, fontSize, 'bold') / 2, 0) !== null;
   for (const { label } of placed) {
     if (label !== null) labels.add(label.x, textWidth(label.text, fontSize, 'bold') / 2);
@@ -142,7 +142,7 @@ function placeLabel(
   row: Row,
   layout: TimelineLayout,
   bounds?: HorizontalBounds,
-): PlacedText | null {
+): PlacedTimelineLabel | null {
   if (!layout.hasMarkerRow || text === '') return null;
   const radius = textWidth(text, layout.fontSize, 'bold') / 2;
   const at = row.claim(x, radius, Math.max(0, radius - layout.fontSize / 2), bounds);

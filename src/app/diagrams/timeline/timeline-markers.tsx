@@ -3,11 +3,16 @@ import type { StoryItem, StoryStop } from '../../../teaching/story/story-items.j
 import { useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
-import { stopWidth, type PlacedItem, type PlacedText, type LabelOf } from './marker-placement.js';
+import {
+  stopMarkerWidthPx,
+  type PlacedTimelineMarker,
+  type PlacedTimelineLabel,
+  type MarkerLabelGetter,
+} from './marker-placement.js';
 import type { TimelineLayout } from './timeline-layout.js';
 
 interface Props {
-  readonly placed: readonly PlacedItem[];
+  readonly placed: readonly PlacedTimelineMarker[];
   /** The last stop that the playhead has reached. */
   readonly current: StoryStop | undefined;
   readonly layout: TimelineLayout;
@@ -22,12 +27,12 @@ export const TimelineMarkers = memo(function TimelineMarkers({
   ticks,
   current,
   layout: { bandTop, bandHeight, fontSize, hasMarkerRow },
-}: Props & { readonly ticks: readonly PlacedText[] }) {
+}: Props & { readonly ticks: readonly PlacedTimelineLabel[] }) {
   const bottom = bandTop + bandHeight;
   const y = bottom + (hasMarkerRow ? 0.85 * fontSize : 0);
   const labelY = bottom + 2.55 * fontSize;
   const radius = 0.3 * fontSize;
-  const isDot = (kind: PlacedItem['kind']): boolean =>
+  const isDot = (kind: PlacedTimelineMarker['kind']): boolean =>
     kind === 'stop' ? !hasMarkerRow : kind !== 'fault';
   return (
     <g className="timeline-marks">
@@ -55,7 +60,7 @@ export const TimelineMarkers = memo(function TimelineMarkers({
 });
 
 interface ButtonProps extends Props {
-  readonly labelOf: LabelOf;
+  readonly labelOf: MarkerLabelGetter;
   readonly onPress: (item: StoryItem) => void;
 }
 
@@ -77,7 +82,7 @@ export function ScenarioStopButtons({ placed, current, layout, labelOf, onPress 
             aria-label={stop.place === 'between' ? words.stop(stop.number, label, time) : label}
             aria-current={stop === current}
             title={label}
-            style={{ left: x, top, width: stopWidth(layout) }}
+            style={{ left: x, top, width: stopMarkerWidthPx(layout) }}
             onClick={() => onPress(stop)}
           >
             <span className="counter">

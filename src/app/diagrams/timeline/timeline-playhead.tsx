@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import { skipUnchanged } from '../../ui/frame-loop.js';
+import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import { revealedUntilMs } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 import { useKeepPlayheadInView } from './use-keep-playhead-in-view.js';
@@ -27,7 +27,7 @@ export function TimelinePlayhead({
   useLayoutEffect(() => {
     const [left, right] = edges;
     const writer = (polygon: RefObject<SVGPolygonElement | null>, shape: (x: number) => string) =>
-      skipUnchanged((x: number) => polygon.current?.setAttribute('points', shape(x)));
+      skipUnchangedWrites((x: number) => polygon.current?.setAttribute('points', shape(x)));
     const restOfBand = (x: number) => {
       const [from, bottom] = [Math.max(left, x), bandTop + bandHeight];
       return x >= right

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
-import { storyTime } from '../../store/playback/scenario-stops.js';
+import { storyReachedUntilMs } from '../../store/playback/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
@@ -10,8 +10,8 @@ import {
   placeTimelineEvents,
   placeTimelineStops,
   placeTicks,
-  type PlacedItem,
-  type LabelOf,
+  type PlacedTimelineMarker,
+  type MarkerLabelGetter,
 } from './marker-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
 import { fullTimelineLengthMs } from './time-window.js';
@@ -33,7 +33,7 @@ import { useScrubbing } from './use-scrubbing.js';
 export interface TimelineItems {
   readonly stops: readonly StoryStop[];
   readonly events: readonly StoryEvent[];
-  readonly labelOf: LabelOf;
+  readonly labelOf: MarkerLabelGetter;
   readonly onPress: (item: StoryItem) => void;
 }
 
@@ -54,7 +54,9 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
     [layout, length, zoomedWindow],
   );
   const hasStops = stops.length > 0;
-  const current = useAppState((state) => stops.findLast(({ at }) => at <= storyTime(state)));
+  const current = useAppState((state) =>
+    stops.findLast(({ at }) => at <= storyReachedUntilMs(state)),
+  );
   const placed = useMemo(() => {
     if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout);
     return layout.hasMarkerRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
@@ -91,7 +93,7 @@ function Scrubber({
   children,
 }: DrawingProps &
   Pick<TimelineItems, 'onPress'> & {
-    readonly placed: readonly PlacedItem[];
+    readonly placed: readonly PlacedTimelineMarker[];
     readonly children: ReactNode;
   }) {
   const words = useWords();

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import type { AppState } from '../../store/state/app-state.js';
 import { useApp } from '../../ui/app-context.js';
-import { skipUnchanged, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
+import { skipUnchangedWrites, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 
 /**
  * Returns a number derived from the playhead's time, which also advances between store updates. The component renders
@@ -12,7 +12,7 @@ export function usePlayheadValue(select: (state: AppState, time: number) => numb
   const { getState } = raftarium.store;
   const [value, setValue] = useState(() => select(getState(), raftarium.playhead().time));
   useLayoutEffect(() => {
-    const update = skipUnchanged(setValue);
+    const update = skipUnchangedWrites(setValue);
     return frames.add(({ time }) => update(select(getState(), time)), TEXT_UPDATE_INTERVAL_MS);
   }, [frames, getState, select]);
   return value;

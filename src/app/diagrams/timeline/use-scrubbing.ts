@@ -1,7 +1,7 @@
 import { least, pointer } from 'd3';
 import { useRef, type DOMAttributes } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import type { PlacedItem } from './marker-placement.js';
+import type { PlacedTimelineMarker } from './marker-placement.js';
 import { panTimeWindow, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 
@@ -18,11 +18,11 @@ const HIT_RADIUS_PX = 10;
 export function useScrubbing(
   scale: TimeScale,
   { bandTop, bandHeight, hasMarkerRow }: TimelineLayout,
-  markers: readonly PlacedItem[],
-  onPress: (item: PlacedItem['item']) => void,
+  markers: readonly PlacedTimelineMarker[],
+  onPress: (item: PlacedTimelineMarker['item']) => void,
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
-  const pressed = useRef<PlacedItem | null>(null);
+  const pressed = useRef<PlacedTimelineMarker | null>(null);
   // A touch seeks only once it moves sideways or ends, because the user may be scrolling a page that embeds this one.
   const touchStartX = useRef<number | null>(null);
   return {

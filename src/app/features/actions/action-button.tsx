@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
-import { withLiveClusterLimits, type Action, type ImpossibleReason } from './action.js';
+import { disableIfUnsupportedLive, type Action, type ImpossibleReason } from './action.js';
 
 /** How long to show why an action is impossible, in ms. */
 const REASON_DISPLAY_MS = 5000;
@@ -67,7 +67,7 @@ export function CommandButton({ action, onDone, children, ...props }: CommandPro
   const { names } = useWords().actions;
   const { raftarium } = useApp();
   const impossible = useAppState(
-    ({ liveSource }) => withLiveClusterLimits(action, liveSource).impossible,
+    ({ liveSource }) => disableIfUnsupportedLive(action, liveSource).impossible,
   );
   return (
     <ActionButton

@@ -15,7 +15,7 @@ export interface Action {
 }
 
 /** Marks an action as impossible if the connected live cluster cannot carry it out. */
-export function withLiveClusterLimits(
+export function disableIfUnsupportedLive(
   action: Action,
   liveSource: LiveClusterSource | null,
 ): Action {

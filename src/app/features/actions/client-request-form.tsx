@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
@@ -64,7 +64,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
 }
 
 function ReadModePicker({ draft: { readModes, readMode, setReadMode } }: Pick<Props, 'draft'>) {
-  const words = useCatalogWords(capabilityLabelWords);
+  const words = useLocalizedCatalog(capabilityLabelWords);
   return (
     <label className="action-hint popup">
       {words.read}{' '}

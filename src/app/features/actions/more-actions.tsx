@@ -7,7 +7,11 @@ import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
-import { commandsToTimeOutAll, leaderDecidesVote, serversWithTimers } from './time-out-all.js';
+import {
+  commandsToTimeOutAll,
+  leaderVoteGivesMajority,
+  serversWithElectionTimers,
+} from './time-out-all.js';
 
 interface Props {
   readonly draft: ClientRequestDraft;
@@ -104,8 +108,8 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
   const { notes } = useFaultWords();
   const { names } = useWords().actions;
   const { raftarium } = useApp();
-  const hasTimers = useAppState(({ moment }) => serversWithTimers(moment.world).length > 0);
-  const cannotSplit = useAppState(({ moment }) => leaderDecidesVote(moment.world));
+  const hasTimers = useAppState(({ moment }) => serversWithElectionTimers(moment.world).length > 0);
+  const cannotSplit = useAppState(({ moment }) => leaderVoteGivesMajority(moment.world));
   const impossible = hasTimers ? undefined : 'noTimers';
   function timeOutAll(): void {
     raftarium.dispatchAll(commandsToTimeOutAll(raftarium.playhead().moment.world));

@@ -5,7 +5,7 @@ import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { loadFaults } from '../faults/lazy.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton } from './action-button.js';
-import { isSameAction, withLiveClusterLimits } from './action.js';
+import { isSameAction, disableIfUnsupportedLive } from './action.js';
 import { partitionOrHealAction } from './action-bar-actions.js';
 
 /** These buttons are in the bar if it has room for them, and otherwise under More. */
@@ -18,7 +18,7 @@ export function PartitionOrHealButton({ className, onDone }: Props) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
   const { name, command, impossible } = useAppState(
-    ({ moment, liveSource }) => withLiveClusterLimits(partitionOrHealAction(moment), liveSource),
+    ({ moment, liveSource }) => disableIfUnsupportedLive(partitionOrHealAction(moment), liveSource),
     isSameAction,
   );
   function press(): void {

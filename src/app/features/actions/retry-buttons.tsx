@@ -6,7 +6,7 @@ import {
   clientQueueAt,
   useVisibleClients,
 } from '../../diagrams/stage/clients/use-visible-clients.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ActionButton } from './action-button.js';
 
@@ -16,7 +16,7 @@ const MAX_CLIENTS = 4;
 /** Lets each client beside a server send its request again, to the current leader. */
 export function RetryButtons({ node }: { readonly node: NodeId }): Markup {
   const { raftarium } = useApp();
-  const words = useCatalogWords(clientStatusWords);
+  const words = useLocalizedCatalog(clientStatusWords);
   const hasLeader = useAppState(({ moment }) => findLeader(moment.world) !== null);
   const clients = clientQueueAt(useVisibleClients(), node).slice(0, MAX_CLIENTS);
   return clients.map(({ call, command, options, session }) => (

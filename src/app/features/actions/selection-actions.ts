@@ -74,7 +74,7 @@ function obstacleToElection(
   return node.electionTimer === null ? 'notVoter' : undefined;
 }
 
-export function transferAction(world: World, to: NodeId): Action {
+export function leadershipTransferAction(world: World, to: NodeId): Action {
   return {
     name: 'makeLeader',
     command: { do: 'transfer', to },
@@ -89,7 +89,10 @@ function obstacleToTransfer(leader: RaftServer | null, to: NodeId): ImpossibleRe
   return leader.node.leadership?.beyond?.transfer ? 'transferring' : undefined;
 }
 
-export function obstacleToRemoval(world: World, server: RaftServer): ImpossibleReason | undefined {
+export function whyServerCannotBeRemoved(
+  world: World,
+  server: RaftServer,
+): ImpossibleReason | undefined {
   const members = membersOf(configurationOf((findLeader(world) ?? server).node));
   if (!members.includes(server.id)) return 'notMember';
   return members.length < 2 ? 'lastMember' : undefined;

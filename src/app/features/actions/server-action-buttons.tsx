@@ -7,7 +7,7 @@ import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import {
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useWords,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
@@ -15,13 +15,13 @@ import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import { withLiveClusterLimits, type ActionName } from './action.js';
+import { disableIfUnsupportedLive, type ActionName } from './action.js';
 import {
   makeLeaderAction,
-  obstacleToRemoval,
+  whyServerCannotBeRemoved,
   serverFaultActions,
   SHORTCUTS,
-  transferAction,
+  leadershipTransferAction,
 } from './selection-actions.js';
 
 /** A lesson that has not explained the actions yet offers only these. */
@@ -43,7 +43,7 @@ export function ServerActionButtons({ id, onDone }: Props) {
   const server = findServer(world, id);
   if (server === undefined) return null;
   const faults = serverFaultActions(world, server)
-    .filter((action) => withLiveClusterLimits(action, liveSource).impossible !== 'onlySimulated')
+    .filter((action) => disableIfUnsupportedLive(action, liveSource).impossible !== 'onlySimulated')
     .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
     .map((action, position) => (
       <CommandButton
@@ -67,10 +67,14 @@ export function ServerActionButtons({ id, onDone }: Props) {
       {faults}
       {liveSource === null && <ClockRatePicker id={id} />}
       <CommandButton
-        action={liveSource === null ? makeLeaderAction(world, server) : transferAction(world, id)}
+        action={
+          liveSource === null
+            ? makeLeaderAction(world, server)
+            : leadershipTransferAction(world, id)
+        }
         onDone={onDone}
       />
-      <ActionButton impossible={obstacleToRemoval(world, server)} onPress={remove}>
+      <ActionButton impossible={whyServerCannotBeRemoved(world, server)} onPress={remove}>
         {names.remove}
       </ActionButton>
       <SendToServerButton to={id} onSent={onDone} />
@@ -121,7 +125,7 @@ const RETRY_WINDOW_MS = 10_000;
 
 /** A button that sends the latest request with a session sequence number to this server again. */
 function RetryButton({ id: to, onDone }: Props) {
-  const words = useCatalogWords(capabilityLabelWords);
+  const words = useLocalizedCatalog(capabilityLabelWords);
   const { raftarium } = useApp();
   const moment = useAppState((state) => state.moment);
   const request = sessionRequestsSince(moment, moment.world.time - RETRY_WINDOW_MS).at(-1);

@@ -3,7 +3,7 @@ import { isInFlight } from '../../../core/simulation/exchange.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
 /** The servers whose election timers run. */
-export const serversWithTimers = ({ servers }: World): readonly string[] =>
+export const serversWithElectionTimers = ({ servers }: World): readonly string[] =>
   servers
     .filter(({ status, node }) => status === 'up' && node.electionTimer !== null)
     .map(({ id }) => id);
@@ -15,7 +15,7 @@ export const serversWithTimers = ({ servers }: World): readonly string[] =>
 export function commandsToTimeOutAll(world: World): readonly SimulationCommand[] {
   const mayBeReset = findLeader(world) !== null || world.exchanges.some(isInFlight);
   return mayBeReset
-    ? serversWithTimers(world).map((node) => ({ do: 'time-out', node }))
+    ? serversWithElectionTimers(world).map((node) => ({ do: 'time-out', node }))
     : [{ do: 'meet' }];
 }
 
@@ -23,5 +23,5 @@ export function commandsToTimeOutAll(world: World): readonly SimulationCommand[]
  * Returns true if the leader's vote alone gives a candidate a majority. The leader has no election timer, so it can
  * still vote when all other servers time out together.
  */
-export const leaderDecidesVote = (world: World): boolean =>
+export const leaderVoteGivesMajority = (world: World): boolean =>
   findLeader(world)?.status === 'up' && world.servers.length <= 3;

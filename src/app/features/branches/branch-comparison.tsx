@@ -10,7 +10,7 @@ import {
 } from '../../../core/server/raft-server.js';
 import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
 import './branch-comparison.css';
@@ -23,7 +23,7 @@ const MAX_ENTRIES_SHOWN = 4;
 /** Two branches side by side at the playhead's time: where they diverge, and what differs. */
 export function BranchComparison({ otherBranchId: id }: { readonly otherBranchId: number }) {
   const words = useWords();
-  const compareWords = useCatalogWords(branchesWords).compare;
+  const compareWords = useLocalizedCatalog(branchesWords).compare;
   const { raftarium } = useApp();
   const currentBranch = useAppState((state) => state.branch);
   const moment = useAppState((state) => state.moment);

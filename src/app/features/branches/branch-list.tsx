@@ -2,7 +2,7 @@ import { Pencil, Scale, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { Branch } from '../../../core/history/run-source.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useBlurOnLeave } from '../../ui/use-blur-on-leave.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
@@ -12,7 +12,7 @@ import './branch-list.css';
 /** The branches of the run, with buttons to open, rename, compare and delete them. */
 export function BranchList() {
   const pageWords = useWords();
-  const words = useCatalogWords(branchesWords);
+  const words = useLocalizedCatalog(branchesWords);
   const { raftarium } = useApp();
   const branches = useAppState((state) => state.branches);
   const current = useAppState((state) => state.branch.id);
@@ -100,7 +100,7 @@ function NameField({ branch, onDone }: { readonly branch: Branch; readonly onDon
   return (
     <input
       ref={focusAndSelect}
-      aria-label={useCatalogWords(branchesWords).name}
+      aria-label={useLocalizedCatalog(branchesWords).name}
       defaultValue={oldName}
       maxLength={MAX_NAME_LENGTH}
       onKeyDown={(event) => {

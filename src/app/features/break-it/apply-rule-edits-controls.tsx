@@ -7,10 +7,10 @@ import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { openRerunWithoutBug } from '../bug-lab/rerun-without-bug.js';
 import { useBugLabWords, useViolationProofWords } from '../bug-lab/words.js';
-import { SHOWN_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
+import { SHOWN_RULES_DRAFT_KEY } from '../bug-lab/rule-draft-keys.js';
 
 interface Props {
   readonly edits: LineEdits;
@@ -25,7 +25,7 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
   const { raftarium } = useApp();
   const ids = useNodeIds();
   const world = useAppState((state) => state.moment.world);
-  const [chosen, setNode] = useDraft(textDraftKey('rules.server'));
+  const [chosen, setNode] = usePersistedDraft(textDraftKey('rules.server'));
   const node = ids.find((id) => id === chosen) ?? null;
   const newCluster = commandToAddCapabilities(
     capabilitiesNeededByEdits(edits, world.capabilities),
@@ -37,7 +37,7 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
     const change: SimulationCommand =
       bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node };
     raftarium.dispatchAll(newCluster === null ? [change] : [newCluster, change]);
-    raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
+    raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, undefined);
     setNode(undefined);
   }
 

@@ -5,19 +5,19 @@ import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
 import { mergeCompatibleCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import {
-  clusterSizesWith,
+  defaultClusterSizesIncluding,
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { textDraftKey } from '../../store/state/drafts.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
-import { useDraft } from '../../ui/use-draft.js';
-import { SHOWN_RULES_DRAFT, TYPED_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
+import { SHOWN_RULES_DRAFT_KEY, TYPED_RULES_DRAFT_KEY } from '../bug-lab/rule-draft-keys.js';
 import { KnownBugList } from './known-bug-list.js';
 import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
-import { isSearchConclusiveFor, searchControllerFor } from './counterexample-controller.js';
+import { canReuseSearchFor, searchControllerFor } from './counterexample-controller.js';
 import { RuleEditVerdict } from './rule-edit-verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
@@ -34,10 +34,10 @@ export function BreakItSheet() {
   const controller = searchControllerFor(raftarium);
   const sheet = useRef<HTMLDivElement>(null);
   const [rulesOfRun] = useState(() => ruleDraftOf(raftarium.playhead().moment));
-  const [draft = rulesOfRun, setDraft] = useDraft(SHOWN_RULES_DRAFT);
-  const [typed = {}, setTyped] = useDraft(TYPED_RULES_DRAFT);
+  const [draft = rulesOfRun, setDraft] = usePersistedDraft(SHOWN_RULES_DRAFT_KEY);
+  const [typed = {}, setTyped] = usePersistedDraft(TYPED_RULES_DRAFT_KEY);
   const [topic, setTopic] = useState(() => ruleTopicOfLines(Object.keys(draft)));
-  const [query = '', setQuery] = useDraft(textDraftKey('rules.search'));
+  const [query = '', setQuery] = usePersistedDraft(textDraftKey('rules.search'));
   const capabilities = useAppState((state) => state.moment.world.capabilities);
   const clusterSize = useAppState((state) => state.moment.world.servers.length);
   const edits = lineEditsOfDraft(draft);
@@ -48,11 +48,11 @@ export function BreakItSheet() {
       capabilitiesNeededByEdits(changed, capabilities),
       capabilities,
     ),
-    nodes: clusterSizesWith(clusterSize),
+    nodes: defaultClusterSizesIncluding(clusterSize),
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
   const search = useStore(controller.store, (last) =>
-    last && question && isSearchConclusiveFor(last, question) ? last : null,
+    last && question && canReuseSearchFor(last, question) ? last : null,
   );
   useEffect(() => () => controller.stop(), [controller]);
 

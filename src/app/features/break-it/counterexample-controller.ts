@@ -22,7 +22,7 @@ const rulesKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
  * Returns true if an existing search also answers `question`. The search must use the same rules. It must also include
  * all the requested cluster sizes, unless it has found a counterexample.
  */
-export const isSearchConclusiveFor = (
+export const canReuseSearchFor = (
   { question: asked, broken }: CounterexampleSearchState,
   question: ModelCheckQuery,
 ): boolean =>

@@ -2,13 +2,13 @@ import {
   counterexampleSearchWords,
   formatCoverage,
   formatFinding,
-  listFoundSteps,
+  listCounterexampleSteps,
 } from '../../../i18n/catalogs/counterexample-search.js';
 import {
   MAX_EXHAUSTIVE_STEPS,
   verdictOf,
 } from '../../../teaching/model-check/find-counterexample.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import {
   searchControllerFor,
   type CounterexampleSearchState,
@@ -23,7 +23,7 @@ export function CounterexampleSearchAnswer({
 }: {
   readonly search: CounterexampleSearchState | null;
 }) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   const finding = search && formatFinding(search, words);
   if (search !== null && finding !== null) {
     const [answer, ...notes] = finding;
@@ -47,7 +47,7 @@ export function CounterexampleSearchAnswer({
 
 /** The state of a search that has found no violation. */
 function SearchOutcome({ search }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   return <>{search.state === 'done' ? formatCoverage(search, words) : words[search.state]}</>;
 }
 
@@ -73,7 +73,7 @@ export function CounterexampleSearchDetails({
 const RUN_LENGTHS = Array.from({ length: MAX_EXHAUSTIVE_STEPS }, (_, i) => i + 1);
 
 function SearchProgress({ search: { broken, searched } }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   const { raftarium } = useApp();
   const { steps, nodes, randomRuns } = searched;
   const progress = words.progress(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'));
@@ -101,7 +101,7 @@ function SearchProgress({ search: { broken, searched } }: Props) {
  * marked.
  */
 function CounterexampleSteps({ search }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   const { raftarium } = useApp();
 
   function showStep(event: number): void {
@@ -111,7 +111,7 @@ function CounterexampleSteps({ search }: Props) {
 
   return (
     <ol className="search-steps">
-      {listFoundSteps(search, words).map(({ text, event }) => (
+      {listCounterexampleSteps(search, words).map(({ text, event }) => (
         <li key={`${event} ${text}`}>
           <button className="list-button" type="button" onClick={() => showStep(event)}>
             {text}

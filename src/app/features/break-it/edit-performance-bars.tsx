@@ -1,14 +1,14 @@
 import {
-  COST_FORMATTERS,
+  PERFORMANCE_METRIC_FORMATTERS,
   counterexampleSearchWords,
   formatPerformanceVerdict,
 } from '../../../i18n/catalogs/counterexample-search.js';
 import type { EditPerformanceComparison } from '../../../teaching/model-check/measure-edit-performance.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 
 /** Performance under normal load: a solid bar for correct Raft, a dashed one for the edited version. */
-export function EditPerformanceBars({ costs }: { readonly costs: EditPerformanceComparison }) {
-  const words = useCatalogWords(counterexampleSearchWords);
+export function RuleEditPerformanceBars({ costs }: { readonly costs: EditPerformanceComparison }) {
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   return (
     <div className="cost">
       <p>{formatPerformanceVerdict(costs, words)}</p>
@@ -21,7 +21,7 @@ export function EditPerformanceBars({ costs }: { readonly costs: EditPerformance
           </tr>
         </thead>
         <tbody>
-          {COST_FORMATTERS.map(([key, format]) => {
+          {PERFORMANCE_METRIC_FORMATTERS.map(([key, format]) => {
             const max = Math.max(1, costs.figure2[key], costs.edited[key]);
             return (
               <tr key={key}>

@@ -3,7 +3,7 @@ import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/edita
 import { bugLabWords } from '../../../i18n/catalogs/bug-lab.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import type { Language } from '../../../i18n/languages.js';
-import { searchableTextsOf, type EntryTexts } from '../../../i18n/search/entry-texts.js';
+import { searchableTextsOf, type SearchItemTexts } from '../../../i18n/search/entry-texts.js';
 import { createTextSearch } from '../../../i18n/search/text-search.js';
 import { bugSearchTexts } from '../scenarios/bug-search-texts.js';
 import { RULE_GROUPS } from './rule-topics.js';
@@ -11,7 +11,7 @@ import { RULE_GROUPS } from './rule-topics.js';
 /** Returns a function that lists the good matches for a query, best first. The first query builds the index. */
 function createFinder<Name>(
   names: readonly Name[],
-  textsOf: (name: Name, language: Language) => EntryTexts,
+  textsOf: (name: Name, language: Language) => SearchItemTexts,
 ): (query: string) => readonly Name[] {
   let search: ReturnType<typeof createTextSearch<Name>> | undefined;
   return (query) => {
@@ -25,7 +25,7 @@ function createFinder<Name>(
   };
 }
 
-function ruleSearchTexts(line: EditableLineName, language: Language): EntryTexts {
+function ruleSearchTexts(line: EditableLineName, language: Language): SearchItemTexts {
   const { label, text } = EDITABLE_LINES[line];
   const headings = RULE_GROUPS.filter(({ lines }) => lines.includes(line)).map((group) =>
     'situation' in group

@@ -5,7 +5,7 @@ import type { RunMetrics } from '../../../teaching/bug-lab/measure-run.js';
 import { REAL_WORLD_BUG_REPORTS } from '../../../teaching/bug-lab/real-world-reports.js';
 import type { BugSymptom } from '../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
-import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { BugMetricsTable } from './bug-metrics-table.js';
@@ -37,7 +37,7 @@ export function KnownBugSummary({ bug }: Props) {
 /** The capabilities that a bug needs, its measurement, and reports of it in real systems. */
 export function KnownBugDetails({ bug }: Props) {
   const words = useBugLabWords();
-  const capabilityNames = useCatalogWords(capabilityWords).names;
+  const capabilityNames = useLocalizedCatalog(capabilityWords).names;
   const needs = capabilitiesNeededByEdits(BUG_EDITS[bug]);
   const reports = REAL_WORLD_BUG_REPORTS[bug];
   const { breaks } = BUG_REPROS[bug];

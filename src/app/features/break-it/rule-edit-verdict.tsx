@@ -2,12 +2,12 @@ import { Play } from 'lucide-react';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';
 import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { openBugRepro, playFromStart } from '../bug-lab/open-bug-repro.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { loadLesson } from '../lesson/lazy.js';
 import { StudentQuestionLinkButton } from './student-question-link-button.js';
-import { EditPerformanceBars } from './edit-performance-bars.js';
+import { RuleEditPerformanceBars } from './edit-performance-bars.js';
 import { KnownBugDetails, KnownBugSummary } from './known-bug-details.js';
 import { ApplyRuleEditsControls, ActiveBugsAndEditsList } from './apply-rule-edits-controls.js';
 import {
@@ -29,7 +29,7 @@ interface Props {
 
 /** Says whether the edited rules break Raft. If they do, a button plays a run that shows the failure. */
 export function RuleEditVerdict({ question, bug, search }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   const { showIt } = useBugLabWords();
   const { raftarium } = useApp();
   const counterexample = search?.broken ?? search?.stall ?? null;
@@ -69,7 +69,7 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
       )}
       <ActiveBugsAndEditsList />
       {bug !== null && <KnownBugDetails bug={bug} />}
-      {!isKnownToBreak && search?.costs != null && <EditPerformanceBars costs={search.costs} />}
+      {!isKnownToBreak && search?.costs != null && <RuleEditPerformanceBars costs={search.costs} />}
       {search !== null && (
         <details>
           <summary>{words.whatIsStep}</summary>

@@ -1,7 +1,7 @@
 import { useId, type ReactNode } from 'react';
 import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { TabList } from '../../ui/tab-list.js';
 import { useBugLabWords } from '../bug-lab/words.js';
@@ -40,7 +40,7 @@ export function RuleEditor({
   ...boxProps
 }: Props) {
   const words = useBugLabWords();
-  const capabilityNames = useCatalogWords(capabilityWords).names;
+  const capabilityNames = useLocalizedCatalog(capabilityWords).names;
   const id = useId();
   const titleOf = (group: RuleGroup) =>
     'situation' in group

@@ -1,7 +1,7 @@
 import { useId, useRef, useState } from 'react';
 import {
   EDITABLE_LINES,
-  scopeOfLine,
+  variablesOfEditableLine,
   type EditableLineName,
 } from '../../../core/edits/editable-lines.js';
 import type { ExpressionType } from '../../../core/edits/expression-types.js';
@@ -9,7 +9,7 @@ import { validateEditedLine } from '../../../core/edits/validate-line.js';
 import { suggestNameForError } from '../../../core/history/did-you-mean.js';
 import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';
 import { expressionErrorWords } from '../../../i18n/catalogs/expression-errors.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import './rule-expression-field.css';
 
 interface Props {
@@ -30,10 +30,10 @@ export function RuleExpressionField({
   onChange,
   onFindOut,
 }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
-  const describeError = useCatalogWords(expressionErrorWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
+  const describeError = useLocalizedCatalog(expressionErrorWords);
   const { label, text: original, type } = EDITABLE_LINES[name];
-  const scope = scopeOfLine(name);
+  const scope = variablesOfEditableLine(name);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   // The buttons that insert names stay visible after blur, so that the fields below do not move during a click.

@@ -4,7 +4,7 @@ import { Run } from '../../../core/history/run.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';
 import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { MenuButton } from '../../ui/menu.js';
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function StudentQuestionLinkButton({ question }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   return (
     <MenuButton label={words.ask} button={words.ask}>
       {() => <QuestionLink question={question} />}
@@ -25,7 +25,7 @@ export function StudentQuestionLinkButton({ question }: Props) {
 
 /** A link for students: it opens with the changed rules and no search result. */
 function QuestionLink({ question: { edits, capabilities } }: Props) {
-  const words = useCatalogWords(counterexampleSearchWords);
+  const words = useLocalizedCatalog(counterexampleSearchWords);
   const { raftarium } = useApp();
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState('');

@@ -2,11 +2,11 @@ import { runSetupOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import type { Raftarium } from '../../store/store.js';
-import { SHOWN_RULES_DRAFT } from './rule-draft-keys.js';
+import { SHOWN_RULES_DRAFT_KEY } from './rule-draft-keys.js';
 
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
-  raftarium.drafts.write(SHOWN_RULES_DRAFT, BUG_EDITS[bug]);
+  raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, BUG_EDITS[bug]);
   raftarium.showCounterexample(runSetupOfRepro(bug, BUG_REPROS[bug]));
   playFromStart(raftarium);
 }

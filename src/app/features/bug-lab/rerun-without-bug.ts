@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { rerunWithCorrectRaft } from '../../../core/history/corrected-rerun.js';
-import { detourStartAt } from '../../store/modes/detour.js';
+import { captureDetourStart } from '../../store/modes/detour.js';
 import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 
@@ -25,7 +25,7 @@ export async function openRerunWithoutBug(
   raftarium.asOneAction('correct-run', () => {
     const { id } = run.addBranchFrom(copy, rerun.id);
     raftarium.renameBranch(id, branchName);
-    const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
+    const detourStart = captureDetourStart(raftarium.store.getState(), raftarium.playhead());
     raftarium.goToBranch(id);
     raftarium.markAsDetour(detourStart);
   });

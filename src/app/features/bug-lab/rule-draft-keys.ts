@@ -13,7 +13,7 @@ const validate = optionalFieldsValidator<Record<string, string>>(
 );
 
 /** The draft of the rules that the "Break it" screen shows instead of the run's rules. */
-export const SHOWN_RULES_DRAFT: DraftKey<LineEdits> = { name: 'rules', validate };
+export const SHOWN_RULES_DRAFT_KEY: DraftKey<LineEdits> = { name: 'rules', validate };
 
 /** The rules as the user last typed them. They stay while Break it shows a known bug. */
-export const TYPED_RULES_DRAFT: DraftKey<LineEdits> = { name: 'rules.typed', validate };
+export const TYPED_RULES_DRAFT_KEY: DraftKey<LineEdits> = { name: 'rules.typed', validate };

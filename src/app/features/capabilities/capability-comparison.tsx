@@ -4,7 +4,7 @@ import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { comparisonForCapability } from '../../../teaching/scenarios/capability-comparisons.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { ComparisonChartLegend } from './comparison-chart.js';
@@ -16,8 +16,8 @@ import './capability-comparison.css';
 /** Compares a run without and with a capability. The user's own run is hidden meanwhile, and does not change. */
 export function CapabilityComparison({ name }: { readonly name: CapabilityName }) {
   const { raftarium } = useApp();
-  const words = useCatalogWords(capabilityWords);
-  const { setup } = useCatalogWords(capabilityComparisonWords)[name];
+  const words = useLocalizedCatalog(capabilityWords);
+  const { setup } = useLocalizedCatalog(capabilityComparisonWords)[name];
   const [runs] = useState(() =>
     createPairedRuns(comparisonForCapability(name), raftarium.store.getState().preferences),
   );

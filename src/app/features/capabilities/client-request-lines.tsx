@@ -1,5 +1,5 @@
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { layOutClientRequests } from './client-request-layout.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ChartClientRequest } from './comparison-chart-data.js';
@@ -11,7 +11,7 @@ interface Props {
 
 /** Each call of a client as a line from request to answer. */
 export function ClientRequestLines({ calls, layout }: Props) {
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const { callsY: middle, em } = layout;
   if (middle === null) return null;
   return (

@@ -4,7 +4,7 @@ import { capabilityComparisonWords } from '../../../i18n/catalogs/capability-com
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { AppProvider, useApp, useCatalogWords } from '../../ui/app-context.js';
+import { AppProvider, useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { openScenario } from '../scenarios/open-scenario.js';
@@ -39,8 +39,8 @@ interface Props {
 /** One of the two compared runs: its result, its chart, and its state at the playhead. */
 export function ComparedRunPanel({ runs, name, side }: Props) {
   const app = useApp();
-  const words = useCatalogWords(capabilityWords);
-  const { title, why } = useCatalogWords(capabilityComparisonWords)[name][side];
+  const words = useLocalizedCatalog(capabilityWords);
+  const { title, why } = useLocalizedCatalog(capabilityComparisonWords)[name][side];
   const { raftarium, frames, chartData } = runs.sides[side];
   // This announcer has no output, because the headline already announces the result.
   const sideApp = useMemo(

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { CollisionMap, boxCenteredAt } from '../../diagrams/space-time/collision-map.js';
@@ -84,7 +84,7 @@ export function ComparisonChartLegend({
 }: {
   readonly charts: readonly ComparisonChartData[];
 }) {
-  const { markers } = useCatalogWords(capabilityWords);
+  const { markers } = useLocalizedCatalog(capabilityWords);
   const kinds = new Set(charts.flatMap(markedEvents).map(({ kind }) => kind));
   return (
     <ul className="chart-key row caption" aria-hidden="true">
@@ -196,7 +196,7 @@ function TermLabels({ data, layout }: Props) {
 }
 
 function CutPeriods({ data, layout: { cutsY: y, x, em } }: Props) {
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   if (y === null) return null;
   return data.cuts.map(({ from, to, isolated }) => {
     const text = isolated.length === 0 ? words.cut : words.cutOff(isolated);

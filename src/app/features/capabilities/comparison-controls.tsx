@@ -4,12 +4,12 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { CapabilityWords } from '../../../i18n/en/capabilities.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
 import { roleRangesInWindow } from '../../diagrams/space-time/node-lanes.js';
 import { PlaybackButtons } from '../playback/playback-buttons.js';
-import { PlaybackFrame } from '../playback/playback-frame.js';
+import { PlaybackBarContainer } from '../playback/playback-frame.js';
 import { interceptComparisonKeys, isScreenBlack } from './comparison-shortcuts.js';
 import { createAnimationLoop } from '../../ui/animation-loop.js';
 import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
@@ -18,7 +18,7 @@ import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired
 export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns }) {
   const pageWords = useWords();
   const { playback } = pageWords;
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const playing = useStore(runs.clock, (state) => state.playing);
   const time = useStore(runs.clock, (state) => Math.floor(state.time));
   useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
@@ -33,7 +33,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
     [runs, raftarium, presenterWindow],
   );
   return (
-    <PlaybackFrame className="comparison-controls">
+    <PlaybackBarContainer className="comparison-controls">
       <PlaybackButtons
         playing={playing}
         toStart={runs.toStart}
@@ -57,7 +57,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
           onChange={(event) => runs.seek(event.target.valueAsNumber)}
         />
       </div>
-    </PlaybackFrame>
+    </PlaybackBarContainer>
   );
 }
 
@@ -96,7 +96,7 @@ const LeaderBar = memo(function LeaderBar({
   return (
     <>
       <small className="caption" aria-hidden="true">
-        {useCatalogWords(capabilityWords).halves[side]}
+        {useLocalizedCatalog(capabilityWords).halves[side]}
       </small>
       <span>
         {leaderRanges.map(({ from, to, term }) => (

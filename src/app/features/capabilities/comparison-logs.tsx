@@ -2,7 +2,7 @@ import { useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { layOutColumns, type LogColumns } from '../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../diagrams/log/log-entries.js';
-import { findLogLandmarks } from '../../diagrams/log/log-landmarks.js';
+import { findImportantLogIndexes } from '../../diagrams/log/log-landmarks.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 
 interface Props {
@@ -27,7 +27,7 @@ export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Prop
   const { servers } = useWorldIgnoringTimers();
   const [box, { width }] = useElementSize<HTMLDivElement>();
   const scale = layOutColumns(
-    { ...findLogLandmarks(servers, []), length: columns, compacted: 0 },
+    { ...findImportantLogIndexes(servers, []), length: columns, compacted: 0 },
     width,
     em,
   );

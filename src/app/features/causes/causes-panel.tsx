@@ -11,8 +11,8 @@ import type { CausesWords } from '../../../i18n/en/causes.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { useRunWords } from '../../ui/use-run-words.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
+import { useWordsWithoutBrokenRules } from '../../ui/use-run-words.js';
 import { formatMs } from '../../ui/formatting.js';
 import { findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
 import { causeNumberOf } from './chain-queries.js';
@@ -21,7 +21,7 @@ import './causes.css';
 
 /** The causes of the explained event, step by step. Pressing a step jumps to it. */
 export function CausesPanel() {
-  const words = useCatalogWords(causesWords);
+  const words = useLocalizedCatalog(causesWords);
   const chain = useCausalChain();
   if (chain === null) return null;
   return chain.fact === null ? (
@@ -165,7 +165,7 @@ function CauseItem({
 
 /** The details that the headline leaves out: the compared values, and each reply to a client. */
 function FullReason({ chain: { fact, replies }, words }: Props) {
-  const { facts } = useRunWords();
+  const { facts } = useWordsWithoutBrokenRules();
   const reason = fact && formatFactHeadline(facts, fact).why;
   const titles = replies.map((reply) => formatFactHeadline(facts, reply).title);
   return (

@@ -12,7 +12,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { AppState } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { headlineEventOf } from '../../diagrams/headline/current-headline.js';
+import { worldAfterHeadlineEvent } from '../../diagrams/headline/current-headline.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 
 /** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */
@@ -40,7 +40,7 @@ export function explainEntry(raftarium: Raftarium, node: NodeId, index: number):
  * Explains the log entry that the user clicked. Returns null if there is none, or if the playhead has moved to another
  * event.
  */
-export function clickedEntryAt(state: AppState): ClickedEntry | null {
+export function clickedEntryExplanation(state: AppState): ClickedEntry | null {
   const { moment } = state;
   const { entry } = visibleCausalChain(state) ?? {};
   if (entry === undefined || entry.events !== moment.world.events) return null;
@@ -55,7 +55,7 @@ export function explainCurrentEvent(raftarium: Raftarium): void {
   raftarium.pause();
   const { moment } = raftarium.playhead();
   const lastEvent = findOutcome(moment)?.event ?? moment.feed.last()?.event ?? 0;
-  const event = headlineEventOf(raftarium.store.getState())?.events ?? lastEvent;
+  const event = worldAfterHeadlineEvent(raftarium.store.getState())?.events ?? lastEvent;
   const violation = moment.safety.violations.findLast((one) => one.event === event);
   // Look for the first wrong step only in a simulated run, because only simulated steps can be compared with correct
   // Raft.

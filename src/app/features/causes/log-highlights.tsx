@@ -1,6 +1,6 @@
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
-import { indexRangeBounds, type LogColumns } from '../../diagrams/log/log-columns.js';
+import { indexRangePixelBounds, type LogColumns } from '../../diagrams/log/log-columns.js';
 import './causes.css';
 
 /** Highlights the cells of a node's log that the causes refer to. */
@@ -18,6 +18,6 @@ export function LogCauseHighlights({
     .filter((one) => one.node === node);
   const distinct = new Map(ranges.map((one) => [`${one.from} ${one.to}`, one]));
   return [...distinct].map(([key, one]) => (
-    <i key={key} className="lit-cells" style={indexRangeBounds(columns, one)} />
+    <i key={key} className="lit-cells" style={indexRangePixelBounds(columns, one)} />
   ));
 }

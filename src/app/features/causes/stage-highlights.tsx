@@ -12,7 +12,7 @@ import {
   drawMessageWithArrow,
   messageClassNames,
 } from '../../diagrams/stage/messages/draw-message-shapes.js';
-import { glyphOnLane } from '../../diagrams/stage/messages/messages-in-flight.js';
+import { chooseGlyphToFitLane } from '../../diagrams/stage/messages/messages-in-flight.js';
 import {
   unitVector,
   laneBetween,
@@ -133,7 +133,7 @@ function PastMessage({
     const marker = drawn
       .append('g')
       .attr('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`);
-    const glyph = glyphOnLane(exchange, lane, geometry);
+    const glyph = chooseGlyphToFitLane(exchange, lane, geometry);
     drawMessageWithArrow(marker, exchange, glyph, geometry.em)(roundToTenth(angle));
     return () => {
       drawn.remove();

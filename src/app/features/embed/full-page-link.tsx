@@ -1,7 +1,7 @@
 import { ExternalLink } from 'lucide-react';
 import { useState, type MouseEvent } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { createShareLink } from '../share/use-share-link.js';
@@ -10,7 +10,7 @@ import { visibleExerciseCode } from '../../store/actions/log-sheet-actions.js';
 /** A link that opens the embedded run, lesson or exercise in a new tab. A run opens at the current moment. */
 export function OpenFullPageLink() {
   const { wholePage } = useWords().top;
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { raftarium } = useApp();
   // A sandbox can forbid new tabs. The link is then shown, to be copied.
   const [blockedLink, setBlockedLink] = useState<string | null>(null);

@@ -1,5 +1,5 @@
 import { stripesPathData } from '../../ui/stripes.js';
-import { type CaptureContext, clipRectNeededForBox, parsePaint } from './capture-styles.js';
+import { type CaptureContext, clipRectNeededForBox, parseCssPaintColor } from './capture-styles.js';
 import { type Drawable, DEFAULT_PATH_STYLE } from './drawable.js';
 
 /** Dash and gap lengths for each border style, as multiples of the border's width. */
@@ -20,11 +20,11 @@ export function captureCssBox(
   const { opacity } = context;
   const clip = clipRectNeededForBox(context.clip, box);
   if (clip === undefined || style.visibility === 'hidden') return [];
-  const fill = parsePaint(style.backgroundColor, opacity);
+  const fill = parseCssPaintColor(style.backgroundColor, opacity);
   const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({
     width:
       style[`border${side}Style`] === 'none' ? 0 : Number.parseFloat(style[`border${side}Width`]),
-    stroke: parsePaint(style[`border${side}Color`], opacity),
+    stroke: parseCssPaintColor(style[`border${side}Color`], opacity),
   }));
   const [top, right, bottom, left] = sides;
   const hasUniformBorder = sides.every(({ width }) => width === top!.width) && top!.width > 0;
@@ -50,7 +50,13 @@ export function captureCssBox(
   if (color !== undefined) {
     const stripes = { degrees: Number(degrees), width: Number(stripeWidth) };
     const path = stripesPathData(stripes, size.width / 2 - width, size.height / 2 - width);
-    drawables.push({ ...DEFAULT_PATH_STYLE, matrix, path, fill: parsePaint(color, opacity), clip });
+    drawables.push({
+      ...DEFAULT_PATH_STYLE,
+      matrix,
+      path,
+      fill: parseCssPaintColor(color, opacity),
+      clip,
+    });
   }
   if (hasUniformBorder) return drawables;
   const lines = [

@@ -4,7 +4,7 @@ import {
   toCssFont,
   createTextLine,
   readFontStyle,
-  parsePaint,
+  parseCssPaintColor,
 } from './capture-styles.js';
 import type { StyledTextRun, Drawable } from './drawable.js';
 
@@ -26,7 +26,7 @@ export function captureHtmlText(
   const lines: { y: number; runs: StyledTextRun[]; box: DOMRect }[] = [];
   for (const node of inlineTextNodes(element)) {
     const nodeStyle = getComputedStyle(node.parentElement as Element);
-    const paint = parsePaint(nodeStyle.color, opacity);
+    const paint = parseCssPaintColor(nodeStyle.color, opacity);
     if (paint === null) continue;
     const font = readFontStyle(nodeStyle, 1);
     measurer.font = toCssFont(font);

@@ -12,7 +12,7 @@ export interface CaptureContext {
  * Parses a computed CSS colour and multiplies its alpha by `opacity`. Returns null if it is transparent or not an RGB
  * colour.
  */
-export function parsePaint(value: string, opacity: number): PaintColor | null {
+export function parseCssPaintColor(value: string, opacity: number): PaintColor | null {
   const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+/g) ?? []).map(Number);
   const totalOpacity = Math.round(alpha * opacity * 100) / 100;
   if (!value.startsWith('rgb') || totalOpacity === 0) return null;

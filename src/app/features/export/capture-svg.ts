@@ -5,7 +5,7 @@ import {
   clipRectNeededForBox,
   createTextLine,
   readFontStyle,
-  parsePaint,
+  parseCssPaintColor,
 } from './capture-styles.js';
 import {
   type StyledTextRun,
@@ -27,13 +27,13 @@ export function captureSvgShape(
   const clip = clipRectNeededForBox(context.clip, shape.getBoundingClientRect());
   if (clip === undefined || style.visibility === 'hidden' || path === '') return [];
   const matrix = matrixOf(shape);
-  const stroke = parsePaint(style.stroke, context.opacity * Number(style.strokeOpacity));
+  const stroke = parseCssPaintColor(style.stroke, context.opacity * Number(style.strokeOpacity));
   const width = Number.parseFloat(style.strokeWidth);
   const drawable: DrawablePath = {
     kind: 'path',
     path,
     matrix,
-    fill: parsePaint(style.fill, context.opacity * Number(style.fillOpacity)),
+    fill: parseCssPaintColor(style.fill, context.opacity * Number(style.fillOpacity)),
     stroke: width === 0 ? null : stroke,
     width,
     dashes: dashesOf(style),
@@ -121,7 +121,7 @@ function captureHatching(
       ...drawable,
       path: path.join(''),
       fill: null,
-      stroke: parsePaint(stroke, opacity),
+      stroke: parseCssPaintColor(stroke, opacity),
       width,
       dashes: [],
     },
@@ -145,7 +145,7 @@ export function captureSvgText(
     const last = Math.min(charCount, first + node.data.length) - 1;
     if (last < first) continue;
     const style = getComputedStyle(node.parentElement as Element);
-    const paint = parsePaint(style.fill, context.opacity);
+    const paint = parseCssPaintColor(style.fill, context.opacity);
     const from = toScreen(element.getStartPositionOfChar(first));
     const to = toScreen(element.getEndPositionOfChar(last));
     first = last + 1;
@@ -158,7 +158,7 @@ export function captureSvgText(
     ]);
   }
   const anchor = elementStyle.textAnchor as DrawableTextLine['anchor'];
-  const background = parsePaint(elementStyle.stroke, context.opacity);
+  const background = parseCssPaintColor(elementStyle.stroke, context.opacity);
   return Array.from(lines).flatMap(([y, runs]): Drawable[] => {
     const line = createTextLine(runs, y, anchor, clip);
     return background === null ? [line] : [textBackground(line, background), line];

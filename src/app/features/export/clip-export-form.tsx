@@ -2,11 +2,11 @@ import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import { PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';
 import { choiceDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
 import {
@@ -24,14 +24,16 @@ const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 
 /** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
-  const { clip: words, saved, failed } = useCatalogWords(pictureExportWords);
+  const { clip: words, saved, failed } = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
   const { playback } = useWords();
   const speedOfRun = useAppState((state) => state.speed);
-  const [speed = speedOfRun, setSpeed] = useDraft(
+  const [speed = speedOfRun, setSpeed] = usePersistedDraft(
     choiceDraftKey<number>('clip.speed', PLAYBACK_SPEEDS),
   );
-  const [format = 'gif', setFormat] = useDraft(choiceDraftKey('clip.format', FORMAT_NAMES));
+  const [format = 'gif', setFormat] = usePersistedDraft(
+    choiceDraftKey('clip.format', FORMAT_NAMES),
+  );
   const { rate, extension } = CLIP_FORMATS[format];
   const [progress, setProgress] = useState<number | null>(null);
   const [status, setStatus] = useState('');

@@ -6,9 +6,9 @@ import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
 import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/state/playhead.js';
 import {
   activeStops,
-  followsStops,
+  isFollowingScenarioStops,
   nextStop,
-  stopPositionAt,
+  playheadPositionAmongStops,
 } from '../../store/playback/scenario-stops.js';
 import { stopReadingTimeMs } from '../../store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../store/store.js';
@@ -44,7 +44,7 @@ export function clipFrames(
   const frameMs = 1000 / framesPerSecond;
   const page = raftarium.store.getState();
   // Pause at stops and skip quiet periods only if the clip includes the headline, which explains both.
-  const hasStops = view === 'all' && followsStops({ ...page, tool: null });
+  const hasStops = view === 'all' && isFollowingScenarioStops({ ...page, tool: null });
   const skipQuiet = hasStops && page.preferences.skipQuiet;
   const state: AppState = {
     ...page,
@@ -80,7 +80,7 @@ function* playFrames(
   const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop);
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
-    ...stopPositionAt(initial, at, () => nextAt(at.moment)),
+    ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
     ...highlightFinder.highlightStateAt(at, undefined, initial),
   });
 
@@ -124,7 +124,7 @@ function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
  * Returns null if either stop is missing.
  */
 export function rangeBetweenStops(state: AppState, time: number): readonly [number, number] | null {
-  const stops = followsStops(state) ? activeStops(state) : [];
+  const stops = isFollowingScenarioStops(state) ? activeStops(state) : [];
   const [from, to] = [stops.findLast(({ at }) => at < time), stops.find(({ at }) => at >= time)];
   return from === undefined || to === undefined ? null : [from.at, to.at];
 }

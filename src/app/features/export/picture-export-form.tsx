@@ -3,10 +3,10 @@ import { useState } from 'react';
 import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../store/state/preferences.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useDiagramLayers } from '../../diagrams/diagram-layers.js';
 import type { DraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { enumValidator, optionalFieldsValidator } from '../../../core/history/json-validators.js';
 import { SelectField } from './select-field.js';
 import { ClipExportForm } from './clip-export-form.js';
@@ -57,7 +57,7 @@ function PictureActions({
   readonly options: PictureOptions;
   readonly note: string;
 }) {
-  const words = useCatalogWords(pictureExportWords);
+  const words = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
   const [status, setStatus] = useState('');
 
@@ -103,7 +103,7 @@ function PictureActions({
 /** Returns the picture options and their setter. The defaults match the page. */
 function usePictureOptions(): readonly [PictureOptions, (changes: PictureChoices) => void] {
   const { theme, language } = useAppState((state) => state.preferences);
-  const [overrides, setOverrides] = useDraft(PICTURE_DRAFT);
+  const [overrides, setOverrides] = usePersistedDraft(PICTURE_DRAFT);
   const layers = useDiagramLayers();
   return [
     { subject: 'all', theme, language, layers, ...overrides },
@@ -118,7 +118,7 @@ function PictureOptionFields({
   readonly options: PictureOptions;
   readonly onChange: (changes: PictureChoices) => void;
 }) {
-  const words = useCatalogWords(pictureExportWords);
+  const words = useLocalizedCatalog(pictureExportWords);
   const { themes, language } = useWords().top;
   const showsRun = useAppState(({ sheet }) => sheet !== 'logs');
   return (

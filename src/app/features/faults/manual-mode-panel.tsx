@@ -5,7 +5,7 @@ import {
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { messageTerm } from '../../diagrams/stage/messages/draw-message-shapes.js';
+import { termForMessageColor } from '../../diagrams/stage/messages/draw-message-shapes.js';
 import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
@@ -67,7 +67,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const pageWords = useWords();
   const { raftarium } = useApp();
   const [from, to] = senderAndReceiver(exchange);
-  const term = messageTerm(exchange);
+  const term = termForMessageColor(exchange);
   const termName = term === 0 ? '' : pageWords.term(term);
   const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
     .filter(Boolean)

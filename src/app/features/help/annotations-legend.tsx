@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { HelpWords } from '../../../i18n/en/help.js';
-import type { Badge } from '../../diagrams/log/annotation-geometry.js';
-import { BadgeShape } from '../../diagrams/log/annotation-layers.js';
+import type { CheckSymbolBadge } from '../../diagrams/log/annotation-geometry.js';
+import { CheckSymbolBadgeShape } from '../../diagrams/log/annotation-layers.js';
 
 type AnnotationWords = HelpWords['legend']['annotations'];
 
@@ -14,7 +14,7 @@ function Cell({ y, isCommitted = false }: { readonly y: number; readonly isCommi
 }
 
 /** Three copies of an entry, with a sign beside some of them. */
-function Rows({ signs }: { readonly signs: readonly (Badge['sign'] | null)[] }) {
+function Rows({ signs }: { readonly signs: readonly (CheckSymbolBadge['sign'] | null)[] }) {
   const signed = ROWS.filter((_, i) => signs[i] !== null);
   return (
     <>
@@ -25,7 +25,15 @@ function Rows({ signs }: { readonly signs: readonly (Badge['sign'] | null)[] }) 
       {ROWS.map((y, i) => {
         const sign = signs[i];
         return (
-          sign && <BadgeShape key={y} x={EDGE} y={y} sign={sign} radius={sign === 'dot' ? 3 : 8} />
+          sign && (
+            <CheckSymbolBadgeShape
+              key={y}
+              x={EDGE}
+              y={y}
+              sign={sign}
+              radius={sign === 'dot' ? 3 : 8}
+            />
+          )
         );
       })}
     </>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { helpWords } from '../../../i18n/catalogs/help.js';
 import { Log } from '../../../core/raft/log.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { SnapshotBlock } from '../../diagrams/log/snapshot-block.js';
@@ -40,7 +40,7 @@ const FIGURES: Readonly<Record<CapabilitySymbol, ReactNode>> = {
 
 /** The legend's section for the symbols that the cluster's capabilities add. */
 export function CapabilityLegend({ shapes }: { readonly shapes: readonly CapabilitySymbol[] }) {
-  const words = useCatalogWords(helpWords).legend.capabilities;
+  const words = useLocalizedCatalog(helpWords).legend.capabilities;
   return (
     <section className="wide">
       <h3>{words.title}</h3>

@@ -2,7 +2,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { glossaryWords, formatPaperReference } from '../../../i18n/catalogs/glossary.js';
 import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { positionTooltip } from './tooltip-position.js';
 import './glossary-tooltip.css';
 
@@ -18,7 +18,7 @@ const HOVER_DELAY_MS = 120;
  */
 export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Element }) {
   const anchor = useTooltipAnchor(initialTarget);
-  const words = useCatalogWords(glossaryWords);
+  const words = useLocalizedCatalog(glossaryWords);
   const box = useRef<HTMLDivElement>(null);
   const id = useId();
 

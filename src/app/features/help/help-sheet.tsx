@@ -1,5 +1,5 @@
 import { helpWords } from '../../../i18n/catalogs/help.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { SymbolLegend } from './legend.js';
 import '../../ui/kbd.css';
 import '../../ui/check.css';
@@ -7,7 +7,7 @@ import './help-sheet.css';
 
 /** Explains the page and its keyboard shortcuts. */
 export function HelpSheet() {
-  const words = useCatalogWords(helpWords);
+  const words = useLocalizedCatalog(helpWords);
   return (
     <div className="help">
       <h2 className="section-title">{words.help.title}</h2>

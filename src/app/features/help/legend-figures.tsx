@@ -21,7 +21,7 @@ import {
 import { messageGlyphOf } from '../../diagrams/stage/messages/message-glyphs.js';
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { FaultyLine, type FaultyLineProps } from '../../diagrams/stage/network-links.js';
+import { FaultyLinkLine, type FaultyLinkLineProps } from '../../diagrams/stage/network-links.js';
 import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';
 import '../../diagrams/space-time/space-time-diagram.css';
 
@@ -132,13 +132,13 @@ export function LegendMessageFigure({ exchange }: { readonly exchange: Exchange 
  * Draws a faulty link. A one-way fault points to the right, so it is drawn on the lower lane, which messages to the
  * right use.
  */
-export function LegendLinkFigure(props: Pick<FaultyLineProps, 'fault' | 'isOneWay'>): Markup {
+export function LegendLinkFigure(props: Pick<FaultyLinkLineProps, 'fault' | 'isOneWay'>): Markup {
   const to = props.isOneWay ? { x: 34, y: 6 } : { x: 46, y: 0 };
   const lane = { from: { ...to, x: -46 }, control: { ...to, x: 0 }, to };
   return (
     <svg {...LINK_SVG_PROPS}>
       {props.isOneWay && <path className="link" d="M-46,-6H46" />}
-      <FaultyLine lane={lane} em={BASE_TEXT_SIZE_PX} {...props} />
+      <FaultyLinkLine lane={lane} em={BASE_TEXT_SIZE_PX} {...props} />
     </svg>
   );
 }

@@ -8,10 +8,10 @@ import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { LogAxis } from '../../diagrams/log/log-axis.js';
 import { layOutColumns } from '../../diagrams/log/log-columns.js';
 import { CellStateLegend } from '../../diagrams/log/log-legend.js';
-import { findLogLandmarks } from '../../diagrams/log/log-landmarks.js';
+import { findImportantLogIndexes } from '../../diagrams/log/log-landmarks.js';
 import { layOutRows, rowCssVariables } from '../../diagrams/log/row-layout.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { MatchAndNextKey } from '../../diagrams/log/row-markers.js';
+import { MatchAndNextIndexLegend } from '../../diagrams/log/row-markers.js';
 import { LogRow } from '../../diagrams/log/log-row.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
@@ -216,7 +216,7 @@ function LogSection({ words }: Props) {
   const [leader = null] = SAMPLE_LOG_SERVERS;
   const em = useRootFontSizePx();
   const [track, { width }] = useElementSize<HTMLDivElement>();
-  const landmarks = findLogLandmarks(SAMPLE_LOG_SERVERS, []);
+  const landmarks = findImportantLogIndexes(SAMPLE_LOG_SERVERS, []);
   const columns = layOutColumns(landmarks, width, em);
   return (
     <section>
@@ -237,7 +237,7 @@ function LogSection({ words }: Props) {
         </ul>
         <div className="log-key">
           <CellStateLegend />
-          <MatchAndNextKey />
+          <MatchAndNextIndexLegend />
         </div>
       </div>
       <p className="note">{words.log.note}</p>

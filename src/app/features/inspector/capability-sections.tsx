@@ -6,7 +6,7 @@ import {
   type SessionsByClient,
 } from '../../../core/server/state-machine-state.js';
 import { rulesOf } from '../../../core/simulation/world.js';
-import { useWorldIgnoringTimers, useCatalogWords } from '../../ui/app-context.js';
+import { useWorldIgnoringTimers, useLocalizedCatalog } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import {
   describePendingRead,
@@ -24,7 +24,7 @@ interface Props {
 
 /** A node's configuration, and the current state of its pre-vote, transfer, lease, reads and no-op. */
 export function CapabilityStatusSections({ server }: Props) {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const world = useWorldIgnoringTimers();
   const { node } = server;
   const reads = node.leadership?.beyond?.reads;
@@ -82,7 +82,7 @@ export function CapabilityStatusSections({ server }: Props) {
 }
 
 export function SessionAndSnapshotSections({ server: { node, sessions } }: Props) {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const world = useWorldIgnoringTimers();
   const rules = rulesOf(world);
   const { snapshot } = node.log;
@@ -124,7 +124,7 @@ export function SessionAndSnapshotSections({ server: { node, sessions } }: Props
 }
 
 function SessionLines({ sessions }: { readonly sessions: SessionsByClient }) {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   return Object.entries(sessions.toRecord()).map(([client, { sequence, result, index }]) => (
     <p key={client} className="field spread session">
       <code>

@@ -5,7 +5,7 @@ import { configurationOf, hasFixedMembers } from '../../../core/raft/node.js';
 import { nodesWithEntry, tallyVoterSet } from '../../../core/raft/quorum.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
-import { useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
+import { useUnrecordedFields, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useMembershipChangeWords } from '../members/hooks.js';
 import { voterSetName, VoterSetTallies } from '../members/voter-set-tallies.js';
 import { InspectorSection } from './inspector-section.js';
@@ -18,7 +18,7 @@ export function NodeConfigurationSection({
   readonly server: RaftServer;
   readonly world: World;
 }) {
-  const words = useCatalogWords(nodeInspectorWords).members;
+  const words = useLocalizedCatalog(nodeInspectorWords).members;
   const { sets, draft } = useMembershipChangeWords();
   const hasCopies =
     !useUnrecordedFields().has('matchIndex') && node.leadership !== null && node.log.length > 0;

@@ -1,5 +1,5 @@
 import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 export const useShowsDetails = (): boolean =>
@@ -7,7 +7,7 @@ export const useShowsDetails = (): boolean =>
 
 export function DetailsToggle(): Markup {
   const { raftarium } = useApp();
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const isOpen = useShowsDetails();
   return (
     <button

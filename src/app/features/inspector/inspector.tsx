@@ -8,7 +8,7 @@ import {
   useWords,
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -89,7 +89,7 @@ function SelectedMessage({ exchange }: { readonly exchange: Exchange }): Markup 
 /** Describes an event that delivered no message, such as a timeout, a user action or a message loss. */
 function EventDescription(): Markup {
   const words = useWords();
-  const { hint } = useCatalogWords(nodeInspectorWords);
+  const { hint } = useLocalizedCatalog(nodeInspectorWords);
   const moment = useAppState((state) => (state.playing ? null : state.moment));
   if (moment === null || moment.world.event.facts.length === 0)
     return <p className="faint">{hint}</p>;

@@ -5,13 +5,13 @@ import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { toMessageRef } from '../../../core/simulation/world-draft.js';
-import { useRunWords } from '../../ui/use-run-words.js';
+import { useWordsWithoutBrokenRules } from '../../ui/use-run-words.js';
 import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { describeRequestChanges } from './request-changes.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
-import { ReceiverRuleChecklist, SenderReaction } from './receiver-rule-checklist.js';
+import { ReceiverRuleChecklist, SenderReplyHandling } from './receiver-rule-checklist.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
@@ -29,7 +29,7 @@ export function MessageDetails({ progress }: ProgressProps): Markup {
       <CopyAsCurlButton key={exchange.id} exchange={exchange} />
       <Decision progress={progress} />
       <ReceiverRuleChecklist progress={progress} />
-      <SenderReaction progress={progress} />
+      <SenderReplyHandling progress={progress} />
     </>
   );
 }
@@ -54,7 +54,7 @@ interface ProgressProps {
  */
 function Decision({ progress }: ProgressProps) {
   const { exchange, status, received } = progress;
-  const words = useRunWords();
+  const words = useWordsWithoutBrokenRules();
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
   if (decision !== null) {

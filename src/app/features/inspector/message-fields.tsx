@@ -6,7 +6,7 @@ import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.j
 import { termOrUnknown, UNKNOWN_VALUE } from '../../../teaching/explain/variable-table.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { usePointingProps, type PointedName } from '../../ui/use-pointed-name.js';
+import { useHighlightOnHoverProps, type PointedName } from '../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
 
@@ -64,7 +64,7 @@ function Field({ name, value, holds, target }: FieldProps): Markup {
   const words = useMessageInspectorWords();
   const Icon = holds ? Tick : X;
   return (
-    <div className={holds === false ? 'fails' : undefined} {...usePointingProps(target)}>
+    <div className={holds === false ? 'fails' : undefined} {...useHighlightOnHoverProps(target)}>
       <dt>
         {/* Use another glossary entry for a reply's `matchIndex`, which is not the leader's variable. */}
         <FieldName field={name === 'matchIndex' ? 'vouched' : name}>{name}</FieldName>

@@ -3,7 +3,7 @@ import { toMessageRef } from '../../../core/simulation/world-draft.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { useRunWords } from '../../ui/use-run-words.js';
+import { useWordsWithoutBrokenRules } from '../../ui/use-run-words.js';
 import { DetailsToggle, useShowsDetails } from './details-toggle.js';
 import { describeMissingReply, MessageDetails } from './message-details.js';
 import { MessageFields } from './message-fields.js';
@@ -61,7 +61,7 @@ const isUnsent = ({ status, received, heard }: ExchangeStatus): boolean =>
 /** Says why there is no reply, or why it will not arrive. */
 function DeliveryNote({ progress }: { readonly progress: ExchangeStatus }): Markup {
   const words = useMessageInspectorWords();
-  const { facts } = useRunWords();
+  const { facts } = useWordsWithoutBrokenRules();
   const { exchange, status, received } = progress;
   if (isUnsent(progress)) return <p>{words.notSent}</p>;
   if (exchange.lost !== null) {

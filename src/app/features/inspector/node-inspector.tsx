@@ -5,7 +5,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
 import { wasNeverReached, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
@@ -24,7 +24,7 @@ interface ServerProps {
 export function NodeInspector({ id }: { readonly id: NodeId }) {
   const { stage } = useWords();
   const showsDetails = useShowsDetails();
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const { server } = useAppState(
     (state) => ({ server: findServer(state.moment.world, id) }),
     arePropsEqualIgnoringTimers,
@@ -61,7 +61,7 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
 }
 
 function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoint: boolean }) {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const { raftarium } = useApp();
   const { id, node } = server;
   const lastContact = useCallback(
@@ -108,7 +108,7 @@ function ContentSections({
     machine,
   },
 }: ServerProps): Markup {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   return (
     <>
       <InspectorField field="log">{words.entries(log.length - log.start)}</InspectorField>
@@ -125,7 +125,7 @@ function ContentSections({
 
 /** A leader's heartbeat timer, or another server's election timer. */
 function TimerField({ server: { id, node, status } }: ServerProps) {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const { raftarium } = useApp();
   // Read the timer from the playhead, because the `server` prop is not updated when only its timers change.
   const timeLeft = useCallback(

@@ -51,7 +51,7 @@ function ruleNumberOf({ rule }: RpcRuleCheck): string {
 }
 
 /** The sender's reaction to the reply, or its expected reaction if the reply is still in flight. */
-export function SenderReaction({ progress }: { readonly progress: ExchangeStatus }) {
+export function SenderReplyHandling({ progress }: { readonly progress: ExchangeStatus }) {
   const words = useMessageInspectorWords();
   const { facts } = useWords();
   const { exchange, status, received, heard } = progress;

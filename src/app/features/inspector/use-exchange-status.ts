@@ -5,7 +5,7 @@ import {
 import { messageDetailsWords } from '../../../i18n/catalogs/message-details.js';
 import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 
 const cachedProgressOf = createExchangeStatusCache();
 
@@ -18,5 +18,5 @@ export function useExchangeStatus(exchange: Exchange): ExchangeStatus {
 }
 
 export function useMessageInspectorWords(): MessageDetailsWords {
-  return useCatalogWords(messageDetailsWords);
+  return useLocalizedCatalog(messageDetailsWords);
 }

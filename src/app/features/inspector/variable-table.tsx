@@ -12,14 +12,14 @@ import {
 } from '../../../teaching/explain/variable-table.js';
 import {
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useShowsRealServers,
   useUnrecordedFields,
   useWords,
 } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { usePointingProps, type PointedName } from '../../ui/use-pointed-name.js';
+import { useHighlightOnHoverProps, type PointedName } from '../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
 
 /** With more servers, a column has no room for the icon of a role. */
@@ -33,7 +33,7 @@ export function VariableTable({
   readonly before: World;
   readonly after: World;
 }): Markup {
-  const words = useCatalogWords(nodeInspectorWords);
+  const words = useLocalizedCatalog(nodeInspectorWords);
   const rows = variableRowsOf(before, after, useUnrecordedFields());
   const { servers } = after;
   const hasDisk = after.preset !== 'memory-only';
@@ -96,7 +96,7 @@ function ServerHeading({
       scope="col"
       className={isSelected ? 'selected' : undefined}
       title={id}
-      {...usePointingProps({ kind: 'server', id })}
+      {...useHighlightOnHoverProps({ kind: 'server', id })}
     >
       {hasIcon && <RoleIcon role={role} />}
       <span translate="no">{id}</span>
@@ -148,7 +148,7 @@ function ValueCell({
   readonly cell: VariableCell;
   readonly target: PointedName | null;
 }): Markup {
-  const { table, none } = useCatalogWords(nodeInspectorWords);
+  const { table, none } = useLocalizedCatalog(nodeInspectorWords);
   const spoken = (one: VariableValue): string => {
     if (one === NO_VALUE) return none;
     return one === UNKNOWN_VALUE ? table.unknown : String(one);
@@ -156,7 +156,7 @@ function ValueCell({
   return (
     <td
       aria-label={old === null ? spoken(value) : table.changed(spoken(old), spoken(value))}
-      {...usePointingProps(target)}
+      {...useHighlightOnHoverProps(target)}
     >
       <div translate="no" className={value === NO_VALUE ? 'faint' : undefined}>
         {old === null ? (

@@ -5,7 +5,7 @@ import { listLessonQuestions } from '../../../teaching/scenarios/lesson-question
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult, ReplayedChallengeSolution } from '../../../formats/lesson-result.js';
-import type { LogsOwnership } from '../../../formats/exercise-result.js';
+import type { StudentLogsMatch } from '../../../formats/exercise-result.js';
 import { normalizeName } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
@@ -30,7 +30,7 @@ export interface CheckedSubmission extends SubmittedResultLine {
    * Whether the logs in the result are the logs that the exercise generates for this student. Only results of a log
    * exercise have this field.
    */
-  readonly ownership?: LogsOwnership;
+  readonly ownership?: StudentLogsMatch;
 }
 
 /** The latest attempt of a student at a lesson or challenge, and the number of all attempts. */
@@ -87,7 +87,7 @@ export function findStudentWithSameRun(
 }
 
 /** A question and a student's answer, as text. */
-export interface DescribedAnswer {
+export interface QuestionAndAnswerText {
   /** Identifies the question across all students who had it. */
   readonly key: string;
   readonly question: string;
@@ -131,7 +131,7 @@ export function describeAnswers(
   runDescription: RunDescription | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
-): readonly DescribedAnswer[] {
+): readonly QuestionAndAnswerText[] {
   const questions: readonly QuestionTexts[] =
     EARLIER_QUESTIONS.get(lessonVersionKey(stableLessonName(about), version)) ??
     (runDescription?.lesson === undefined ? [] : listLessonQuestions(runDescription.lesson));
@@ -190,7 +190,7 @@ export interface OriginalChallenge extends Pick<LessonResult, 'about' | 'version
  * challenge that the teacher has open. Without that challenge, `otherTask` means that they differ from the other
  * students' runs.
  */
-export type TaskMismatch = 'notYours' | 'otherTask';
+export type ChallengeMismatch = 'notYours' | 'otherTask';
 
 const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'>) =>
   JSON.stringify([about, version]);
@@ -200,10 +200,10 @@ const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'
  * the original, the most common task counts as correct. If two tasks are equally common, all results for that challenge
  * are flagged.
  */
-export function findTaskMismatches(
+export function findChallengeMismatches(
   submissions: readonly CheckedSubmission[],
   original: OriginalChallenge | null,
-): ReadonlyMap<string, TaskMismatch> {
+): ReadonlyMap<string, ChallengeMismatch> {
   const withTask = submissions.filter(({ solution }) => solution?.task != null);
   return new Map(
     [...group(withTask, ({ result }) => challengeKey(result))].flatMap(([key, lines]) => {

@@ -1,11 +1,11 @@
 import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
-import type { DescribedAnswer } from './analyze-student-results.js';
+import type { QuestionAndAnswerText } from './analyze-student-results.js';
 import type { CsvCell } from './csv.js';
 
 interface AnswerColumn {
   readonly heading: string;
   /** Returns this column's cell for one student's answers. It is empty if the student did not have the question. */
-  readonly cellOf: (answers: readonly DescribedAnswer[]) => CsvCell;
+  readonly cellOf: (answers: readonly QuestionAndAnswerText[]) => CsvCell;
 }
 
 /**
@@ -13,7 +13,7 @@ interface AnswerColumn {
  * question.
  */
 export function answerColumns(
-  rows: readonly { readonly title: string; readonly answers: readonly DescribedAnswer[] }[],
+  rows: readonly { readonly title: string; readonly answers: readonly QuestionAndAnswerText[] }[],
   words: LessonWords['check'],
 ): readonly AnswerColumn[] {
   const all = rows.flatMap(({ title, answers }) =>
@@ -33,7 +33,7 @@ export function answerColumns(
 const column = (
   key: string,
   heading: string,
-  read: (answer: DescribedAnswer) => CsvCell,
+  read: (answer: QuestionAndAnswerText) => CsvCell,
 ): AnswerColumn => ({
   heading,
   cellOf(answers) {

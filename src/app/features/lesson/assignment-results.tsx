@@ -2,11 +2,11 @@ import { mean } from 'd3';
 import { Check, X } from 'lucide-react';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { formatLogSheetHash } from '../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
-import type { DescribedAnswer } from './analyze-student-results.js';
+import type { QuestionAndAnswerText } from './analyze-student-results.js';
 import { countWrongAnswers } from './class-summary.js';
 import { SaveCsvButton } from './save-csv-button.js';
 import type { ResultRow } from './use-result-rows.js';
@@ -133,10 +133,10 @@ function AnswerList({
   answers,
 }: {
   readonly studentName: string;
-  readonly answers: readonly DescribedAnswer[];
+  readonly answers: readonly QuestionAndAnswerText[];
 }) {
   const words = useLessonWords();
-  const { openLogs } = useCatalogWords(logExerciseWords).check;
+  const { openLogs } = useLocalizedCatalog(logExerciseWords).check;
   return (
     <details>
       <summary translate="no" aria-label={words.check.answers(studentName)}>

@@ -4,7 +4,7 @@ import type { LessonResult } from '../../../formats/lesson-result.js';
 import {
   assignmentKeyOf,
   type CheckedSubmission,
-  type DescribedAnswer,
+  type QuestionAndAnswerText,
 } from './analyze-student-results.js';
 
 interface AssignmentGroup<Row> {
@@ -31,7 +31,7 @@ export function groupByAssignment<
  * answer. Such an answer is counted once, under the rule that explains the most answers in the class.
  */
 export function countWrongAnswers(
-  answers: readonly DescribedAnswer[],
+  answers: readonly QuestionAndAnswerText[],
 ): readonly (readonly [text: string, count: number])[] {
   const candidates = answers
     .filter(({ isRight, answer }) => isRight === false && answer !== null)
@@ -55,7 +55,7 @@ const countTexts = (texts: readonly string[]): [string, number][] =>
  * checksum, or if the damaged line is a prefix of the intact line. A prefix must include the student's name, because
  * all results for a lesson begin alike.
  */
-export function findIntactCopy(
+export function findUndamagedSubmission(
   { line: damaged, studentName }: SubmittedResultLine,
   submissions: readonly CheckedSubmission[],
 ): CheckedSubmission | undefined {
@@ -70,14 +70,14 @@ export function findIntactCopy(
  * texts of its own answers.
  */
 export function withCorrectAnswerTexts<
-  Row extends { readonly result: LessonResult; readonly answers: readonly DescribedAnswer[] },
+  Row extends { readonly result: LessonResult; readonly answers: readonly QuestionAndAnswerText[] },
 >(rows: readonly Row[]): readonly Row[] {
   const correct = rows
     .filter(({ result }) => result.answerTexts !== undefined)
     .flatMap(({ answers }) => answers)
     .filter(({ isRight }) => isRight === true);
   const texts = new Map(correct.map(({ key, answer }) => [key, answer]));
-  const withText = (one: DescribedAnswer): DescribedAnswer =>
+  const withText = (one: QuestionAndAnswerText): QuestionAndAnswerText =>
     one.isRight === false
       ? { ...one, correctAnswer: texts.get(one.key) ?? one.correctAnswer }
       : one;

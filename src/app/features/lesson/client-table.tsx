@@ -7,7 +7,7 @@ import { useLessonWords } from './words.js';
  * Shows each server's last request and result for each client (D§6.3). Lessons need this table, because they hide the
  * tab that normally has this information.
  */
-export function ClientTable() {
+export function ClientSessionTable() {
   const words = useLessonWords().clientTable;
   const world = useWorldIgnoringTimers();
   if (!rulesOf(world).hasSessions()) return null;

@@ -3,10 +3,10 @@ import { useRef, useState } from 'react';
 import { formatResultLine, type LessonResult } from '../../../formats/lesson-result.js';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { useLessonWords } from './words.js';
 
 interface Props {
@@ -21,8 +21,8 @@ interface Props {
  */
 export function CopyResultForm({ result, student }: Props): Markup {
   const words = useLessonWords().submit;
-  const { byHand } = useCatalogWords(shareWords);
-  const [typedName = '', setTypedName] = useDraft(textDraftKey('submit.name'));
+  const { byHand } = useLocalizedCatalog(shareWords);
+  const [typedName = '', setTypedName] = usePersistedDraft(textDraftKey('submit.name'));
   const [at] = useState(() => Math.floor(Date.now() / 1000));
   const [copiedLine, setCopiedLine] = useState<string | null>(null);
   const [isCopyBlocked, setCopyBlocked] = useState(false);

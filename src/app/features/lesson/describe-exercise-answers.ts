@@ -6,7 +6,7 @@ import {
   correctOptions,
   questionOfTask,
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
-import type { DescribedAnswer } from './analyze-student-results.js';
+import type { QuestionAndAnswerText } from './analyze-student-results.js';
 
 /**
  * Describes the answers of a graded exercise. The logs are part of each answer, because they differ from student to
@@ -15,7 +15,7 @@ import type { DescribedAnswer } from './analyze-student-results.js';
 export function describeExerciseAnswers(
   { about, version, firstAnswers, exercise }: LessonResult,
   words: LogExerciseWords,
-): readonly DescribedAnswer[] {
+): readonly QuestionAndAnswerText[] {
   const formatOptions = (options: readonly string[]) =>
     words.list(options.map((option) => formatTaskOption(words, option)));
   return (exercise?.tasks ?? []).map((task, i) => {

@@ -8,7 +8,7 @@ import { ignoreDoubleClick } from './ignore-double-click.js';
 import { continueOrRestartLesson, resumeLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
 import { lessonIdOf } from './progress-storage.js';
-import { adjacentLesson, loadCourseLessons, secondPartMissingFromLecture } from './syllabus.js';
+import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from './syllabus.js';
 import { performLessonAction, openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 import { LessonStepTrack } from './step-track.js';
 import { useActiveStep } from './use-active-step.js';
@@ -112,7 +112,7 @@ function NextLessonButton({ runDescription }: { readonly runDescription: RunDesc
     else continueOrRestartLesson(raftarium, next);
   }
   const courseLabel = next === undefined ? words.toList : words.toNext;
-  const secondPart = lecture && secondPartMissingFromLecture(course, runDescription, lecture.items);
+  const secondPart = lecture && omittedSplitLessonHalf(course, runDescription, lecture.items);
   return (
     <>
       {secondPart && (

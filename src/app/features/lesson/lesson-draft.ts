@@ -15,7 +15,7 @@ import type { Raftarium } from '../../store/store.js';
 import { openLessonStep } from './lesson-runner.js';
 
 /** The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. */
-export const LESSON_DRAFT: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
+export const LESSON_DRAFT_KEY: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
 
 export const EMPTY_DESCRIPTION: RunDescription = {
   name: null,
@@ -43,14 +43,17 @@ export function saveEditedDescription(raftarium: Raftarium, runDescription: RunD
   const { lesson, title, watch, marks = {} } = runDescription;
   const isEmpty = (lesson ?? title ?? watch) === null && Object.keys(marks).length === 0;
   raftarium.drafts.write(
-    LESSON_DRAFT,
+    LESSON_DRAFT_KEY,
     isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), runDescription }),
   );
 }
 
 /** Returns the saved lesson draft, unless the open run already has the same description. */
-export function findClosedLessonDraft({ drafts, store }: Raftarium): ScenarioDocument | undefined {
-  const draft = parseFile(drafts.read(LESSON_DRAFT));
+export function findUnopenedLessonDraft({
+  drafts,
+  store,
+}: Raftarium): ScenarioDocument | undefined {
+  const draft = parseFile(drafts.read(LESSON_DRAFT_KEY));
   const { runDescription } = store.getState();
   if (draft === undefined || runDescription === null) return draft;
   // Serializing and parsing normalizes the order of the fields, so that the JSON can be compared.
@@ -72,7 +75,7 @@ function commandsOf({ origin, branches }: RunData): string {
 export function reattachLessonDraft(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isBlank = isFreePlay(state) || state.runDescription === EMPTY_DESCRIPTION;
-  const draft = findClosedLessonDraft(raftarium);
+  const draft = findUnopenedLessonDraft(raftarium);
   if (!isBlank || draft?.runDescription === undefined) return;
   const run = raftarium.run().toData();
   const hasPlayedAsFar = draft.run.branches.every(
@@ -85,7 +88,7 @@ export function reattachLessonDraft(raftarium: Raftarium): void {
 /** Opens the editor with the draft, in the draft's own run. */
 export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
   reattachLessonDraft(raftarium);
-  const draft = findClosedLessonDraft(raftarium);
+  const draft = findUnopenedLessonDraft(raftarium);
   const problems = draft === undefined ? [] : await openRunDocumentWithProgress(raftarium, draft);
   if (problems === null) return;
   raftarium.showProblems(problems);
@@ -94,13 +97,13 @@ export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
 
 /** Removes the draft, also from the open run. */
 export function discardLessonDraft(raftarium: Raftarium): void {
-  if (findClosedLessonDraft(raftarium) === undefined)
+  if (findUnopenedLessonDraft(raftarium) === undefined)
     saveEditedDescription(raftarium, EMPTY_DESCRIPTION);
-  else raftarium.drafts.write(LESSON_DRAFT, undefined);
+  else raftarium.drafts.write(LESSON_DRAFT_KEY, undefined);
 }
 
 /** Shows the lesson as a learner sees it. Exit returns to the editor. */
-export function tryLesson(raftarium: Raftarium, runDescription: RunDescription): void {
+export function previewLessonAsLearner(raftarium: Raftarium, runDescription: RunDescription): void {
   // Leave any lesson in progress first, or it would continue in the author's run.
   stopTakingLesson(raftarium);
   const suspended = raftarium.captureRun();

@@ -14,12 +14,12 @@ export interface StepStart {
   readonly time: number;
 }
 
-export interface PlacedStep {
+export interface LessonStepWithStart {
   readonly step: LessonStep;
   readonly start: StepStart;
 }
 
-export interface EditorStep extends PlacedStep {
+export interface EditorStep extends LessonStepWithStart {
   readonly part: LessonPart;
   readonly range: LessonStepRange;
 }
@@ -28,7 +28,7 @@ export const isSameJson = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Returns the parts that the editor shows: the open part, and its neighbours that play the same run. */
-export function editedParts(lesson: Lesson | undefined): readonly LessonPart[] {
+export function lessonPartsInEditor(lesson: Lesson | undefined): readonly LessonPart[] {
   if (lesson === undefined) return [];
   const { parts, part } = lesson;
   const runs = parts.map(({ run, view, expect, marks }) => [run, view.branch, expect, marks]);
@@ -38,7 +38,7 @@ export function editedParts(lesson: Lesson | undefined): readonly LessonPart[] {
 }
 
 /** Lists the steps of a part, each with the moment at which it starts. */
-export function placeSteps(part: LessonPart): readonly EditorStep[] {
+export function stepsWithStartMoments(part: LessonPart): readonly EditorStep[] {
   return cachedStepRanges(part).map((range, i) => {
     const time = i === 0 ? Math.max(range.beginsAt, part.from, part.view.time) : range.beginsAt;
     return { step: part.steps[i]!, start: { events: range.begins, time }, part, range };
@@ -50,9 +50,9 @@ export function placeSteps(part: LessonPart): readonly EditorStep[] {
  * not begin at its requested `start`. Returns null if a requested start is impossible, for example because it is after
  * the step's action.
  */
-export function divideIntoParts(
+export function groupStepsIntoLessonParts(
   base: LessonPart,
-  steps: readonly PlacedStep[],
+  steps: readonly LessonStepWithStart[],
 ): readonly LessonPart[] | null {
   // Extend the saved run to the last step's start, because a part can only start at an event that the run has reached.
   const lastStart = Math.max(...steps.map(({ start }) => start.events));
@@ -74,10 +74,12 @@ export function divideIntoParts(
  * Builds a lesson part from as many leading `steps` as possible, such that each step begins at its requested `start`.
  * Returns null if even the first step cannot begin there.
  */
-function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart | null {
+function longestPart(base: LessonPart, steps: readonly LessonStepWithStart[]): LessonPart | null {
   const view = { ...base.view, ...steps[0]?.start };
   const part = { ...base, from: 0, view, steps: steps.map(({ step }) => step) };
-  const moved = placeSteps(part).findIndex(({ start }, i) => !isSameJson(start, steps[i]?.start));
+  const moved = stepsWithStartMoments(part).findIndex(
+    ({ start }, i) => !isSameJson(start, steps[i]?.start),
+  );
   if (moved === -1) return part;
   return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, moved)));
 }
@@ -87,7 +89,7 @@ function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart
  * give away the answer to that step's question.
  */
 function endingBefore(part: LessonPart, next: StepStart): LessonPart {
-  const { step, range } = placeSteps(part).at(-1)!;
+  const { step, range } = stepsWithStartMoments(part).at(-1)!;
   if (range.at !== next.time || range.ends <= next.events) return part;
   const until = { at: Math.max(0, next.time - 1) };
   return { ...part, steps: part.steps.toSpliced(-1, 1, { ...step, until }) };

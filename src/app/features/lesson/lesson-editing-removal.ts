@@ -1,21 +1,21 @@
-import { toUndoPoint, withNewAction } from '../../store/state/undo-history.js';
+import { withoutUndoHistory, withNewAction } from '../../store/state/undo-history.js';
 import type { Raftarium } from '../../store/store.js';
 import {
-  findClosedLessonDraft,
+  findUnopenedLessonDraft,
   reattachLessonDraft,
   saveEditedDescription,
 } from './lesson-draft.js';
 import { isSameJson } from './lesson-editing-parts.js';
-import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
+import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js';
 import {
   saveSteps,
-  withPinnedCommand,
+  withFixedCommandNumber,
   withStepInserted,
-  type EditRefusal,
+  type EditRejectionReason,
 } from './lesson-editing.js';
 
 /** Removes a step, and lets Undo put it back. Text that is typed in the meantime is kept. */
-export function removeStep(raftarium: Raftarium, index: number): EditRefusal | null {
+export function removeStep(raftarium: Raftarium, index: number): EditRejectionReason | null {
   const { start } = editorSteps(raftarium)[index]!;
   let restore = takeOutStep(raftarium, index);
   if (typeof restore === 'string') return restore;
@@ -29,7 +29,7 @@ export function removeStep(raftarium: Raftarium, index: number): EditRefusal | n
       restore = isInPlace ? takeOutStep(raftarium, index) : 'no-start';
     },
   };
-  const before = toUndoPoint(raftarium.captureRun());
+  const before = withoutUndoHistory(raftarium.captureRun());
   raftarium.store.setState(({ undoHistory }) => ({
     undoHistory: withNewAction(undoHistory, { name: 'remove-step', before, change }),
   }));
@@ -42,14 +42,14 @@ export function removeStep(raftarium: Raftarium, index: number): EditRefusal | n
  */
 function reopenDraft(raftarium: Raftarium): boolean {
   reattachLessonDraft(raftarium);
-  return findClosedLessonDraft(raftarium) === undefined;
+  return findUnopenedLessonDraft(raftarium) === undefined;
 }
 
 /** Removes a step, and returns a function that puts it back. */
-function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => void) {
+function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason | (() => void) {
   const { getState } = raftarium.store;
   const before = getState().runDescription!;
-  const steps = editorSteps(raftarium).map(withPinnedCommand);
+  const steps = editorSteps(raftarium).map(withFixedCommandNumber);
   const removed = steps.splice(index, 1)[0]!;
   const previous = steps[index - 1];
   // Extend the previous step to the end of the removed step. Skip this if both steps have an action, because one button
@@ -59,10 +59,10 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => 
   const refusal = saveSteps(raftarium, steps);
   const after = getState().runDescription;
   function restore(): void {
-    const current = editorSteps(raftarium).map(withPinnedCommand);
+    const current = editorSteps(raftarium).map(withFixedCommandNumber);
     const isMerged =
       getState().runDescription !== after &&
-      branchFitsSteps(raftarium.branch(), [removed]) &&
+      branchMatchesLessonActions(raftarium.branch(), [removed]) &&
       saveSteps(raftarium, withStepInserted(current, removed)) === null;
     if (!isMerged) saveEditedDescription(raftarium, before);
   }

@@ -3,18 +3,23 @@ import { SavedRunReplayer } from '../../../core/history/saved-run-replayer.js';
 import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
 import { openRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { editedParts, isSameJson, placeSteps, type EditorStep } from './lesson-editing-parts.js';
+import {
+  lessonPartsInEditor,
+  isSameJson,
+  stepsWithStartMoments,
+  type EditorStep,
+} from './lesson-editing-parts.js';
 import { seekOnBranch } from './lesson-runner.js';
 
 /** Lists the steps that the editor shows. */
 export const editorSteps = ({ store }: Raftarium): readonly EditorStep[] =>
-  editedParts(store.getState().runDescription?.lesson).flatMap(placeSteps);
+  lessonPartsInEditor(store.getState().runDescription?.lesson).flatMap(stepsWithStartMoments);
 
 /**
  * Returns whether `branch` has the same user actions as the run that the steps were written for. Actions after the last
  * step's question or button press are ignored.
  */
-export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): boolean {
+export function branchMatchesLessonActions(branch: Branch, steps: readonly EditorStep[]): boolean {
   const part = steps[0]?.part;
   if (part === undefined) return true;
   const lastEvent = Math.max(...steps.map(({ range }) => range.acts ?? range.begins));
@@ -27,14 +32,14 @@ export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): b
 /**
  * Seeks to the start of a step. If the open run no longer contains that moment, the lesson's own run is opened first.
  */
-export function showStepStart(raftarium: Raftarium, index: number): void {
+export function seekToStepStart(raftarium: Raftarium, index: number): void {
   const { runDescription, sheet, liveSource } = raftarium.store.getState();
   const steps = editorSteps(raftarium);
   const start = steps[index]?.start;
   const isSimulated = liveSource === null && !raftarium.run().isRecorded;
   if (start === undefined || runDescription?.lesson === undefined || !isSimulated) return;
   const branches = [raftarium.branch(), ...raftarium.run().branches];
-  const branch = branches.find((one) => branchFitsSteps(one, steps));
+  const branch = branches.find((one) => branchMatchesLessonActions(one, steps));
   if (branch === undefined) {
     raftarium.showProblems(
       openRunDocument(raftarium, documentForLesson(runDescription, runDescription.lesson)),

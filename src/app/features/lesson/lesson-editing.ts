@@ -1,11 +1,11 @@
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
-import { findOutcomeTime } from '../../../teaching/scenarios/outcome-time.js';
-import { isAtNumberedCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
+import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
+import { isAtUserOrScriptCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import {
   STOP_LETTERS,
-  MAX_LATER_PARTS,
+  MAX_EXTRA_LESSON_PARTS,
   type LetteredStopTimes,
   type LessonPart,
   type RunDescription,
@@ -19,19 +19,19 @@ import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
 import {
-  divideIntoParts,
-  editedParts,
-  placeSteps,
+  groupStepsIntoLessonParts,
+  lessonPartsInEditor,
+  stepsWithStartMoments,
   type EditorStep,
-  type PlacedStep,
+  type LessonStepWithStart,
   type StepStart,
 } from './lesson-editing-parts.js';
-import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
+import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js';
 
 /**
  * The reason why the editor rejected a change. In each case, a question could not have stayed at its moment in the run.
  */
-export type EditRefusal = 'other-branch' | 'no-start' | 'too-many-parts';
+export type EditRejectionReason = 'other-branch' | 'no-start' | 'too-many-parts';
 
 /**
  * Returns an editable run description. A library scenario keeps only its lettered stops. The outline is dropped,
@@ -49,11 +49,11 @@ const currentDescription = ({ store }: Raftarium): RunDescription =>
 
 export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunDescription>): void {
   const runDescription = { ...currentDescription(raftarium), ...changes };
-  saveParts(raftarium, editedParts(runDescription.lesson), runDescription);
+  saveParts(raftarium, lessonPartsInEditor(runDescription.lesson), runDescription);
 }
 
 export const currentPartSteps = ({ lesson }: RunDescription): readonly LessonStep[] =>
-  editedParts(lesson).flatMap(({ steps }) => steps);
+  lessonPartsInEditor(lesson).flatMap(({ steps }) => steps);
 
 /** A lesson made from a run begins this long before the first action. */
 const LEAD_IN_MS = 20;
@@ -74,9 +74,9 @@ function saveParts(
   raftarium: Raftarium,
   changed: readonly LessonPart[],
   { lesson, ...runDescription }: RunDescription = currentDescription(raftarium),
-): EditRefusal | null {
+): EditRejectionReason | null {
   const { parts: before = [], test = false } = lesson ?? {};
-  const replaced = editedParts(lesson);
+  const replaced = lessonPartsInEditor(lesson);
   const part = replaced[0] === undefined ? 0 : before.indexOf(replaced[0]);
   // Keep an empty part for the open run even if its last step was removed, because the lesson may still have steps in
   // other runs.
@@ -85,7 +85,7 @@ function saveParts(
     one.marks === runDescription.marks ? one : { ...one, marks: runDescription.marks },
   );
   const parts = before.toSpliced(part, replaced.length, ...marked);
-  if (parts.length > 1 + MAX_LATER_PARTS) return 'too-many-parts';
+  if (parts.length > 1 + MAX_EXTRA_LESSON_PARTS) return 'too-many-parts';
   // Drop the built-in name, because an edited lesson no longer belongs to the course. Progress and results are then
   // stored under the title. An untitled lesson gets a name from its checksum.
   const name =
@@ -101,17 +101,18 @@ function saveParts(
 function saveStepsIn(
   raftarium: Raftarium,
   base: LessonPart,
-  steps: readonly PlacedStep[],
-): EditRefusal | null {
-  const parts = divideIntoParts(base, steps);
+  steps: readonly LessonStepWithStart[],
+): EditRejectionReason | null {
+  const parts = groupStepsIntoLessonParts(base, steps);
   return parts === null ? 'no-start' : saveParts(raftarium, parts);
 }
 
 function saveStepsOnOpenBranch(
   raftarium: Raftarium,
-  steps: readonly PlacedStep[],
-): EditRefusal | null {
-  if (!branchFitsSteps(raftarium.branch(), editorSteps(raftarium))) return 'other-branch';
+  steps: readonly LessonStepWithStart[],
+): EditRejectionReason | null {
+  if (!branchMatchesLessonActions(raftarium.branch(), editorSteps(raftarium)))
+    return 'other-branch';
   return saveStepsIn(raftarium, partOnOpenBranch(raftarium), steps);
 }
 
@@ -119,7 +120,10 @@ function saveStepsOnOpenBranch(
  * Replaces the editor's steps, and bases the lesson on the branch that is being shown. If that would move a question or
  * change a button's action, the lesson keeps its previous run instead.
  */
-export function saveSteps(raftarium: Raftarium, steps: readonly PlacedStep[]): EditRefusal | null {
+export function saveSteps(
+  raftarium: Raftarium,
+  steps: readonly LessonStepWithStart[],
+): EditRejectionReason | null {
   const part = editorSteps(raftarium)[0]?.part;
   const refusal = saveStepsOnOpenBranch(raftarium, steps);
   return refusal === null || part === undefined ? refusal : saveStepsIn(raftarium, part, steps);
@@ -129,7 +133,7 @@ export function saveSteps(raftarium: Raftarium, steps: readonly PlacedStep[]): E
  * Stores in a step the number of the command that its button runs. The button then keeps that command when other steps
  * are added or removed.
  */
-export function withPinnedCommand(placed: EditorStep): EditorStep {
+export function withFixedCommandNumber(placed: EditorStep): EditorStep {
   const command = placed.range.commands[0]?.number ?? null;
   return command === null ? placed : { ...placed, step: { ...placed.step, command } };
 }
@@ -143,7 +147,10 @@ export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[
 /** Changes to a step's fields. A value of undefined removes the field. */
 export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
 
-function withChanges({ step, start }: PlacedStep, changes: LessonStepChanges): PlacedStep {
+function withChanges(
+  { step, start }: LessonStepWithStart,
+  changes: LessonStepChanges,
+): LessonStepWithStart {
   const fields = Object.entries({ ...step, ...changes }).filter(([, one]) => one !== undefined);
   return { step: Object.fromEntries(fields), start };
 }
@@ -156,10 +163,10 @@ export function updateStep(
   raftarium: Raftarium,
   index: number,
   changes: LessonStepChanges,
-): EditRefusal | null {
+): EditRejectionReason | null {
   const canMoveButtons = 'until' in changes || 'do' in changes;
-  const steps: PlacedStep[] = editorSteps(raftarium).map((one) =>
-    canMoveButtons ? withPinnedCommand(one) : one,
+  const steps: LessonStepWithStart[] = editorSteps(raftarium).map((one) =>
+    canMoveButtons ? withFixedCommandNumber(one) : one,
   );
   if (steps.length === 0) {
     raftarium.pause();
@@ -170,7 +177,7 @@ export function updateStep(
 
 function untilOutcome(raftarium: Raftarium): LessonStep {
   const { moment } = raftarium.playhead();
-  const at = findOutcomeTime(
+  const at = findClusterSettleTime(
     raftarium.run(),
     raftarium.branch().id,
     moment,
@@ -180,21 +187,24 @@ function untilOutcome(raftarium: Raftarium): LessonStep {
 }
 
 /** Returns the start of a step at the playhead. Only a first step starts between events; others start at the latest event. */
-function startAtPlayhead(raftarium: Raftarium, others: readonly PlacedStep[] = []): StepStart {
+function startAtPlayhead(
+  raftarium: Raftarium,
+  others: readonly LessonStepWithStart[] = [],
+): StepStart {
   const { world } = raftarium.playhead().moment;
   const isFirst = others.every(({ start }) => start.events > world.events);
   const time = isFirst ? playheadTimeMs(raftarium) : world.time;
-  // Let `placeSteps` compute the actual start. It can be later than requested, because a lesson opens after the
+  // Let `stepsWithStartMoments` compute the actual start. It can be later than requested, because a lesson opens after the
   // commands at 0 ms.
   const part = partOnOpenBranch(raftarium);
   const view = { ...part.view, events: world.events, time };
-  return placeSteps({ ...part, view, steps: [{}] })[0]!.start;
+  return stepsWithStartMoments({ ...part, view, steps: [{}] })[0]!.start;
 }
 
-const countStepsUpTo = (steps: readonly PlacedStep[], { events }: StepStart): number =>
+const countStepsUpTo = (steps: readonly LessonStepWithStart[], { events }: StepStart): number =>
   steps.findLastIndex(({ start }) => start.events <= events) + 1;
 
-const endingAt = (placed: PlacedStep, { time }: StepStart): PlacedStep =>
+const endingAt = (placed: LessonStepWithStart, { time }: StepStart): LessonStepWithStart =>
   withChanges(placed, { until: { at: Math.floor(time) } });
 
 /**
@@ -202,9 +212,9 @@ const endingAt = (placed: PlacedStep, { time }: StepStart): PlacedStep =>
  * where the next step starts.
  */
 export function withStepInserted(
-  steps: readonly PlacedStep[],
-  added: PlacedStep,
-): readonly PlacedStep[] {
+  steps: readonly LessonStepWithStart[],
+  added: LessonStepWithStart,
+): readonly LessonStepWithStart[] {
   const index = countStepsUpTo(steps, added.start);
   const next = steps[index];
   return steps
@@ -216,8 +226,11 @@ export function withStepInserted(
  * Moves a step's start to the playhead. If the step's old end is not after the new start, `untilOutcome` chooses a new
  * end.
  */
-export function startStepAtPlayhead(raftarium: Raftarium, index: number): EditRefusal | null {
-  const others = editorSteps(raftarium).map(withPinnedCommand);
+export function moveStepStartToPlayhead(
+  raftarium: Raftarium,
+  index: number,
+): EditRejectionReason | null {
+  const others = editorSteps(raftarium).map(withFixedCommandNumber);
   const { step, range } = others.splice(index, 1)[0]!;
   const start = startAtPlayhead(raftarium, others);
   const moved = range.ends > start.events ? step : { ...step, ...untilOutcome(raftarium) };
@@ -241,7 +254,7 @@ export function stepsFromUserActions(
   return actions.slice(0, LESSON_LIMITS.steps).map(({ after, timed }, i) => {
     while (moment.world.events <= after) {
       moment = run.peek(id, moment);
-      if (isAtNumberedCommand(moment.world)) command++;
+      if (isAtUserOrScriptCommand(moment.world)) command++;
     }
     return { do: describe(timed.command), command, until: { at: actions[i + 1]?.timed.at ?? end } };
   });
@@ -254,19 +267,19 @@ export const playheadTimeMs = (raftarium: Raftarium): number =>
 /**
  * Adds a step for a question about the current moment, and returns its index. Existing questions keep their moments.
  */
-export function addStepAtPlayhead(raftarium: Raftarium): number | EditRefusal {
+export function addStepAtPlayhead(raftarium: Raftarium): number | EditRejectionReason {
   raftarium.pause();
-  const steps = editorSteps(raftarium).map(withPinnedCommand);
+  const steps = editorSteps(raftarium).map(withFixedCommandNumber);
   const start = startAtPlayhead(raftarium, steps);
   const index = countStepsUpTo(steps, start);
   const previous = steps[index - 1];
-  let others: readonly PlacedStep[] = steps;
-  let added: PlacedStep = { step: untilOutcome(raftarium), start };
+  let others: readonly LessonStepWithStart[] = steps;
+  let added: LessonStepWithStart = { step: untilOutcome(raftarium), start };
   if (previous !== undefined && (previous.range.acts ?? 0) > start.events) {
     // The previous step's action is still to come, so its button belongs after the new question.
     const { ask, answers, do: label, command, until, seen } = previous.step;
     if ((ask ?? answers) === undefined)
-      return startStepAtPlayhead(raftarium, index - 1) ?? index - 1;
+      return moveStepStartToPlayhead(raftarium, index - 1) ?? index - 1;
     added = withChanges(added, { do: label, command, until, seen });
     others = others.with(
       index - 1,

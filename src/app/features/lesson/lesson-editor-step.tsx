@@ -2,26 +2,26 @@ import { Trash2 } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
-import { findButtonWarnings } from '../../../teaching/scenarios/button-warnings.js';
+import { findMislabelledStepButtons } from '../../../teaching/scenarios/button-warnings.js';
 import {
   LESSON_LIMITS,
   type LessonAnswer,
   type LessonStep,
 } from '../../../teaching/scenarios/lesson-steps.js';
 import { validateLessonStep } from '../../../teaching/scenarios/validate-lesson.js';
-import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { formatMs } from '../../ui/formatting.js';
 import {
   playheadTimeMs,
-  startStepAtPlayhead,
+  moveStepStartToPlayhead,
   updateStep,
-  type EditRefusal,
+  type EditRejectionReason,
   type LessonStepChanges,
 } from './lesson-editing.js';
 import type { EditorStep } from './lesson-editing-parts.js';
 import { removeStep } from './lesson-editing-removal.js';
-import { showStepStart } from './lesson-editing-run.js';
+import { seekToStepStart } from './lesson-editing-run.js';
 import { LocalizedTextField } from './localized-text-field.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
@@ -39,14 +39,14 @@ export function StepFields({
 }) {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
-  const [refusal, setRefusal] = useState<EditRefusal | null>(null);
+  const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const step: LessonStep = placed?.step ?? {};
   const { answers = [] } = step;
   const update = (changes: LessonStepChanges): void =>
     setRefusal(updateStep(raftarium, index, changes));
   function showStart({ target }: SyntheticEvent): void {
     // The buttons act on the moment that the author has picked, so focusing a button must not move the playhead.
-    if ((target as Element).closest('button, summary') === null) showStepStart(raftarium, index);
+    if ((target as Element).closest('button, summary') === null) seekToStepStart(raftarium, index);
   }
   function updateAnswer(i: number, changes: Partial<LessonAnswer>): void {
     const answer = { ...(answers[i] ?? EMPTY_ANSWER), ...changes };
@@ -85,7 +85,7 @@ export function StepFields({
         {placed !== undefined && (
           <>
             <StepProblems {...placed} />
-            <RefusalNote refusal={refusal} />
+            <EditRejectionNotice refusal={refusal} />
             <details>
               <summary>{words.moreOfStep}</summary>
               <div className="stack">
@@ -108,7 +108,7 @@ export function StepFields({
                 <p className="row">
                   <button
                     type="button"
-                    onClick={() => setRefusal(startStepAtPlayhead(raftarium, index))}
+                    onClick={() => setRefusal(moveStepStartToPlayhead(raftarium, index))}
                   >
                     {words.from}
                   </button>
@@ -137,7 +137,11 @@ export function StepFields({
   );
 }
 
-export function RefusalNote({ refusal }: { readonly refusal: EditRefusal | null }): Markup {
+export function EditRejectionNotice({
+  refusal,
+}: {
+  readonly refusal: EditRejectionReason | null;
+}): Markup {
   const { refusals } = useLessonWords().make;
   if (refusal === null) return null;
   return (
@@ -157,11 +161,11 @@ function useStepLegend(placed: EditorStep | undefined, index: number): string {
 }
 
 function StepProblems({ part, step, range }: EditorStep) {
-  const { faults } = useCatalogWords(fileProblemWords);
+  const { faults } = useLocalizedCatalog(fileProblemWords);
   const { commandLabels } = useWords();
   const problems = [
     ...validateLessonStep(step, range),
-    ...findButtonWarnings(step, range, part.run, (command) => [
+    ...findMislabelledStepButtons(step, range, part.run, (command) => [
       commandLabel(commandLabels, command),
     ]),
   ];

@@ -13,7 +13,7 @@ import {
 import {
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useIsRecorded,
   useWords,
 } from '../../ui/app-context.js';
@@ -21,7 +21,7 @@ import { CopyableTextField } from '../../ui/copy-field.js';
 import { formatMs } from '../../ui/formatting.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { keepLatestResult } from '../../ui/keep-latest-result.js';
+import { ignoreStaleResults } from '../../ui/keep-latest-result.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { createRunLink } from '../../urls/create-run-link.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
@@ -29,7 +29,7 @@ import { useHeadlineContent } from '../../diagrams/headline/use-headline-content
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { Stage } from '../../diagrams/stage/stage.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
 import {
   addStepAtPlayhead,
@@ -39,17 +39,17 @@ import {
   currentPartSteps,
   updateRunDescription,
   withLetteredStop,
-  type EditRefusal,
+  type EditRejectionReason,
 } from './lesson-editing.js';
-import { editedParts, placeSteps } from './lesson-editing-parts.js';
-import { RefusalNote, StepFields } from './lesson-editor-step.js';
+import { lessonPartsInEditor, stepsWithStartMoments } from './lesson-editing-parts.js';
+import { EditRejectionNotice, StepFields } from './lesson-editor-step.js';
 import {
   discardLessonDraft,
-  findClosedLessonDraft,
-  LESSON_DRAFT,
+  findUnopenedLessonDraft,
+  LESSON_DRAFT_KEY,
   openLessonDraft,
   reattachLessonDraft,
-  tryLesson,
+  previewLessonAsLearner,
 } from './lesson-draft.js';
 import { LocalizedTextField } from './localized-text-field.js';
 import { findCustomLessonProblems } from './open-lesson.js';
@@ -63,10 +63,10 @@ import './lesson-editor.css';
 export function LessonEditorSheet() {
   const { raftarium } = useApp();
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
-  const [file, setFile] = useDraft(LESSON_DRAFT);
+  const [file, setFile] = usePersistedDraft(LESSON_DRAFT_KEY);
   // Render again when the run description changes, because it determines whether the draft is open.
   useAppState(({ runDescription }) => runDescription);
-  const closed = findClosedLessonDraft(raftarium)?.runDescription;
+  const closed = findUnopenedLessonDraft(raftarium)?.runDescription;
   function changeDraft(restored: string | undefined): void {
     if (restored === undefined) return discardLessonDraft(raftarium);
     setFile(restored);
@@ -126,10 +126,10 @@ function LessonFields() {
   const runDescription = useAppState((state) => state.runDescription);
   const isRecorded = useIsRecorded();
   const draft = editableRunDescription(runDescription);
-  const steps = editedParts(draft.lesson).flatMap(placeSteps);
+  const steps = lessonPartsInEditor(draft.lesson).flatMap(stepsWithStartMoments);
   const isReady = steps.length > 0 && !isRecorded && findCustomLessonProblems(draft).length === 0;
   const { commandLabels } = useWords();
-  const [refusal, setRefusal] = useState<EditRefusal | null>(null);
+  const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Focus the first question only in a new lesson. Focusing an existing step would move the playhead away from the
@@ -172,7 +172,7 @@ function LessonFields() {
           </button>
         ) : (
           <>
-            <button type="button" onClick={() => tryLesson(raftarium, draft)}>
+            <button type="button" onClick={() => previewLessonAsLearner(raftarium, draft)}>
               {words.take}
             </button>
             <button
@@ -186,7 +186,7 @@ function LessonFields() {
           </>
         )}
       </p>
-      <RefusalNote refusal={refusal} />
+      <EditRejectionNotice refusal={refusal} />
       {isReady && runDescription !== null ? (
         <LessonLink runDescription={runDescription} />
       ) : (
@@ -219,11 +219,11 @@ const createLessonLink = async (runDescription: RunDescription): Promise<string 
     : createRunLink(documentForLesson(runDescription, runDescription.lesson));
 
 function LessonLink({ runDescription }: { readonly runDescription: RunDescription }) {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { make } = useLessonWords();
   const [link, setLink] = useState<string | null>('');
   const [copied, setCopied] = useState<string>();
-  const [trackLatest] = useState(() => keepLatestResult<string | null>(setLink));
+  const [trackLatest] = useState(() => ignoreStaleResults<string | null>(setLink));
   useEffect(
     () => void trackLatest(createLessonLink(runDescription)),
     [trackLatest, runDescription],

@@ -7,7 +7,7 @@ import { countLessonSteps } from './step-lookup.js';
 import { loadLessonProgress, lessonIdOf } from './progress-storage.js';
 import {
   loadCourseLessons,
-  findDueTest,
+  findEndOfCourseTest,
   isOptionalLesson,
   isLessonFinished,
   firstUnfinishedLesson,
@@ -30,7 +30,7 @@ export function LessonListSheet() {
   const [chosenGroup, setChosenGroup] = useState<LessonGroup>('course');
   const lessons = use(loadCourseLessons());
   const tests = use(loadCourseTests());
-  const next = firstUnfinishedLesson(lessons) ?? findDueTest(lessons, tests);
+  const next = firstUnfinishedLesson(lessons) ?? findEndOfCourseTest(lessons, tests);
   const lessonsByGroup: Readonly<Record<LessonGroup, readonly RunDescription[]>> = {
     course: lessons.filter((runDescription) => !isOptionalLesson(runDescription)),
     optional: lessons.filter(isOptionalLesson),

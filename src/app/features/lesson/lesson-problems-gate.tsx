@@ -2,7 +2,7 @@ import { useMemo, useState, type ReactNode } from 'react';
 import { formatLessonProblem, fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
 import { validateLesson } from '../../../teaching/scenarios/validate-lesson.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { cachedStepRanges } from './step-lookup.js';
 import { useLessonWords } from './words.js';
 
@@ -10,7 +10,7 @@ import { useLessonWords } from './words.js';
 export function WarnIfLessonHasProblems({ children }: { readonly children: ReactNode }) {
   const { raftarium } = useApp();
   const { make } = useLessonWords();
-  const words = useCatalogWords(fileProblemWords);
+  const words = useLocalizedCatalog(fileProblemWords);
   const runDescription = useAppState((state) => state.runDescription);
   const [accepted, setAccepted] = useState<typeof runDescription>(null);
   const problems = useMemo(() => {

@@ -3,7 +3,7 @@ import { useId, useRef } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { useOtherTabSave } from '../../ui/use-other-tab-save.js';
+import { useOnSaveInOtherTab } from '../../ui/use-other-tab-save.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import {
   questionsWithSavedAnswers,
@@ -16,7 +16,7 @@ import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/state/app-state.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { checkboxDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 
 /**
  * Shows a step's question. After the learner answers, it adds feedback. The correct answer appears once playback has
@@ -167,7 +167,7 @@ function AnswerFeedback({
 }
 
 function PointCheckbox({ name }: { readonly name: string }): Markup {
-  const [isTicked = false, setTicked] = useDraft(checkboxDraftKey(`point.${name}`));
+  const [isTicked = false, setTicked] = usePersistedDraft(checkboxDraftKey(`point.${name}`));
   return <input type="checkbox" checked={isTicked} onChange={() => setTicked(!isTicked)} />;
 }
 
@@ -190,7 +190,7 @@ function FreeTextAnswer({
   const savedText = (): string =>
     (runDescription && loadLessonProgress(runDescription).wrote?.[step]) ?? '';
   const field = useRef<HTMLTextAreaElement>(null);
-  useOtherTabSave(() => {
+  useOnSaveInOtherTab(() => {
     if (field.current !== null) field.current.value = savedText();
   });
   return (

@@ -4,7 +4,7 @@ import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
-import { ClientTable } from './client-table.js';
+import { ClientSessionTable } from './client-table.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
 import { WrongAnswersReview } from './wrong-answers-review.js';
@@ -61,7 +61,7 @@ export function LessonStepContent({
           )}
         </div>
       </div>
-      {step.points === undefined && <ClientTable />}
+      {step.points === undefined && <ClientSessionTable />}
       {progress.step === 0 && <UnsavedProgressWarning />}
       {/* This scroll target precedes the summary, because scrolling to the summary would hide the feedback. */}
       <div className="step-end" ref={end} />

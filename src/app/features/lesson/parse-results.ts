@@ -1,4 +1,4 @@
-import { checkLogsOwnership, withExerciseScores } from '../../../formats/exercise-result.js';
+import { checkLogsMatchStudent, withExerciseScores } from '../../../formats/exercise-result.js';
 import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { replayChallengeSolution } from '../../../formats/lesson-result.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
@@ -67,7 +67,7 @@ function* scoreExercises(lines: readonly SubmittedResultLine[]) {
     readable.push(
       result.exercise === undefined
         ? { ...line, result }
-        : { ...line, result: withExerciseScores(result), ownership: checkLogsOwnership(result) },
+        : { ...line, result: withExerciseScores(result), ownership: checkLogsMatchStudent(result) },
     );
     yield;
   }

@@ -4,7 +4,10 @@ import {
   listLessonQuestions,
   type MultipleChoiceQuestion,
 } from '../../../teaching/scenarios/lesson-questions.js';
-import { includesLesson, lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
+import {
+  versionKeyCoversLesson,
+  lessonVersionKey,
+} from '../../../teaching/scenarios/lesson-versions.js';
 import { readStoredFields, writeStored } from '../../store/util/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { countLessonSteps } from './step-lookup.js';
@@ -93,7 +96,7 @@ export function loadLessonProgress(runDescription: RunDescription): StoredProgre
   if (stored !== undefined) return inCurrentFormat(stored);
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
-      includesLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
+      versionKeyCoversLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
   );
   return { step: 0, began: Date.now(), done, answers: {} };
 }

@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { AssignmentResults } from './assignment-results.js';
-import { findIntactCopy, groupByAssignment } from './class-summary.js';
+import { findUndamagedSubmission, groupByAssignment } from './class-summary.js';
 import { parseResults, type ParsedResults } from './parse-results.js';
 import { SaveCsvButton } from './save-csv-button.js';
 import { useResultRows } from './use-result-rows.js';
@@ -15,7 +15,7 @@ import './student-results-checker.css';
 export function StudentResultsChecker() {
   const words = useLessonWords().check;
   const { raftarium } = useApp();
-  const [text = '', setText] = useDraft(textDraftKey('results'));
+  const [text = '', setText] = usePersistedDraft(textDraftKey('results'));
   const [parsed, setParsed] = useState<ParsedResults>({
     text: '',
     submissions: [],
@@ -48,7 +48,7 @@ export function StudentResultsChecker() {
       <div role="status">
         {parsed.text !== text && <p>{words.scoring}</p>}
         {damaged.map((one) => {
-          const intact = findIntactCopy(one, submissions);
+          const intact = findUndamagedSubmission(one, submissions);
           return intact === undefined ? (
             <p key={one.line}>{words.damaged(one.at, one.studentName, one.line.slice(0, 12))}</p>
           ) : (

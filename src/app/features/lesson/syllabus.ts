@@ -7,7 +7,7 @@ import {
   LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lesson-loaders.js';
-import { includesLesson } from '../../../teaching/scenarios/lesson-versions.js';
+import { versionKeyCoversLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(
@@ -49,7 +49,7 @@ export const firstUnfinishedLesson = (
   );
 
 /** The test to take after all lessons are finished. */
-export function findDueTest(
+export function findEndOfCourseTest(
   course: readonly RunDescription[],
   courseTests: readonly RunDescription[],
 ): RunDescription | undefined {
@@ -75,12 +75,12 @@ export function adjacentLesson(
  * Some lessons were split in two, and older lectures list only the first half. Given a first half, this returns the
  * second half, unless the lecture's `items` already include it.
  */
-export function secondPartMissingFromLecture(
+export function omittedSplitLessonHalf(
   course: readonly RunDescription[],
   runDescription: RunDescription,
   items: readonly string[],
 ): RunDescription | undefined {
   const next = adjacentLesson(course, runDescription, 1);
   if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
-  return includesLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
+  return versionKeyCoversLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
 }

@@ -4,15 +4,15 @@ import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/lo
 import { scenarioTitle, scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { parseAssignment } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import { SCENARIO_NAMES } from '../../../teaching/scenarios/scenario-names.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import {
   latestSubmissions,
-  findTaskMismatches,
+  findChallengeMismatches,
   findLessonOfResult,
   describeAnswers,
   findStudentWithSameRun,
   type LatestSubmission,
-  type DescribedAnswer,
+  type QuestionAndAnswerText,
 } from './analyze-student-results.js';
 import { withCorrectAnswerTexts } from './class-summary.js';
 import { describeExerciseAnswers } from './describe-exercise-answers.js';
@@ -32,14 +32,14 @@ export interface ResultRow extends LatestSubmission {
   readonly heading: string;
   /** The assignment's name and version in the CSV file. */
   readonly title: string;
-  readonly answers: readonly DescribedAnswer[];
+  readonly answers: readonly QuestionAndAnswerText[];
   readonly note: string | null;
 }
 
 export function useResultRows({ submissions, original }: ParsedResults): readonly ResultRow[] {
   const words = useLessonWords().check;
-  const exerciseWords = useCatalogWords(logExerciseWords);
-  const scenarios = useCatalogWords(scenarioWords);
+  const exerciseWords = useLocalizedCatalog(logExerciseWords);
+  const scenarios = useLocalizedCatalog(scenarioWords);
   const localize = useLocalizer();
   // Also look up texts in the custom lesson that is open, because results in the oldest format contain no texts.
   const openDescription = useAppState(({ runDescription }) => runDescription);
@@ -63,7 +63,7 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
     const { untitledLesson } = scenarios.card;
     return title === about ? untitledLesson : words.withFirstQuestion(untitledLesson, title);
   }
-  const mismatches = findTaskMismatches(submissions, original);
+  const mismatches = findChallengeMismatches(submissions, original);
   const rows = latestSubmissions(submissions).map((latest) => {
     const { result, solution, line, attempts, earliest, ownership = 'own' } = latest;
     const { about, run, version, restarts, exercise } = result;

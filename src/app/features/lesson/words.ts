@@ -3,10 +3,10 @@ import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
 import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 
 export function useLessonWords(): LessonWords {
-  return useCatalogWords(lessonWords);
+  return useLocalizedCatalog(lessonWords);
 }
 
 /** Returns a function that selects the current language of a text from a file. */

@@ -5,7 +5,7 @@ import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
 
@@ -24,7 +24,9 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
   const { raftarium } = useApp();
   // Save the typed text under a separate key for each link, so that earlier input does not replace the link's addresses
   // in the field.
-  const [text = initialAddresses, setText] = useDraft(textDraftKey(`connect.${initialAddresses}`));
+  const [text = initialAddresses, setText] = usePersistedDraft(
+    textDraftKey(`connect.${initialAddresses}`),
+  );
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);
   const needsConfirmation = hasRemoteAddress(initialAddresses);

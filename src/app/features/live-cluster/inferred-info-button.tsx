@@ -6,7 +6,11 @@ import { ModalDialog } from '../../ui/dialog.js';
 import { useLiveClusterWords } from './words.js';
 
 /** Says that the servers' state is inferred from their messages. A click explains what that means. */
-export function InferredInfoButton({ attachment }: { readonly attachment: ClusterAttachment }) {
+export function InferredStateInfoButton({
+  attachment,
+}: {
+  readonly attachment: ClusterAttachment;
+}) {
   const warnings = useStore(attachment.store, (state) => state.warnings);
   const words = useLiveClusterWords().inferred;
   const { close } = useWords();

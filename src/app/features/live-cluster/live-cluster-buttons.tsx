@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { EtcdInfoButton } from './etcd-info-button.js';
-import { InferredInfoButton } from './inferred-info-button.js';
+import { InferredStateInfoButton } from './inferred-info-button.js';
 import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
@@ -29,7 +29,7 @@ function Buttons({ attachment }: { readonly attachment: ClusterAttachment }) {
   return (
     <div className="headline-actions">
       {version !== undefined && <EtcdInfoButton attachment={attachment} version={version} />}
-      {attachment.isInferred && <InferredInfoButton attachment={attachment} />}
+      {attachment.isInferred && <InferredStateInfoButton attachment={attachment} />}
       <button
         type="button"
         className={follows ? 'live' : 'live primary'}

@@ -1,6 +1,6 @@
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { World } from '../../../core/simulation/world.js';
-import { ownRunOf } from '../../store/playback/suspended-run.js';
+import { freePlayRunOf } from '../../store/playback/suspended-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
@@ -8,7 +8,7 @@ import type { Raftarium } from '../../store/store.js';
  * this world, because a scenario's timing only suits that scenario's script.
  */
 export const freePlayWorldOf = (raftarium: Raftarium): World =>
-  ownRunOf(raftarium.captureRun()).position.playhead.moment.world;
+  freePlayRunOf(raftarium.captureRun()).position.playhead.moment.world;
 
 type SetupPart = 'memoryOnly' | 'spareServers' | 'bugs';
 
@@ -16,7 +16,7 @@ type SetupPart = 'memoryOnly' | 'spareServers' | 'bugs';
  * Lists the parts of the user's setup that "Continue from here" discards. The answers about the logs assume that all
  * servers vote, have disks and have no bugs.
  */
-export function droppedSetupParts(world: World): readonly SetupPart[] {
+export function settingsLostOnContinue(world: World): readonly SetupPart[] {
   const parts: SetupPart[] = [];
   if (world.preset === 'memory-only') parts.push('memoryOnly');
   if (initialMembersOf(world).members !== undefined) parts.push('spareServers');

@@ -5,7 +5,7 @@ import type {
   TermLog,
 } from '../../../teaching/log-questions/log-question.js';
 import { parseLogs } from '../../../teaching/log-questions/reader/parse-logs.js';
-import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
+import { logOf, userEnteredServerName } from '../../../teaching/log-questions/term-logs.js';
 
 /**
  * Each click on an entry increments the entry's term. The term wraps around to 1 after this value, or later if other
@@ -13,20 +13,28 @@ import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js
  */
 const HIGHEST_DIGIT = 9;
 
-export const withLog = (question: LogQuestion, server: number, log: TermLog): LogQuestion => ({
+export const withServerLog = (
+  question: LogQuestion,
+  server: number,
+  log: TermLog,
+): LogQuestion => ({
   ...question,
   logs: question.logs.with(server, log),
 });
 
-export function withRaisedTerm(question: LogQuestion, { server, index }: LogCell): LogQuestion {
+export function withEntryTermRaised(
+  question: LogQuestion,
+  { server, index }: LogCell,
+): LogQuestion {
   const log = logOf(question.logs, server);
   const term = log[index - 1] ?? 0;
   const otherTerms = question.logs.with(server, log.toSpliced(index - 1, 1)).flat();
   const highest = Math.max(HIGHEST_DIGIT, ...otherTerms.map((other) => other + 1));
-  return withLog(question, server, log.with(index - 1, term < highest ? term + 1 : 1));
+  return withServerLog(question, server, log.with(index - 1, term < highest ? term + 1 : 1));
 }
 
-export const isOneRow = (text: string): boolean => !/[\n\r\v\u2028\u2029|;/]/.test(text.trim());
+export const isSingleLogText = (text: string): boolean =>
+  !/[\n\r\v\u2028\u2029|;/]/.test(text.trim());
 
 /**
  * Applies pasted text to a question. A single log pasted into a server's row replaces that row, and any other text
@@ -40,13 +48,13 @@ export function withPastedText(
   const parsed = parseLogs(text);
   if (server === null) return parsed;
   if ('problem' in parsed)
-    return isOneRow(text)
-      ? { problem: { ...parsed.problem, name: writtenName(question, server) } }
+    return isSingleLogText(text)
+      ? { problem: { ...parsed.problem, name: userEnteredServerName(question, server) } }
       : parsed;
   const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
   if (!isSingleLog) return parsed;
   return {
-    question: withLog(question, server, logOf(parsed.question.logs, 0)),
+    question: withServerLog(question, server, logOf(parsed.question.logs, 0)),
     notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),
   };
 }
@@ -94,5 +102,5 @@ export function questionOf({
  * Converts typed numbers to `currentTerms`: a single term for all servers, a term for each server, or undefined if the
  * list is empty.
  */
-export const currentTermsOf = (terms: readonly number[]): LogQuestion['currentTerms'] =>
+export const numbersToCurrentTerms = (terms: readonly number[]): LogQuestion['currentTerms'] =>
   terms.length > 1 ? terms : terms[0];

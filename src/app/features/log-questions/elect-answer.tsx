@@ -9,16 +9,16 @@ import type {
   LogQuestion,
   LogVote,
 } from '../../../teaching/log-questions/log-question.js';
-import { writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { userEnteredServerName, serversOf } from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { MenuButton } from '../../ui/menu.js';
-import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
-import { useLogSentences, useLogSheetWords } from './words.js';
+import { PlayExampleRunButton, type QuestionWithPossibleLogs } from './show-how-button.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 
 /** Answers "Who can be elected?" with each server's vote for each candidate. */
 export function ElectableServersAnswer({ question, answer }: QuestionWithPossibleLogs) {
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const note = say(...electionTermPhrases(question, answer));
   return (
     <>
@@ -26,14 +26,14 @@ export function ElectableServersAnswer({ question, answer }: QuestionWithPossibl
         {answer.elections.map((election) => (
           <tr key={election.candidate} className={termColorClass(answer.nextTerm)}>
             <th scope="row">
-              <b translate="no">{writtenName(question, election.candidate)}</b>
+              <b translate="no">{userEnteredServerName(question, election.candidate)}</b>
             </th>
             {election.votes.map((vote) => (
               <td key={vote.voter} className="vote">
                 <svg viewBox="0 0 34 28" role="img">
                   <title>{say(logVotePhrase(question, vote))}</title>
                   <BallotIcon
-                    name={ballotName(writtenName(question, vote.candidate))}
+                    name={ballotName(userEnteredServerName(question, vote.candidate))}
                     state={ballotStateOf(vote)}
                   />
                 </svg>
@@ -65,7 +65,7 @@ export function BlankVoteTable({ question }: { readonly question: LogQuestion })
         {servers.map((candidate) => (
           <tr key={candidate}>
             <th scope="row">
-              <b translate="no">{writtenName(question, candidate)}</b>
+              <b translate="no">{userEnteredServerName(question, candidate)}</b>
             </th>
             {servers.map((voter) => (
               <td key={voter} className="vote">
@@ -96,7 +96,7 @@ function VoteTable({
           <th scope="col">{words.voter}</th>
           {serversOf(question.logs).map((voter) => (
             <th translate="no" key={voter} scope="col">
-              {writtenName(question, voter)}
+              {userEnteredServerName(question, voter)}
             </th>
           ))}
           <th scope="col">
@@ -116,10 +116,10 @@ function ElectionResult({
   election,
 }: QuestionWithPossibleLogs & { readonly election: LogElection }) {
   const words = useLogSheetWords();
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const { candidate, votes, granted, wins } = election;
   const result = say(...logElectionPhrases(question, election));
-  const name = writtenName(question, candidate);
+  const name = userEnteredServerName(question, candidate);
   const winsLater = !wins && answer.futureLeaders.includes(candidate);
   const goal = { kind: 'elect', server: candidate } as const;
   const reasons = new Set(votes.map((vote) => say(logVotePhrase(question, vote))));
@@ -145,7 +145,7 @@ function ElectionResult({
               ))}
             {winsLater && <p>{words.winsLater(name)}</p>}
             {(wins || winsLater) && (
-              <ShowHowButton
+              <PlayExampleRunButton
                 question={question}
                 answer={answer}
                 goal={goal}

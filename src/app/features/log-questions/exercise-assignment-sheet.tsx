@@ -3,18 +3,18 @@ import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/lo
 import {
   formatAssignment,
   SERVER_COUNTS,
-  TASKS_PER_KIND,
+  TASKS_PER_KIND_OPTIONS,
 } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import {
   TASK_KINDS,
   type TaskKind,
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { choiceValidator, type DraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import {
   enumValidator,
   listValidator,
@@ -32,18 +32,18 @@ const ASSIGNMENT_DRAFT: DraftKey<
   validate: optionalFieldsValidator({
     kinds: listValidator(TASK_KINDS.length, enumValidator(TASK_KINDS, 'text')),
     servers: choiceValidator<number>(SERVER_COUNTS),
-    tasksPerKind: choiceValidator<number>(TASKS_PER_KIND),
+    tasksPerKind: choiceValidator<number>(TASKS_PER_KIND_OPTIONS),
   }),
 };
 
 /** Lets a teacher choose an exercise's kinds of question and its size, and get a link for the class. */
 export function AssignmentSheet() {
-  const exerciseWords = useCatalogWords(logExerciseWords);
+  const exerciseWords = useLocalizedCatalog(logExerciseWords);
   const { assign: words, questions } = exerciseWords;
   // The draft keeps the teacher's choices but not the assignment's id, so the next exercise gets new tasks and a new
   // link.
   const [fresh] = useState(() => newAssignment(2));
-  const [choices, setChoices] = useDraft(ASSIGNMENT_DRAFT);
+  const [choices, setChoices] = usePersistedDraft(ASSIGNMENT_DRAFT);
   const assignment = { ...fresh, ...choices };
   const [copied, setCopied] = useState('');
   const { kinds } = assignment;
@@ -80,7 +80,7 @@ export function AssignmentSheet() {
       </fieldset>
       <div className="row">
         {countPicker('servers', SERVER_COUNTS)}
-        {countPicker('tasksPerKind', TASKS_PER_KIND)}
+        {countPicker('tasksPerKind', TASKS_PER_KIND_OPTIONS)}
       </div>
       {kinds.length > 0 && <b>{formatExerciseTitle(exerciseWords, assignment)}</b>}
       {kinds.length > 0 && (

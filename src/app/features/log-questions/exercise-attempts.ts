@@ -11,7 +11,7 @@ import {
 } from '../../../formats/lesson-result.js';
 import {
   formatAssignment,
-  LATEST_GENERATOR,
+  LATEST_GENERATOR_VERSION,
   normalizeName,
   type Assignment,
 } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
@@ -22,7 +22,7 @@ import { readStored, writeStored } from '../../store/util/browser-storage.js';
 const STORAGE_KEY = 'raftarium.exercises';
 
 /** The assignment code used for practice, which needs no student name and has no result to submit. */
-export const PRACTICE_CODE = 'practice';
+export const PRACTICE_ASSIGNMENT_CODE = 'practice';
 
 export const MAX_NAME_LENGTH = 60;
 
@@ -108,12 +108,12 @@ export const newAssignment = (tasksPerKind: number): Assignment => ({
   servers: 5,
   tasksPerKind,
   id: randomAssignmentId(),
-  generator: LATEST_GENERATOR,
+  generator: LATEST_GENERATOR_VERSION,
 });
 
 /** Starts a practice exercise, which replaces the previous one. */
 export function startPractice(): ExerciseAttempt {
-  return saveAttempt(createAttempt({ code: PRACTICE_CODE, who: '' }, newAssignment(1)));
+  return saveAttempt(createAttempt({ code: PRACTICE_ASSIGNMENT_CODE, who: '' }, newAssignment(1)));
 }
 
 /** Changes the saved attempt, unless another tab has finished or replaced it. Returns the attempt that counts. */

@@ -7,13 +7,13 @@ import {
   normalizeName,
   parseAssignment,
 } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { SubmitResultForm } from '../lesson/lazy.js';
-import { useOtherTabSave } from '../../ui/use-other-tab-save.js';
+import { useOnSaveInOtherTab } from '../../ui/use-other-tab-save.js';
 import {
   areAttemptsSaved,
   findAttempt,
@@ -21,7 +21,7 @@ import {
   latestAttempt,
   saveSelectedOptions,
   MAX_NAME_LENGTH,
-  PRACTICE_CODE,
+  PRACTICE_ASSIGNMENT_CODE,
   startOrResumeAttempt,
   startPractice,
   type ExerciseAttempt,
@@ -36,12 +36,12 @@ export function ExerciseSheet() {
 }
 
 function Exercise({ code }: { readonly code: string }) {
-  const words = useCatalogWords(logExerciseWords);
-  const isPractice = code === PRACTICE_CODE;
+  const words = useLocalizedCatalog(logExerciseWords);
+  const isPractice = code === PRACTICE_ASSIGNMENT_CODE;
   const [attempt, setAttempt] = useState(
     () => latestAttempt(code) ?? (isPractice ? startPractice() : null),
   );
-  useOtherTabSave(() => setAttempt(attempt && (findAttempt(attempt) ?? attempt)));
+  useOnSaveInOtherTab(() => setAttempt(attempt && (findAttempt(attempt) ?? attempt)));
   if (attempt === null) return <NameForm code={code} onStart={setAttempt} />;
   const { who, began, finished, exercise } = attempt;
   return (
@@ -93,8 +93,8 @@ function NameForm({
   readonly code: string;
   readonly onStart: (attempt: ExerciseAttempt) => void;
 }) {
-  const words = useCatalogWords(logExerciseWords);
-  const [name = '', setName] = useDraft(textDraftKey('exercise.name', MAX_NAME_LENGTH));
+  const words = useLocalizedCatalog(logExerciseWords);
+  const [name = '', setName] = usePersistedDraft(textDraftKey('exercise.name', MAX_NAME_LENGTH));
   const assignment = parseAssignment(code);
   if (assignment === null)
     return (
@@ -142,7 +142,7 @@ function FinishButton({
   readonly attempt: ExerciseAttempt;
   readonly onFinish: () => void;
 }) {
-  const words = useCatalogWords(logExerciseWords);
+  const words = useLocalizedCatalog(logExerciseWords);
   const unanswered = attempt.exercise.tasks.flatMap(({ ticked }, i) =>
     ticked.length === 0 ? [i + 1] : [],
   );
@@ -165,7 +165,7 @@ function Score({
   readonly attempt: ExerciseAttempt;
   readonly finished: number;
 }) {
-  const words = useCatalogWords(logExerciseWords);
+  const words = useLocalizedCatalog(logExerciseWords);
   const scored = useMemo(() => withExerciseScores({ exercise }), [exercise]);
   const { right, questions } = scoreLessonResult(scored);
   const minutes = Math.ceil((finished - began) / 60_000);
@@ -174,7 +174,7 @@ function Score({
       <p>
         <b>{words.score(right, questions)}</b>
       </p>
-      {code !== PRACTICE_CODE && (
+      {code !== PRACTICE_ASSIGNMENT_CODE && (
         <Suspense>
           <SubmitResultForm
             student={who}

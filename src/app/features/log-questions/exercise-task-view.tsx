@@ -10,7 +10,7 @@ import {
   taskOptions,
   type ExerciseTask,
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { ElectableServersAnswer } from './elect-answer.js';
 import { LogRows } from './log-rows.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
@@ -30,7 +30,7 @@ export function ExerciseTaskView({
   readonly showsSolution: boolean;
   readonly onTick: (ticked: readonly string[]) => void;
 }) {
-  const words = useCatalogWords(logExerciseWords);
+  const words = useLocalizedCatalog(logExerciseWords);
   const id = useId();
   const { kind, logs, term, ticked } = task;
   const options = taskOptions(task);
@@ -68,7 +68,7 @@ export function ExerciseTaskView({
 }
 
 function Solution({ task }: { readonly task: ExerciseTask }) {
-  const words = useCatalogWords(logExerciseWords);
+  const words = useLocalizedCatalog(logExerciseWords);
   const question = questionOfTask(task);
   const answer = answerLogQuestion(question);
   const correct = (correctOptions(task) ?? []).map((one) => formatTaskOption(words, one));

@@ -2,9 +2,9 @@ import { Plus, X } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import {
-  logNotePhrase,
+  logParseNotePhrase,
   logProblemPhrase,
-  runNamePhrases,
+  simulatedServerNamePhrases,
 } from '../../../i18n/describe/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import { withNewServer } from '../../../teaching/log-questions/reader/log-limits.js';
@@ -12,23 +12,23 @@ import {
   LOG_QUESTION_LIMITS,
   type LogQuestion,
 } from '../../../teaching/log-questions/log-question.js';
-import { writtenName } from '../../../teaching/log-questions/term-logs.js';
+import { userEnteredServerName } from '../../../teaching/log-questions/term-logs.js';
 import { MenuButton } from '../../ui/menu.js';
 import { LogField } from './log-field.js';
 import {
   findInputProblem,
-  inputOf,
+  createLogEditorState,
   withEmptyRow,
-  withFinishedRow,
+  withRowEditingEnded,
   withoutRow,
   withPaste,
   withQuestion,
   withRowText,
-  type LogInput,
+  type LogEditorState,
 } from './log-input.js';
-import { LogRows, type CellMarker } from './log-rows.js';
+import { LogRows, type CellClassNameGetter } from './log-rows.js';
 import { QuestionOptions } from './question-options.js';
-import { useLogSentences, useLogSheetWords } from './words.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 import './log-editor.css';
 
 const { minServers, maxServers } = LOG_QUESTION_LIMITS;
@@ -43,9 +43,9 @@ export function LogEditor({
   markCell,
   onChange,
 }: {
-  readonly input: LogInput;
-  readonly markCell: CellMarker;
-  readonly onChange: (input: LogInput) => void;
+  readonly input: LogEditorState;
+  readonly markCell: CellClassNameGetter;
+  readonly onChange: (input: LogEditorState) => void;
 }) {
   const words = useLogSheetWords();
   const section = useRef<HTMLElement>(null);
@@ -65,7 +65,7 @@ export function LogEditor({
    * Applies a change and renders it before focusing the server's row, so that the caret lands after the row's new last
    * entry.
    */
-  function changeAndFocus(next: LogInput, server: number): void {
+  function changeAndFocus(next: LogEditorState, server: number): void {
     flushSync(() => onChange(next));
     focusLog(server);
   }
@@ -97,11 +97,11 @@ export function LogEditor({
         <h2 className="section-title">{words.logs}</h2>
         <button
           type="button"
-          onClick={() => changeAndFocus(inputOf({ logs: logs.map(() => []) }), 0)}
+          onClick={() => changeAndFocus(createLogEditorState({ logs: logs.map(() => []) }), 0)}
         >
           {words.clear}
         </button>
-        <ExampleMenu onChoose={(example) => onChange(inputOf(example))} />
+        <ExampleMenu onChoose={(example) => onChange(createLogEditorState(example))} />
         <button
           type="button"
           aria-expanded={showsOptions}
@@ -130,13 +130,13 @@ export function LogEditor({
               draft={input.drafts[server]}
               onDraft={(text) => onChange(withRowText(input, server, text))}
               onText={(text) => onChange(withPaste(input, text, server))}
-              onFinish={() => onChange(withFinishedRow(input, server))}
+              onFinish={() => onChange(withRowEditingEnded(input, server))}
               onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
             />
             <button
               type="button"
               className="icon"
-              aria-label={removeLabel(writtenName(question, server))}
+              aria-label={removeLabel(userEnteredServerName(question, server))}
               onClick={() =>
                 canRemove
                   ? onChange(withoutRow(input, server))
@@ -149,7 +149,10 @@ export function LogEditor({
         )}
       />
       {showsOptions && <QuestionOptions question={question} onChange={change} />}
-      <EditFeedback input={input} onDiscard={() => changeAndFocus(inputOf(question), 0)} />
+      <EditFeedback
+        input={input}
+        onDiscard={() => changeAndFocus(createLogEditorState(question), 0)}
+      />
     </section>
   );
 }
@@ -182,11 +185,11 @@ function EditFeedback({
   input,
   onDiscard,
 }: {
-  readonly input: LogInput;
+  readonly input: LogEditorState;
   readonly onDiscard: () => void;
 }) {
   const words = useLogSheetWords();
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const { notes } = input;
   const problem = findInputProblem(input);
   return (
@@ -197,7 +200,7 @@ function EditFeedback({
             {say(logProblemPhrase(problem, LOG_QUESTION_LIMITS))}
           </span>
         )}
-        {say(...notes.map(logNotePhrase))}
+        {say(...notes.map(logParseNotePhrase))}
       </p>
       {problem !== null && (
         <button type="button" onClick={onDiscard}>
@@ -205,7 +208,9 @@ function EditFeedback({
         </button>
       )}
       {problem === null && notes.length === 0 && <p className="note how-to">{words.howTo}</p>}
-      {input.question.names && <p className="note">{say(...runNamePhrases(input.question))}</p>}
+      {input.question.names && (
+        <p className="note">{say(...simulatedServerNamePhrases(input.question))}</p>
+      )}
     </div>
   );
 }

@@ -3,21 +3,26 @@ import {
   LOG_QUESTION_LIMITS,
   type LogQuestion,
 } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
-import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
-import { withLog, withRaisedTerm } from './edit-question.js';
-import { TermCells, type CellMarker } from './log-rows.js';
-import { fieldTextOf, readTypedLog, termsIn, type TypingMode } from './type-in-log.js';
+import { findLogLimitViolation } from '../../../teaching/log-questions/reader/log-limits.js';
+import { logOf, userEnteredServerName } from '../../../teaching/log-questions/term-logs.js';
+import { withServerLog, withEntryTermRaised } from './edit-question.js';
+import { TermCells, type CellClassNameGetter } from './log-rows.js';
+import {
+  fieldTextOf,
+  parseEditedLogField,
+  parseTermNumbers,
+  type DigitGroupingMode,
+} from './type-in-log.js';
 import { useLogSheetWords } from './words.js';
 
 /** A selection of the log entries with indexes `from + 1` to `to`. If `from` equals `to`, there is only a caret. */
 interface Selection {
   readonly from: number;
   readonly to: number;
-  readonly mode: TypingMode;
+  readonly mode: DigitGroupingMode;
 }
 
-const caretAt = (at: number, mode: TypingMode = 'digits'): Selection => ({
+const caretAt = (at: number, mode: DigitGroupingMode = 'digits'): Selection => ({
   from: at,
   to: at,
   mode,
@@ -41,7 +46,7 @@ export function LogField({
   readonly question: LogQuestion;
   readonly server: number;
   readonly draft: string | undefined;
-  readonly markCell: CellMarker;
+  readonly markCell: CellClassNameGetter;
   readonly onChange: (question: LogQuestion) => void;
   /** Called with the field's whole text if it cannot be drawn as entries. */
   readonly onDraft: (text: string) => void;
@@ -68,22 +73,22 @@ export function LogField({
     if (draft !== undefined) return editDraft(value);
     if (/../su.test(typed)) return onText(typed);
     const mode = selection?.mode ?? 'digits';
-    const result = readTypedLog(value.slice(0, at), value.slice(at), typed, mode);
+    const result = parseEditedLogField(value.slice(0, at), value.slice(at), typed, mode);
     if (typeof result === 'string') return editDraft(result);
-    const next = withLog(question, server, result.log);
-    if (findLogProblem(next) !== null) return editDraft(result.log.join(' '));
+    const next = withServerLog(question, server, result.log);
+    if (findLogLimitViolation(next) !== null) return editDraft(result.log.join(' '));
     onChange(next);
     setSelection(caretAt(result.caret, result.mode));
   }
 
   function editDraft(text: string): void {
     onDraft(text);
-    setSelection(caretAt(termsIn(text).length));
+    setSelection(caretAt(parseTermNumbers(text).length));
   }
 
   function addEntry(): void {
     input.current?.focus();
-    onChange(withLog(question, server, [...log, log.at(-1) ?? 1]));
+    onChange(withServerLog(question, server, [...log, log.at(-1) ?? 1]));
     setSelection(caretAt(log.length + 1));
   }
 
@@ -114,7 +119,7 @@ export function LogField({
   function onSelect({ currentTarget }: { currentTarget: HTMLInputElement }): void {
     const { value, selectionStart, selectionEnd } = currentTarget;
     const [from = 0, to = 0] = [selectionStart, selectionEnd].map(
-      (offset) => termsIn(value.slice(0, offset ?? 0)).length,
+      (offset) => parseTermNumbers(value.slice(0, offset ?? 0)).length,
     );
     const isUnchanged = from === selection?.from && to === selection.to;
     if (from !== to && !isUnchanged) setSelection({ from, to, mode: 'digits' });
@@ -125,7 +130,7 @@ export function LogField({
     <div className="term-log log-field">
       <input
         ref={input}
-        aria-label={words.logOf(writtenName(question, server))}
+        aria-label={words.logOf(userEnteredServerName(question, server))}
         autoCapitalize="off"
         spellCheck={false}
         enterKeyHint="next"
@@ -156,7 +161,7 @@ export function LogField({
         question={question}
         server={server}
         markCell={markCell}
-        onPress={(cell) => onChange(withRaisedTerm(question, cell))}
+        onPress={(cell) => onChange(withEntryTermRaised(question, cell))}
       />
       <span className="term-cell new-entry" aria-hidden="true" onClick={addEntry}>
         +

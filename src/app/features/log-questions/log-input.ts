@@ -1,27 +1,27 @@
 import type {
-  LogNote,
-  LogProblem,
+  LogParseNote,
+  LogInputProblem,
   LogQuestion,
   ParsedLogs,
 } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
-import { isOneRow, withLog, withoutServer, withPastedText } from './edit-question.js';
+import { findLogLimitViolation } from '../../../teaching/log-questions/reader/log-limits.js';
+import { isSingleLogText, withServerLog, withoutServer, withPastedText } from './edit-question.js';
 
 /**
  * The state of the log editor: the last valid logs (`question`), and any typed input that could not be applied to them.
  */
-export interface LogInput {
+export interface LogEditorState {
   readonly question: LogQuestion;
   /** Each server's raw text, if its row cannot be drawn as entries. The text stays visible until it is corrected. */
   readonly drafts: readonly (string | undefined)[];
   /**
    * Why the last edit was rejected. It is null if the edit was accepted, or if the invalid text was kept in `drafts`.
    */
-  readonly refusal: LogProblem | null;
-  readonly notes: readonly LogNote[];
+  readonly refusal: LogInputProblem | null;
+  readonly notes: readonly LogParseNote[];
 }
 
-export const inputOf = (question: LogQuestion): LogInput => ({
+export const createLogEditorState = (question: LogQuestion): LogEditorState => ({
   question,
   drafts: [],
   refusal: null,
@@ -32,7 +32,11 @@ export const inputOf = (question: LogQuestion): LogInput => ({
  * Returns the first problem with the input, or null. While there is a problem, the answers to `question` do not apply
  * to what the user has entered.
  */
-export function findInputProblem({ question, drafts, refusal }: LogInput): LogProblem | null {
+export function findInputProblem({
+  question,
+  drafts,
+  refusal,
+}: LogEditorState): LogInputProblem | null {
   const problems = drafts.flatMap((text, server) => {
     const parsed = text === undefined ? null : parseDraft(question, server, text);
     return parsed !== null && 'problem' in parsed ? [parsed.problem] : [];
@@ -49,47 +53,57 @@ function parseDraft(question: LogQuestion, server: number, text: string): Parsed
   return withPastedText(question, `S1: ${terms}`, server);
 }
 
-const withParsed = (input: LogInput, parsed: ParsedLogs): LogInput =>
+const withParsed = (input: LogEditorState, parsed: ParsedLogs): LogEditorState =>
   'problem' in parsed
     ? { ...input, refusal: parsed.problem, notes: [] }
     : { ...input, ...parsed, refusal: null };
 
-const withDraft = (input: LogInput, server: number, text?: string): LogInput => ({
+const withDraft = (input: LogEditorState, server: number, text?: string): LogEditorState => ({
   ...input,
   drafts: input.question.logs.map((_, other) => (other === server ? text : input.drafts[other])),
 });
 
-export function withQuestion(input: LogInput, question: LogQuestion): LogInput {
-  const problem = findLogProblem(question);
+export function withQuestion(input: LogEditorState, question: LogQuestion): LogEditorState {
+  const problem = findLogLimitViolation(question);
   return withParsed(input, problem === null ? { question, notes: [] } : { problem });
 }
 
 /** Sets a row's text. The row is drawn as entries again once the text contains only valid terms. */
-export function withRowText(input: LogInput, server: number, text: string): LogInput {
+export function withRowText(input: LogEditorState, server: number, text: string): LogEditorState {
   const parsed = parseDraft(input.question, server, text);
   if ('problem' in parsed) return withDraft({ ...input, refusal: null, notes: [] }, server, text);
   return withDraft(withParsed(input, parsed), server, /^[\d ]*$/.test(text) ? undefined : text);
 }
 
 /** Ends the editing of a row. If its raw text is valid, such as `1 1 -`, the row is drawn as entries again. */
-export function withFinishedRow(input: LogInput, server: number): LogInput {
+export function withRowEditingEnded(input: LogEditorState, server: number): LogEditorState {
   const text = input.drafts[server];
   const isValid = text !== undefined && 'question' in parseDraft(input.question, server, text);
   return isValid ? withDraft(input, server) : input;
 }
 
-export function withPaste(input: LogInput, text: string, server: number | null): LogInput {
+export function withPaste(
+  input: LogEditorState,
+  text: string,
+  server: number | null,
+): LogEditorState {
   const parsed = withPastedText(input.question, text, server);
-  const staysInRow = server !== null && isOneRow(text);
+  const staysInRow = server !== null && isSingleLogText(text);
   if ('question' in parsed)
-    return withParsed(staysInRow ? withDraft(input, server) : inputOf(input.question), parsed);
+    return withParsed(
+      staysInRow ? withDraft(input, server) : createLogEditorState(input.question),
+      parsed,
+    );
   return staysInRow ? withRowText(input, server, text.trim()) : withParsed(input, parsed);
 }
 
-export const withEmptyRow = (input: LogInput, server: number): LogInput =>
-  withQuestion(withDraft(input, server), withLog(input.question, server, []));
+export const withEmptyRow = (input: LogEditorState, server: number): LogEditorState =>
+  withQuestion(withDraft(input, server), withServerLog(input.question, server, []));
 
-export const withoutRow = ({ question, drafts }: LogInput, server: number): LogInput => ({
-  ...inputOf(withoutServer(question, server)),
+export const withoutRow = (
+  { question, drafts }: LogEditorState,
+  server: number,
+): LogEditorState => ({
+  ...createLogEditorState(withoutServer(question, server)),
   drafts: drafts.toSpliced(server, 1),
 });

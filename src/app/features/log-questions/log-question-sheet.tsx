@@ -6,8 +6,8 @@ import {
   possibilityPhrases,
 } from '../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
-import type { LogCell, LogProblem } from '../../../teaching/log-questions/log-question.js';
-import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
+import type { LogCell, LogInputProblem } from '../../../teaching/log-questions/log-question.js';
+import { logOf, userEnteredServerName } from '../../../teaching/log-questions/term-logs.js';
 import {
   LOG_ANSWER_NAMES,
   type LogAnswerName,
@@ -22,14 +22,14 @@ import { ExerciseButtons } from './exercise-buttons.js';
 import { safetyClass } from './safety-class.js';
 import { LogEditor } from './log-editor.js';
 import { findInputProblem } from './log-input.js';
-import { DiscardLogsButton, useLogInput } from './logs-draft.js';
+import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
 import { SafeEntriesAnswer } from './safe-answer.js';
 import type { QuestionWithPossibleLogs } from './show-how-button.js';
 import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
-import { useLogSentences, useLogSheetWords } from './words.js';
-import { droppedSetupParts, freePlayWorldOf } from './continued-setup.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
+import { settingsLostOnContinue, freePlayWorldOf } from './continued-setup.js';
 import './log-question-sheet.css';
 
 /** The sheet "Ask about any logs". */
@@ -41,9 +41,9 @@ export function LogQuestionSheet() {
 function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const { question, hidden } = sheet;
   const words = useLogSheetWords();
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const { raftarium } = useApp();
-  const [input, setInput] = useLogInput(sheet);
+  const [input, setInput] = useLogEditorState(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
   const answered = problem === null ? latest : null;
@@ -130,10 +130,10 @@ function SheetHeadline({
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
-  readonly problem: LogProblem | null;
+  readonly problem: LogInputProblem | null;
 }) {
   const words = useLogSheetWords();
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const { announcer } = useApp();
   const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
   const verdict = problem === null ? say(...phrases.slice(0, 1)) : words.refused;
@@ -160,7 +160,7 @@ function SheetFooter({
   const { raftarium } = useApp();
   const presenting = useAppState((state) => state.presenting);
   const { leader, crashed = [] } = sheet.question;
-  const dropped = droppedSetupParts(freePlayWorldOf(raftarium)).map(
+  const dropped = settingsLostOnContinue(freePlayWorldOf(raftarium)).map(
     (part) => words.setupParts[part],
   );
   return (
@@ -186,7 +186,9 @@ function SheetFooter({
         {words.continueFromHere}
       </button>
       {possible && leader !== undefined && crashed.includes(leader) && (
-        <p className="muted">{words.leaderCrashed(writtenName(sheet.question, leader))}</p>
+        <p className="muted">
+          {words.leaderCrashed(userEnteredServerName(sheet.question, leader))}
+        </p>
       )}
       {possible && dropped.length > 0 && <p className="muted">{words.notKept(dropped)}</p>}
     </footer>

@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react';
 import type { LogCell, LogQuestion } from '../../../teaching/log-questions/log-question.js';
-import { logOf, writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import {
+  logOf,
+  userEnteredServerName,
+  serversOf,
+} from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useLogSheetWords } from './words.js';
@@ -11,7 +15,7 @@ const MIN_COLUMNS = 8;
 /**
  * Returns the CSS class for a log entry: a class for its safety, or `at-fault` if the entry makes the logs impossible.
  */
-export type CellMarker = (cell: LogCell) => string;
+export type CellClassNameGetter = (cell: LogCell) => string;
 
 /**
  * Shows a question's logs below their indexes. `renderLog` can render each row differently, for example as an input
@@ -23,7 +27,7 @@ export function LogRows({
   renderLog,
 }: {
   readonly question: LogQuestion;
-  readonly markCell?: CellMarker;
+  readonly markCell?: CellClassNameGetter;
   readonly renderLog?: (server: number) => ReactNode;
 }) {
   const words = useLogSheetWords();
@@ -43,7 +47,7 @@ export function LogRows({
             <div
               className="term-log"
               role="img"
-              aria-label={`${words.logOf(writtenName(question, server))}: ${logOf(logs, server).join(', ') || words.empty}`}
+              aria-label={`${words.logOf(userEnteredServerName(question, server))}: ${logOf(logs, server).join(', ') || words.empty}`}
             >
               <TermCells question={question} server={server} markCell={markCell} />
             </div>
@@ -62,7 +66,7 @@ export function TermCells({
 }: {
   readonly question: LogQuestion;
   readonly server: number;
-  readonly markCell: CellMarker | undefined;
+  readonly markCell: CellClassNameGetter | undefined;
   readonly onPress?: (cell: LogCell) => void;
 }) {
   return logOf(question.logs, server)
@@ -95,7 +99,7 @@ function ServerLabel({
   ].filter(({ applies }) => applies);
   return (
     <div className="term-log-server line">
-      <b translate="no">{writtenName(question, server)}</b>
+      <b translate="no">{userEnteredServerName(question, server)}</b>
       {marks.map(({ role, label }) => (
         <span key={role} role="img" aria-label={label} title={label}>
           <RoleIcon role={role} />

@@ -5,13 +5,13 @@ import type { LogSheet } from '../../store/state/log-sheet.js';
 import { useApp } from '../../ui/app-context.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { formatLogSheetHash } from '../../urls/log-sheet-hash.js';
-import { inputOf, type LogInput } from './log-input.js';
+import { createLogEditorState, type LogEditorState } from './log-input.js';
 import {
-  LOGS_DRAFT,
+  LOGS_DRAFT_KEY,
   parseLogSheetHash,
-  questionAboutWorld,
+  logQuestionFromWorld,
   type LogsDraft,
 } from './open-log-sheet.js';
 
@@ -21,19 +21,19 @@ const hashOf = (question: LogQuestion): string => formatLogSheetHash({ question,
  * Returns the log editor's state and a function that edits it. Edits are also saved as a draft. Opening a link or an
  * example changes the displayed logs without overwriting that draft.
  */
-export function useLogInput({
+export function useLogEditorState({
   question,
   hidden,
-}: LogSheet): readonly [LogInput, (next: LogInput) => void] {
+}: LogSheet): readonly [LogEditorState, (next: LogEditorState) => void] {
   const { raftarium } = useApp();
-  const [draft, setDraft] = useDraft(LOGS_DRAFT);
-  const [lastEdit, setLastEdit] = useState<LogInput>();
+  const [draft, setDraft] = usePersistedDraft(LOGS_DRAFT_KEY);
+  const [lastEdit, setLastEdit] = useState<LogEditorState>();
   const rows = draft?.hash === hashOf(question) ? draft.rows : [];
   const input = {
-    ...(lastEdit?.question === question ? lastEdit : inputOf(question)),
+    ...(lastEdit?.question === question ? lastEdit : createLogEditorState(question)),
     drafts: rows.map((text) => text ?? undefined),
   };
-  function edit(next: LogInput): void {
+  function edit(next: LogEditorState): void {
     setLastEdit(next);
     const hash = hashOf(next.question);
     const isPrepared =
@@ -48,8 +48,8 @@ export function useLogInput({
 
 export function DiscardLogsButton({ sheet }: { readonly sheet: LogSheet }): Markup {
   const { raftarium } = useApp();
-  const [draft, setDraft] = useDraft(LOGS_DRAFT);
-  const ofRun = questionAboutWorld(raftarium.playhead().moment.world);
+  const [draft, setDraft] = usePersistedDraft(LOGS_DRAFT_KEY);
+  const ofRun = logQuestionFromWorld(raftarium.playhead().moment.world);
   function show(next: LogsDraft | undefined): void {
     setDraft(next);
     const question = next === undefined ? ofRun : parseLogSheetHash(next.hash).question;

@@ -3,19 +3,22 @@ import {
   possibilityPhrases,
   roundPhrases,
 } from '../../../i18n/describe/log-answers.js';
-import { writtenName, withLogsBefore } from '../../../teaching/log-questions/term-logs.js';
+import {
+  userEnteredServerName,
+  pairRoundsWithPriorLogs,
+} from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
+import { PlayExampleRunButton, type QuestionWithPossibleLogs } from './show-how-button.js';
 import type { AnsweredQuestion } from './use-log-answer.js';
-import { useLogSentences, useLogSheetWords } from './words.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 
 /**
  * Answers "Can these logs occur?" with the elections that produce the logs, or with the reason why the logs are
  * impossible.
  */
 export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   const phrases = possibilityPhrases(question, answer);
   const verdict = say(...phrases.slice(0, 1));
   return (
@@ -25,7 +28,7 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
           <b className={answer.possible ? undefined : 'no'}>{verdict}</b> {say(...phrases.slice(1))}
         </p>
         {answer.possible && answer.rounds.length > 0 && (
-          <ShowHowButton question={question} answer={answer} about={verdict} />
+          <PlayExampleRunButton question={question} answer={answer} about={verdict} />
         )}
       </div>
       {answer.possible ? (
@@ -47,15 +50,15 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
 
 function Rounds({ question, answer: { rounds } }: QuestionWithPossibleLogs) {
   const words = useLogSheetWords();
-  const say = useLogSentences();
-  const phrases = withLogsBefore(question.logs.length, rounds).map(([before, round]) =>
+  const say = useLogAnswerFormatter();
+  const phrases = pairRoundsWithPriorLogs(question.logs.length, rounds).map(([before, round]) =>
     roundPhrases(before, round, question),
   );
   return (
     <ol className="log-rounds">
       {rounds.map(({ term, leader }, i) => (
         <li key={term} className={`grid-row ${termColorClass(term)}`}>
-          <b>{words.leads(writtenName(question, leader), term)}</b>
+          <b>{words.leads(userEnteredServerName(question, leader), term)}</b>
           <p>{withNonBreakingPhrases(say(...(phrases[i] ?? [])))}</p>
         </li>
       ))}

@@ -3,10 +3,10 @@ import type { World } from '../../../core/simulation/world.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import {
   LOG_QUESTION_LIMITS,
-  type LogProblem,
+  type LogInputProblem,
   type LogQuestion,
 } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
+import { findLogLimitViolation } from '../../../teaching/log-questions/reader/log-limits.js';
 import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/state/log-sheet.js';
 import type { Raftarium } from '../../store/store.js';
 import type { DraftKey } from '../../store/state/drafts.js';
@@ -17,7 +17,7 @@ import {
   objectValidator,
   throwUnexpectedValue,
 } from '../../../core/history/json-validators.js';
-import { currentTermsOf, questionOf } from './edit-question.js';
+import { numbersToCurrentTerms, questionOf } from './edit-question.js';
 
 export interface LogsDraft {
   /** The question, encoded as a URL hash. */
@@ -26,11 +26,11 @@ export interface LogsDraft {
   readonly rows: readonly (string | null)[];
 }
 
-export const LOGS_DRAFT: DraftKey<LogsDraft> = {
+export const LOGS_DRAFT_KEY: DraftKey<LogsDraft> = {
   name: 'logs',
   validate: objectValidator<LogsDraft>({
     hash: (hash, path) =>
-      typeof hash === 'string' && findLogProblem(parseLogSheetHash(hash).question) === null
+      typeof hash === 'string' && findLogLimitViolation(parseLogSheetHash(hash).question) === null
         ? hash
         : throwUnexpectedValue(path, 'text'),
     rows: listValidator(
@@ -42,15 +42,15 @@ export const LOGS_DRAFT: DraftKey<LogsDraft> = {
 
 /**
  * Opens "Ask about any logs" with the logs that the user last typed, or else with the run's logs. If
- * `questionAboutWorld` rejects the run's logs, the sheet shows its previous logs or an example.
+ * `logQuestionFromWorld` rejects the run's logs, the sheet shows its previous logs or an example.
  */
 export function openLogSheetForRun(raftarium: Raftarium): void {
   const { logSheet } = raftarium.store.getState();
   const { question = EXAMPLE_LOGS['figure-8'], hidden = [] } = logSheet ?? {};
-  const draft = raftarium.drafts.read(LOGS_DRAFT);
+  const draft = raftarium.drafts.read(LOGS_DRAFT_KEY);
   const own =
     draft === undefined
-      ? questionAboutWorld(raftarium.playhead().moment.world)
+      ? logQuestionFromWorld(raftarium.playhead().moment.world)
       : parseLogSheetHash(draft.hash).question;
   raftarium.showLogSheet({ question: own ?? question, hidden });
 }
@@ -59,7 +59,7 @@ export function openLogSheetForRun(raftarium: Raftarium): void {
  * Builds a question from the servers' logs. Returns null if all logs are equal, involve snapshots or membership
  * changes, or exceed the size limits.
  */
-export function questionAboutWorld({ servers }: World): LogQuestion | null {
+export function logQuestionFromWorld({ servers }: World): LogQuestion | null {
   const isPlain = servers.every(
     ({ node: { log, firstConfiguration } }) =>
       log.snapshot === null && log.configured === null && firstConfiguration === null,
@@ -70,19 +70,19 @@ export function questionAboutWorld({ servers }: World): LogQuestion | null {
     crashed: servers.flatMap(({ status }, server) => (status === 'down' ? [server] : [])),
   });
   const allAgree = new Set(question.logs.map(String)).size === 1;
-  return allAgree || findLogProblem(question) !== null ? null : question;
+  return allAgree || findLogLimitViolation(question) !== null ? null : question;
 }
 
 /** Opens the question in a URL hash, or shows an error. Returns whether the hash was valid. */
 export function openLogSheetFromHash(raftarium: Raftarium, hash: string): boolean {
   const logSheet = parseLogSheetHash(hash);
-  const problem = findLogProblem(logSheet.question);
+  const problem = findLogLimitViolation(logSheet.question);
   if (problem === null) raftarium.showLogSheet(logSheet);
   else raftarium.showProblems([addressProblemOf(problem)]);
   return problem === null;
 }
 
-function addressProblemOf({ kind, name = 'logs', count = 0 }: LogProblem): ValidationProblem {
+function addressProblemOf({ kind, name = 'logs', count = 0 }: LogInputProblem): ValidationProblem {
   const { maxServers, maxEntries } = LOG_QUESTION_LIMITS;
   if (kind !== 'too-many-servers' && kind !== 'too-many-entries') return { kind: 'damaged' };
   const most = kind === 'too-many-servers' ? maxServers : maxEntries;
@@ -98,7 +98,7 @@ export function parseLogSheetHash(hash: string): LogSheet {
   const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
   const question = questionOf({
     logs: (params.get('logs') ?? '').split('/').map(numbersIn),
-    currentTerms: currentTermsOf(numbersIn(params.get('terms'))),
+    currentTerms: numbersToCurrentTerms(numbersIn(params.get('terms'))),
     leader: serversIn('leader')[0],
     crashed: [...new Set(serversIn('crashed'))],
     names: params.get('names')?.split(','),

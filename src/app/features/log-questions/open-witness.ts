@@ -1,14 +1,14 @@
-import { witnessWords } from '../../../i18n/catalogs/witness.js';
+import { logDemoScenarioWords } from '../../../i18n/catalogs/witness.js';
 import {
   roundsToElect,
-  roundsToKeep,
-  roundsToLose,
+  roundsToCommitEntry,
+  roundsToLoseEntry,
 } from '../../../teaching/log-questions/solver/future-rounds.js';
 import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
 import {
   freePlayFromRounds,
   scenarioFromRounds,
-  type WitnessGoal,
+  type LogDemoGoal,
 } from '../../../teaching/log-questions/witness/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
@@ -17,15 +17,15 @@ import { freePlayWorldOf } from './continued-setup.js';
 /**
  * Plays a run that produces the question's logs, and then reaches `goal` if one is given. Exit returns to the sheet.
  */
-export async function openWitness(
+export async function playRunProducingLogs(
   raftarium: Raftarium,
   question: LogQuestion,
   answer: PossibleLogs,
-  goal?: WitnessGoal,
+  goal?: LogDemoGoal,
 ): Promise<void> {
   const { sheet } = raftarium.store.getState();
   const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
-  const scenario = scenarioFromRounds(witnessWords, question, answer.rounds, future);
+  const scenario = scenarioFromRounds(logDemoScenarioWords, question, answer.rounds, future);
   const suspended = raftarium.captureRun();
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
@@ -36,10 +36,10 @@ export async function openWitness(
   raftarium.selectTab('story');
 }
 
-function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: WitnessGoal) {
+function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: LogDemoGoal) {
   if (goal.kind === 'elect') return roundsToElect(question, answer, goal.server);
-  if (goal.kind === 'lose') return roundsToLose(question, answer, goal.entry);
-  return roundsToKeep(question, answer, goal.entry);
+  if (goal.kind === 'lose') return roundsToLoseEntry(question, answer, goal.entry);
+  return roundsToCommitEntry(question, answer, goal.entry);
 }
 
 /** Starts free play with the question's logs and leader, paused. */

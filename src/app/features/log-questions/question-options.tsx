@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
-import { writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { userEnteredServerName, serversOf } from '../../../teaching/log-questions/term-logs.js';
 import { textDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
-import { currentTermsOf, questionOf } from './edit-question.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
+import { numbersToCurrentTerms, questionOf } from './edit-question.js';
 import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';
@@ -33,7 +33,7 @@ export function QuestionOptions({
   const { logs, currentTerms = [], leader, crashed = [] } = question;
   const accepted = [currentTerms].flat().join(' ');
   const [termsText, setTermsText] = useState(accepted);
-  const [refused, setRefused] = useDraft(textDraftKey(`logs.terms.${accepted}`));
+  const [refused, setRefused] = usePersistedDraft(textDraftKey(`logs.terms.${accepted}`));
   const servers = serversOf(logs);
   const change = (fields: Partial<Parameters<typeof questionOf>[0]>) =>
     onChange(questionOf({ ...question, ...fields }));
@@ -55,7 +55,7 @@ export function QuestionOptions({
           aria-invalid={refused !== undefined}
           onChange={({ target: { value } }) => {
             setTermsText(value);
-            const isValid = change({ currentTerms: currentTermsOf(numbersIn(value)) });
+            const isValid = change({ currentTerms: numbersToCurrentTerms(numbersIn(value)) });
             setRefused(isValid ? undefined : value);
           }}
         />
@@ -72,7 +72,7 @@ export function QuestionOptions({
           <option value="">{words.notGiven}</option>
           {servers.map((server) => (
             <option key={server} value={server}>
-              {writtenName(question, server)}
+              {userEnteredServerName(question, server)}
             </option>
           ))}
         </select>
@@ -86,7 +86,7 @@ export function QuestionOptions({
               checked={crashed.includes(server)}
               onChange={() => change({ crashed: withOptionToggled(servers, crashed, server) })}
             />
-            {writtenName(question, server)}
+            {userEnteredServerName(question, server)}
           </label>
         ))}
       </fieldset>

@@ -2,13 +2,13 @@ import { entryVerdictPhrases, safetyNotePhrases } from '../../../i18n/describe/l
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { safetyClass } from './safety-class.js';
-import { ShowHowButton, type QuestionWithPossibleLogs } from './show-how-button.js';
-import { useLogSentences, useLogSheetWords } from './words.js';
+import { PlayExampleRunButton, type QuestionWithPossibleLogs } from './show-how-button.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 
 /** Answers "Which entries are safe?" with one line for neighbouring entries that share their term and their safety. */
 export function SafeEntriesAnswer({ question, answer }: QuestionWithPossibleLogs) {
   const words = useLogSheetWords();
-  const say = useLogSentences();
+  const say = useLogAnswerFormatter();
   if (answer.entries.length === 0) return <p>{words.noEntries}</p>;
   return (
     <>
@@ -29,7 +29,7 @@ export function SafeEntriesAnswer({ question, answer }: QuestionWithPossibleLogs
                 <b>{say(verdict)}</b> {say(...reasons)}
               </p>
               {safety !== 'safe' && (
-                <ShowHowButton
+                <PlayExampleRunButton
                   question={question}
                   answer={answer}
                   goal={goal}

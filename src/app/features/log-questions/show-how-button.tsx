@@ -1,8 +1,8 @@
 import { Play } from 'lucide-react';
 import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
-import type { WitnessGoal } from '../../../teaching/log-questions/witness/witness-scenario.js';
+import type { LogDemoGoal } from '../../../teaching/log-questions/witness/witness-scenario.js';
 import { useApp } from '../../ui/app-context.js';
-import { openWitness } from './open-witness.js';
+import { playRunProducingLogs } from './open-witness.js';
 import { useLogSheetWords } from './words.js';
 
 export interface QuestionWithPossibleLogs {
@@ -10,13 +10,13 @@ export interface QuestionWithPossibleLogs {
   readonly answer: PossibleLogs;
 }
 
-export function ShowHowButton({
+export function PlayExampleRunButton({
   question,
   answer,
   goal,
   about,
 }: QuestionWithPossibleLogs & {
-  readonly goal?: WitnessGoal;
+  readonly goal?: LogDemoGoal;
   /** The claim that the run demonstrates. It gives each button a distinct label for screen readers. */
   readonly about: string;
 }) {
@@ -26,7 +26,7 @@ export function ShowHowButton({
     <button
       type="button"
       aria-label={`${showHow}: ${about}`}
-      onClick={() => void openWitness(raftarium, question, answer, goal)}
+      onClick={() => void playRunProducingLogs(raftarium, question, answer, goal)}
     >
       <Play size="0.75em" fill="currentColor" aria-hidden="true" /> {showHow}
     </button>

@@ -4,34 +4,34 @@ import type { TermLog } from '../../../teaching/log-questions/log-question.js';
  * How typed digits are grouped. Each digit is an entry, as in `112`, until the user types a separator. From then on,
  * consecutive digits form one term, as in `9 11 12`.
  */
-export type TypingMode = 'digits' | 'after-space' | 'after-comma' | 'in-number';
+export type DigitGroupingMode = 'digits' | 'after-space' | 'after-comma' | 'in-number';
 
-export interface TypedLog {
+export interface LogFieldState {
   readonly log: TermLog;
   /** The number of entries before the caret. */
   readonly caret: number;
-  readonly mode: TypingMode;
+  readonly mode: DigitGroupingMode;
 }
 
 /** The text in a log's field. Every term ends with a space, so a typed digit never touches the term before it. */
 export const fieldTextOf = (log: TermLog): string => log.map((term) => `${term} `).join('');
 
-export const termsIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
+export const parseTermNumbers = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 
 /**
  * Parses a log's text field after the browser has edited it. `typed` is the inserted character, or empty after a
  * deletion. If the character is neither a digit nor a separator, the raw text is returned, so that the input is not
  * lost.
  */
-export function readTypedLog(
+export function parseEditedLogField(
   beforeCaret: string,
   afterCaret: string,
   typed: string,
-  mode: TypingMode,
-): TypedLog | string {
-  const terms = termsIn(beforeCaret.slice(0, beforeCaret.length - typed.length));
-  const result = (next: TypingMode): TypedLog => ({
-    log: [...terms, ...termsIn(afterCaret)],
+  mode: DigitGroupingMode,
+): LogFieldState | string {
+  const terms = parseTermNumbers(beforeCaret.slice(0, beforeCaret.length - typed.length));
+  const result = (next: DigitGroupingMode): LogFieldState => ({
+    log: [...terms, ...parseTermNumbers(afterCaret)],
     caret: terms.length,
     mode: next,
   });

@@ -24,7 +24,7 @@ import {
   planMembershipDraft,
   requiredServerCount,
   runningLeader,
-  writesToRepeat,
+  commandsToCopyClusterData,
   type MembershipDraft,
 } from './draft-plan.js';
 import {
@@ -139,7 +139,8 @@ function startNewCluster(raftarium: Raftarium, draft: MembershipDraft): void {
   });
   // A leader must commit its no-op before it can change the members.
   stepRunUntil(raftarium, hasCommittedAll);
-  for (const command of writesToRepeat(world) ?? []) raftarium.sendClientRequest(command);
+  for (const command of commandsToCopyClusterData(world) ?? [])
+    raftarium.sendClientRequest(command);
   stepRunUntil(raftarium, hasCommittedAll);
 }
 

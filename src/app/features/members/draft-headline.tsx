@@ -15,7 +15,7 @@ import {
   missingCapabilities,
   planMembershipDraft,
   runningLeader,
-  writesToRepeat,
+  commandsToCopyClusterData,
   type MembershipDraft,
 } from './draft-plan.js';
 import { useMembershipChangeWords } from './hooks.js';
@@ -45,7 +45,7 @@ export function summarizeMembershipDraft(
     return { title: words.choose, why: words.hint, button: null };
   const title = words.title(changes);
   if (voters.length === 0) return { title, why: words.noVoters, button: null };
-  const data = writesToRepeat(world) === null ? words.startsEmpty : words.getsData;
+  const data = commandsToCopyClusterData(world) === null ? words.startsEmpty : words.getsData;
   const missing = missingCapabilities(world, draft);
   if (missing.length > 0) {
     return isLive

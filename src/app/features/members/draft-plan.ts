@@ -119,7 +119,7 @@ const MAX_REPEATED_WRITES = 100;
  * the log is too long or was compacted, there is one SET for each key instead. Returns null if there are also too many
  * keys.
  */
-export function writesToRepeat({ servers }: World): readonly string[] | null {
+export function commandsToCopyClusterData({ servers }: World): readonly string[] | null {
   const server = greatest(servers, ({ node }) => node.commitIndex);
   if (server === undefined) return [];
   const { log, commitIndex } = server.node;

@@ -5,10 +5,10 @@ import {
 import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
 import { membershipChangeWords } from '../../../i18n/catalogs/membership-change.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 
 export const useMembershipChangeWords = (): MembershipChangeWords =>
-  useCatalogWords(membershipChangeWords);
+  useLocalizedCatalog(membershipChangeWords);
 
 /** How long a finished change stays visible, in ms. Live nodes run in real time, so they need longer. */
 const [LINGER_MS, LIVE_LINGER_MS] = [80, 4000];

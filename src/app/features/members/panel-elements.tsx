@@ -7,7 +7,7 @@ import { toggleSelectedMember } from './member-selection.js';
 import './members-panel.css';
 
 /** A section that takes the focus when it appears, because the button that opened it is gone. */
-export function FocusedSection({
+export function AutoFocusSection({
   label,
   children,
 }: {

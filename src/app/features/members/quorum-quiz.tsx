@@ -21,7 +21,7 @@ import {
 import { useMembershipChangeWords } from './hooks.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import {
-  FocusedSection,
+  AutoFocusSection,
   ServerPicker,
   QuorumOutcomeMessage,
   usePauseWhenDone,
@@ -127,7 +127,7 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
   }
   const [buttonLabel, onClick] = nextAction();
   return (
-    <FocusedSection label={words.title}>
+    <AutoFocusSection label={words.title}>
       {isRunning ? (
         <QuorumOutcomeMessage
           outcome={[
@@ -145,7 +145,7 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
         </button>
       </footer>
       {tried.length > 0 && !isRunning && <ExampleGuesses guess={guess} />}
-    </FocusedSection>
+    </AutoFocusSection>
   );
 }
 

@@ -12,7 +12,7 @@ import { findLeader } from '../../../core/simulation/world.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useUnrecordedFields } from '../../ui/app-context.js';
 import {
-  noteVariantOf,
+  measureNoteLayout,
   plainLine,
   strongLine,
   verdictLine,
@@ -40,7 +40,7 @@ export function useVoterSetGroups(
       const title = name + words.counts.servers(set);
       const tone = i === 0 ? 'cool' : 'warm';
       if (hidesCounts) {
-        const forms = [title, name].map((text) => noteVariantOf([plainLine(text)]));
+        const forms = [title, name].map((text) => measureNoteLayout([plainLine(text)]));
         return { ids: set, tone, forms, description: title };
       }
       const [count, ending] = describeVoterSetCount(set, choice, moment, knowsCopies, words);
@@ -54,11 +54,11 @@ export function useVoterSetGroups(
             const lines = [plainLine(text), verdictLine(count), plainLine(ending)];
             // Reserve space for the text after the count, so that the note's size does not change with that text.
             return {
-              ...noteVariantOf(lines, later.map(verdictLine)),
+              ...measureNoteLayout(lines, later.map(verdictLine)),
               lines: ending === '' ? lines.slice(0, -1) : lines,
             };
           }),
-          noteVariantOf([plainLine(name), strongLine(count)], later.map(strongLine)),
+          measureNoteLayout([plainLine(name), strongLine(count)], later.map(strongLine)),
         ],
         description: `${title} · ${count} ${ending}`.trim(),
       };

@@ -3,11 +3,11 @@ import type { NodeKnowledge } from '../../../teaching/explain/knowledge/node-kno
 import type { NodeKnowledgeWords } from '../../../i18n/en/node-knowledge.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { nodeKnowledgeWords } from '../../../i18n/catalogs/node-knowledge.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 
 export function useNodeViewWords(): NodeKnowledgeWords {
-  return useCatalogWords(nodeKnowledgeWords);
+  return useLocalizedCatalog(nodeKnowledgeWords);
 }
 
 /** Describes how many ms ago a peer was last heard from, or says that it has not been. */

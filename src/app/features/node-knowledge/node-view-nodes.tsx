@@ -5,7 +5,7 @@ import {
   type StageGeometry,
   type LabelBoxes,
 } from '../../diagrams/stage/geometry.js';
-import { SelectableNode, WrappedStatus } from '../../diagrams/stage/node-disc.js';
+import { SelectableNode, MultilineNodeStatus } from '../../diagrams/stage/node-disc.js';
 import { describeLastContactBriefly, useNodeViewWords } from './describe-peer.js';
 import './node-view.css';
 
@@ -52,7 +52,7 @@ export function NodeViewNodes({
         note={
           peer &&
           ((lines) => (
-            <WrappedStatus
+            <MultilineNodeStatus
               lines={lines}
               text={(time) => describeLastContactBriefly(peer, time, viewWords, lines.isNarrow)}
             />

@@ -6,14 +6,14 @@ import {
 } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { useWords } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
-import { useNodeView } from '../../ui/use-node-view.js';
+import { useNodePerspective } from '../../ui/use-node-view.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 import './node-view.css';
 
 /** The viewing node's knowledge of each other node. */
 export function PeerKnowledgeList() {
   const words = useNodeViewWords();
-  const view = useNodeView();
+  const view = useNodePerspective();
   if (view === null) return null;
   const { knowledge } = view;
   return (

@@ -12,7 +12,7 @@ import { precompressTraceFiles } from '../../store/runs/stored-trace-files.js';
 import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { rememberRemoteLessonUrl } from '../../urls/remote-lesson-link.js';
 import { loadLesson } from '../lesson/lazy.js';
-import { SHOWN_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
+import { SHOWN_RULES_DRAFT_KEY } from '../bug-lab/rule-draft-keys.js';
 
 /**
  * Opens a parsed run, and returns whether that succeeded. If the run is invalid, its problems are shown and the current
@@ -36,7 +36,7 @@ async function openParsedRun(
   // If a run has edited rules but no description, open Break it to show the edits, because they are the point of the
   // run.
   if (runDescription === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
-    raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
+    raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, undefined);
     raftarium.toggleSheet('break-it');
   }
   const { ignored = [] } = result;

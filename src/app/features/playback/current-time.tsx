@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useApp, useWords, useIsLive } from '../../ui/app-context.js';
-import { TEXT_UPDATE_INTERVAL_MS, writeText, skipUnchanged } from '../../ui/frame-loop.js';
+import { TEXT_UPDATE_INTERVAL_MS, writeText, skipUnchangedWrites } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/formatting.js';
 
 /**
@@ -15,11 +15,11 @@ export function CurrentTime() {
   useEffect(() => {
     if (number.current === null) return undefined;
     const element = number.current;
-    const reserveWidth = skipUnchanged((placeholder: string) => {
+    const reserveWidth = skipUnchangedWrites((placeholder: string) => {
       // Use a CSS property instead of an attribute, because WebKit does not always notice a change of `attr()`.
       time.current?.style.setProperty('--room', `'${placeholder}'`);
     });
-    const write = skipUnchanged((ms: number) => {
+    const write = skipUnchangedWrites((ms: number) => {
       const text = formatMs(ms);
       writeText(element, text);
       reserveWidth(text.replace(/\d/g, '0'));

@@ -7,7 +7,7 @@ interface Props {
 }
 
 /** The strip at the bottom of a run or a comparison. */
-export function PlaybackFrame({ className = '', children }: Props) {
+export function PlaybackBarContainer({ className = '', children }: Props) {
   return (
     <section className={`transport ${className}`} aria-label={useWords().playback.title}>
       {children}

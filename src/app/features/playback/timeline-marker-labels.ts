@@ -1,7 +1,10 @@
 import type { Words } from '../../../i18n/en/words.js';
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import { commandInSentence, isInPlainWords } from '../../../i18n/short-command-formats.js';
+import {
+  commandInSentence,
+  isNaturalLanguageCommand,
+} from '../../../i18n/short-command-formats.js';
 import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
 
 export function stopMarkerLabel(
@@ -23,7 +26,7 @@ export function eventMarkerLabel(event: StoryEvent, words: Words['playback']['ma
     const { from, to, commands: [command] = [] } = entries;
     // Name the command only if it is not a plain sentence. A sentence such as etcd's “S1 is ready” would blend into the
     // label's own words.
-    if (from === to && command !== undefined && !isInPlainWords(command))
+    if (from === to && command !== undefined && !isNaturalLanguageCommand(command))
       return words.committed(commandInSentence(command));
     return words.entriesCommitted(from, to);
   }

@@ -1,4 +1,4 @@
-import { useActiveToolTab, useApp, useIsLive, useWords } from '../../ui/app-context.js';
+import { useActivePanelToolName, useApp, useIsLive, useWords } from '../../ui/app-context.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { loadPredict } from './lazy.js';
 
@@ -9,7 +9,7 @@ import { loadPredict } from './lazy.js';
 export function PredictionModeSwitch() {
   const { raftarium } = useApp();
   const { tabs } = useWords();
-  const tool = useActiveToolTab();
+  const tool = useActivePanelToolName();
   const isOn = tool === 'predict';
   if (useIsLive() || (tool !== null && !isOn)) return null;
   return (

@@ -14,7 +14,7 @@ import {
   predictionStateOf,
   type PredictionState,
   type Tool,
-  type PendingQuestion,
+  type PredictionQuestionState,
 } from '../../store/state/app-state.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import type { Raftarium } from '../../store/store.js';
@@ -96,7 +96,7 @@ async function askQuorumQuiz(raftarium: Raftarium): Promise<void> {
 }
 
 function createPredictionTool(raftarium: Raftarium, prediction: PredictionState): Tool {
-  const setPending = (pending: PendingQuestion) =>
+  const setPending = (pending: PredictionQuestionState) =>
     raftarium.setTool(createPredictionTool(raftarium, { ...prediction, pending }));
   return {
     name: 'predict',

@@ -10,7 +10,7 @@ import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
-import { predictionStateOf, type PendingQuestion } from '../../store/state/app-state.js';
+import { predictionStateOf, type PredictionQuestionState } from '../../store/state/app-state.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
@@ -86,7 +86,7 @@ function OutcomeButtons({ question: { decision } }: { readonly question: Predict
 const focusInPlace = (button: HTMLButtonElement | null): void =>
   button?.focus({ preventScroll: true });
 
-function PredictionFooter({ pending }: { readonly pending: PendingQuestion | null }) {
+function PredictionFooter({ pending }: { readonly pending: PredictionQuestionState | null }) {
   const words = usePredictWords();
   const { raftarium } = useApp();
   const score = useAppState((state) => predictionStateOf(state.tool));
@@ -122,7 +122,7 @@ function useOutcomeWords(
 }
 
 /** The actual outcome, the user's prediction, and the reason. */
-function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
+function PredictionResult({ pending }: { readonly pending: PredictionQuestionState }) {
   const { question, answer, moment } = pending;
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
@@ -167,7 +167,7 @@ function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
 function WrongPrediction({
   pending: { question, answer, moment },
 }: {
-  readonly pending: PendingQuestion;
+  readonly pending: PredictionQuestionState;
 }) {
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
@@ -195,7 +195,7 @@ function WrongPrediction({
 
 function verdictText(
   { outcome, byPaper }: PredictionQuestion,
-  prediction: PendingQuestion['answer'],
+  prediction: PredictionQuestionState['answer'],
   words: PredictWords,
 ): string {
   if (prediction === outcome) return words.right;

@@ -1,9 +1,9 @@
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 
 /** The note at the end of a lecture. */
 export function LectureSlideHeadline() {
-  const { end } = useCatalogWords(presenterWords);
+  const { end } = useLocalizedCatalog(presenterWords);
   return <HeadlineText title={end} isAnnounced />;
 }

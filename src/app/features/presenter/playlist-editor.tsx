@@ -7,13 +7,13 @@ import {
   SCENARIOS_BY_TOPIC,
   type ScenarioTopic,
 } from '../../../teaching/scenarios/scenario-names.js';
-import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { useScenarioWords } from '../scenarios/words.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { choiceDraftKey, type DraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { boundedStringValidator, listValidator } from '../../../core/history/json-validators.js';
 import {
   findPlaylistItem,
@@ -48,12 +48,12 @@ export function LecturePlaylistEditor() {
 }
 
 function Editor() {
-  const { plan } = useCatalogWords(presenterWords);
+  const { plan } = useLocalizedCatalog(presenterWords);
   const { restore } = useWords().draft;
   const { raftarium } = useApp();
   const currentItems = useAppState((state) => state.lecture?.items);
   const [lastEdited] = useState(loadDraftPlaylist);
-  const [draft = lastEdited, setNames] = useDraft(PLAYLIST_DRAFT);
+  const [draft = lastEdited, setNames] = usePersistedDraft(PLAYLIST_DRAFT);
   const [showsLecture, setShowsLecture] = useState(draft.length === 0);
   const names = (showsLecture ? currentItems : undefined) ?? draft;
   const [copied, setCopied] = useState(false);
@@ -155,10 +155,10 @@ function AddItemField({
   readonly titleFor: (item: PlaylistItem) => string;
   readonly onAdd: (name: string) => void;
 }) {
-  const { plan } = useCatalogWords(presenterWords);
+  const { plan } = useLocalizedCatalog(presenterWords);
   const words = useScenarioWords();
   const [selected = playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem), setSelected] =
-    useDraft(NEXT_ITEM_DRAFT);
+    usePersistedDraft(NEXT_ITEM_DRAFT);
   const id = useId();
   const option = (item: PlaylistItem) => (
     <option key={playlistItemName(item)} value={playlistItemName(item)}>

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { findPlaylistItem } from './playlist.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
@@ -16,7 +16,7 @@ function usePlaylistTitles(): readonly string[] {
 /** The items of the lecture, with the current one marked. Pressing an item opens it. */
 export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }) {
   const titles = usePlaylistTitles();
-  const { presenterWindow } = useCatalogWords(presenterWords);
+  const { presenterWindow } = useLocalizedCatalog(presenterWords);
   const lecture = useAppState((state) => state.lecture);
   if (lecture === null) return null;
   return (
@@ -42,7 +42,7 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
 /** Shows the lecture's current item in the top bar, with a menu for skipping to another item. */
 export function LectureMenu() {
   const titles = usePlaylistTitles();
-  const { presenterWindow } = useCatalogWords(presenterWords);
+  const { presenterWindow } = useLocalizedCatalog(presenterWords);
   const position = useAppState((state) => state.lecture?.at ?? 0);
   return (
     <MenuButton
@@ -65,7 +65,7 @@ export function LectureMenu() {
 
 /** The title of the next item, or a note that the lecture is over. */
 export function NextPlaylistItemTitle() {
-  const { end } = useCatalogWords(presenterWords);
+  const { end } = useLocalizedCatalog(presenterWords);
   const position = useAppState((state) => state.lecture?.at ?? 0);
   return <>{usePlaylistTitles()[position + 1] ?? end}</>;
 }

@@ -1,7 +1,7 @@
 import { Suspense, type ReactNode } from 'react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { isOnDetour } from '../../store/modes/detour.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { locateLessonStep } from '../lesson/step-lookup.js';
 import { useLocalizer } from '../lesson/words.js';
 import { RunDescriptionCard } from '../scenarios/run-description-card.js';
@@ -10,7 +10,7 @@ import { lessonProgressOf } from '../../store/state/app-state.js';
 
 /** Notes on the current scenario or lesson step, and on what follows in the lecture. */
 export function PresenterNotes() {
-  const { presenterWindow } = useCatalogWords(presenterWords);
+  const { presenterWindow } = useLocalizedCatalog(presenterWords);
   const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
   const isUsersRun = useAppState((state) => state.runDescription === null);
   const isDetour = useAppState(isOnDetour);
@@ -27,7 +27,7 @@ export function PresenterNotes() {
 
 /** The answer to the current question, what the class will see, and the next step. */
 function StepNotes() {
-  const { presenterWindow } = useCatalogWords(presenterWords);
+  const { presenterWindow } = useLocalizedCatalog(presenterWords);
   const localize = useLocalizer();
   const lesson = useAppState((state) => state.runDescription?.lesson);
   const stepIndex = useAppState((state) => lessonProgressOf(state.tool)?.step ?? 0);

@@ -2,7 +2,7 @@ import { use } from 'react';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { loadCourseLessons } from '../lesson/syllabus.js';
 import { useLocalizer } from '../lesson/words.js';
@@ -12,7 +12,7 @@ import type { PlaylistItem } from './playlist.js';
 /** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
 export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
   const words = useScenarioWords();
-  const capabilities = useCatalogWords(capabilityWords);
+  const capabilities = useLocalizedCatalog(capabilityWords);
   const localize = useLocalizer();
   const course = use(loadCourseLessons());
   return (item) => {

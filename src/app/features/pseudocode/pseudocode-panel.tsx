@@ -3,7 +3,7 @@ import { proceduresForCapabilities } from '../../../teaching/explain/pseudocode/
 import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode/pseudocode-line.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog, useIsLive } from '../../ui/app-context.js';
 import { ProcedureListing, type ProcedureWithLineMarkers } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
@@ -12,7 +12,7 @@ import './pseudocode-panel.css';
  * event executed are highlighted and show their values.
  */
 export function PseudocodePanel() {
-  const words = useCatalogWords(pseudocodeWords);
+  const words = useLocalizedCatalog(pseudocodeWords);
   const { raftarium } = useApp();
   const isLive = useIsLive();
   const event = useAppState((state) => state.moment.world.event);

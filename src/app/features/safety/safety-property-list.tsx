@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { glossaryWords } from '../../../i18n/catalogs/glossary.js';
 import type { SafetyProperty } from '../../../core/safety/check-safety.js';
-import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import './safety-property-list.css';
 
 interface Props {
@@ -12,7 +12,7 @@ interface Props {
 /** The properties that are checked after every event, with their meanings. */
 export function SafetyPropertyList({ properties, broken }: Props) {
   const { safety } = useWords();
-  const { meanings } = useCatalogWords(glossaryWords);
+  const { meanings } = useLocalizedCatalog(glossaryWords);
   return (
     <ul className="safety-properties stack detail">
       {properties.map((name) => {

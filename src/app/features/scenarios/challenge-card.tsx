@@ -22,7 +22,7 @@ import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';
 import {
   JointConsensusReplayResult,
   JointConsensusReplayButton,
-  useReplayedBranchId,
+  useReplaySourceBranchId,
 } from './joint-consensus-replay.js';
 import { openScenario } from './open-scenario.js';
 import { useScenarioWords } from './words.js';
@@ -62,7 +62,7 @@ export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName })
 }
 
 function MembershipChallengeCard({ task }: { readonly task: ChallengeDetails }) {
-  const originalBranch = useReplayedBranchId();
+  const originalBranch = useReplaySourceBranchId();
   if (originalBranch !== null)
     return <JointConsensusReplayResult originalBranch={originalBranch} />;
   return <ChallengeCard task={{ ...task, FollowUp: JointConsensusReplayButton }} />;

@@ -2,12 +2,12 @@ import { useState, type ReactNode } from 'react';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../../core/raft/capabilities.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
-  OwnRaftGuideDownloads,
+  ImplementerGuideDownloads,
   TraceRecorderDownloads,
 } from '../share/trace-recorder-downloads.js';
 import {
@@ -114,7 +114,7 @@ export function TopicScenarioCards({
 /** One card for each capability. Those without a picture show only their names. */
 export function CapabilityComparisonCards() {
   const { raftarium } = useApp();
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const card = (name: CapabilityName, children?: ReactNode) => (
     <Card
       key={name}
@@ -137,7 +137,7 @@ export function CapabilityComparisonCards() {
 }
 
 function ComparisonSummary({ name }: { readonly name: CapabilityName }) {
-  const { does, halves } = useCatalogWords(capabilityWords);
+  const { does, halves } = useLocalizedCatalog(capabilityWords);
   const thumbnails = COMPARISON_THUMBNAILS[name];
   return (
     <>
@@ -159,7 +159,7 @@ function reveal(element: HTMLElement | null): void {
 export function RealSystemCards() {
   const { raftarium } = useApp();
   const { gallery, recorded } = useScenarioWords();
-  const share = useCatalogWords(shareWords);
+  const share = useLocalizedCatalog(shareWords);
   const [showsGuide, setShowsGuide] = useState(false);
   function open(name: RealSystem): void {
     if (name === 'own') return setShowsGuide(!showsGuide);
@@ -196,7 +196,7 @@ export function RealSystemCards() {
           <TraceRecorderDownloads />
           <div className="row">
             <OpenFileButton>{gallery.openRecording}</OpenFileButton>
-            <OwnRaftGuideDownloads />
+            <ImplementerGuideDownloads />
           </div>
         </div>
       )}

@@ -8,7 +8,7 @@ import type {
   ExpectationTiming,
 } from '../../../teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { useScenarioWords } from './words.js';
 
@@ -29,7 +29,7 @@ const ICONS = { open: Circle, met: Check, missed: X } as const;
 export function GoalChecklist({ expectations }: { readonly expectations: readonly Expectation[] }) {
   const { card } = useScenarioWords();
   const { safety } = useWords();
-  const claims = useCatalogWords(expectationWords);
+  const claims = useLocalizedCatalog(expectationWords);
   const statuses = useExpectationStatuses(expectations);
   const titleId = useId();
   const lines = expectations

@@ -10,7 +10,7 @@ import { VoterSetTallies } from '../members/lazy.js';
  * If the current branch is a replay with joint consensus, returns the id of the original branch. Otherwise, returns
  * null.
  */
-export function useReplayedBranchId(): number | null {
+export function useReplaySourceBranchId(): number | null {
   const { raftarium } = useApp();
   return findOriginalOfRerun(
     raftarium.run(),

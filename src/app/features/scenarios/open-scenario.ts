@@ -9,7 +9,7 @@ import { openRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { textDraftKey } from '../../store/state/drafts.js';
 
-export const SEARCH_DRAFT = textDraftKey('scenarios.search');
+export const SCENARIO_SEARCH_DRAFT_KEY = textDraftKey('scenarios.search');
 
 /** Opens a scenario from the library, paused. */
 export function openScenario(raftarium: Raftarium, name: ScenarioName): void {
@@ -50,7 +50,7 @@ export function openComparisonByName(raftarium: Raftarium, name: string): boolea
  */
 export function openQuestionByName(raftarium: Raftarium, name: string): boolean {
   // Clear the search box, because the results of an earlier search would cover the answer.
-  raftarium.drafts.write(SEARCH_DRAFT, undefined);
+  raftarium.drafts.write(SCENARIO_SEARCH_DRAFT_KEY, undefined);
   const match = QUESTION_NAMES.find((one) => one === name);
   if (match === undefined) showUnknownName(raftarium, name, QUESTION_NAMES);
   else raftarium.showQuestion(match);

@@ -2,12 +2,12 @@ import type { BugName } from '../../../core/edits/bugs.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { BuiltInTraceName } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import {
-  PLACE_BY_QUESTION,
+  SCENARIO_STOP_BY_QUESTION,
   type QuestionName,
-  type ScenarioPlace,
+  type ScenarioStopRef,
 } from '../../../teaching/scenarios/learner-questions.js';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
-import { demonstratedQuestion } from '../../store/modes/mode-stack.js';
+import { questionAnsweredByRun } from '../../store/modes/mode-stack.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
@@ -17,14 +17,14 @@ import { openScenario } from './open-scenario.js';
 
 /** A place to which a search result leads. */
 export type SearchDestination =
-  | ScenarioPlace
+  | ScenarioStopRef
   | { readonly question: QuestionName }
   | { readonly lesson: LessonName }
   | { readonly comparison: CapabilityName }
   | { readonly recording: BuiltInTraceName }
   | { readonly bug: BugName };
 
-function openStop(raftarium: Raftarium, place: ScenarioPlace): void {
+function openStop(raftarium: Raftarium, place: ScenarioStopRef): void {
   openScenario(raftarium, place.scenario);
   const stop = activeStops(raftarium.store.getState())[place.stop];
   if (stop !== undefined && stop.place !== 'start') raftarium.goToStop(stop);
@@ -32,10 +32,10 @@ function openStop(raftarium: Raftarium, place: ScenarioPlace): void {
 
 /** Opens the stop that shows a question's answer. Exit returns to the question. */
 export function showAnswer(raftarium: Raftarium, question: QuestionName): void {
-  const place = PLACE_BY_QUESTION[question];
+  const place = SCENARIO_STOP_BY_QUESTION[question];
   if (place === null) return;
   // Close any answer that is already being shown.
-  if (demonstratedQuestion(raftarium.store.getState()) !== null)
+  if (questionAnsweredByRun(raftarium.store.getState()) !== null)
     raftarium.returnFromDemonstration();
   const suspended = raftarium.captureRun();
   openStop(raftarium, place);

@@ -2,11 +2,11 @@ import { ArrowRight, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
 import {
-  PLACE_BY_QUESTION,
+  SCENARIO_STOP_BY_QUESTION,
   QUESTION_NAMES,
   type QuestionName,
 } from '../../../teaching/scenarios/learner-questions.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { showAnswer } from './open-search-destination.js';
 
@@ -15,7 +15,7 @@ const COMMON_QUESTIONS = QUESTION_NAMES.slice(0, 8);
 
 /** Lists the most common questions, or all of them on request. Only one answer is open at a time. */
 export function QuestionList() {
-  const words = useCatalogWords(questionWords);
+  const words = useLocalizedCatalog(questionWords);
   const isOtherOpen = useAppState(
     ({ openQuestion }) => openQuestion !== null && !COMMON_QUESTIONS.includes(openQuestion),
   );
@@ -48,7 +48,7 @@ function reveal(answer: HTMLElement | null): void {
 
 function Question({ name }: { readonly name: QuestionName }) {
   const { raftarium } = useApp();
-  const words = useCatalogWords(questionWords);
+  const words = useLocalizedCatalog(questionWords);
   const isOpen = useAppState(({ openQuestion }) => openQuestion === name);
   const { question, answer } = words.questions[name];
   return (
@@ -64,7 +64,7 @@ function Question({ name }: { readonly name: QuestionName }) {
       {isOpen && (
         <div className="answer stack" ref={reveal}>
           <p>{withNonBreakingPhrases(answer)}</p>
-          {PLACE_BY_QUESTION[name] !== null && (
+          {SCENARIO_STOP_BY_QUESTION[name] !== null && (
             <button type="button" className="primary" onClick={() => showAnswer(raftarium, name)}>
               {words.showMe} <ArrowRight size="1.1em" aria-hidden="true" />
             </button>

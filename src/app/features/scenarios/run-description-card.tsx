@@ -3,7 +3,7 @@ import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-com
 import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { isOnDetour } from '../../store/modes/detour.js';
-import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
+import { useApp, useActivePanelToolName, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
 import { openScenario } from './open-scenario.js';
@@ -15,7 +15,7 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
   const words = useScenarioWords();
   const runDescription = useAppState((state) => state.runDescription);
   const title = useRunTitle(runDescription);
-  const predicting = useActiveToolTab() === 'predict';
+  const predicting = useActivePanelToolName() === 'predict';
   if (runDescription === null) return null;
   const { name, challenge } = runDescription;
   const content = () => {

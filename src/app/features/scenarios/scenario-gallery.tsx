@@ -3,8 +3,8 @@ import { Suspense, useDeferredValue, useRef, useState, type UIEvent } from 'reac
 import { flushSync } from 'react-dom';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
-import { useCatalogWords } from '../../ui/app-context.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
   CapabilityComparisonCards,
@@ -13,7 +13,7 @@ import {
   TopicScenarioCards,
 } from './gallery-cards.js';
 import { GALLERY_SECTIONS, type GallerySection } from './gallery-sections.js';
-import { SEARCH_DRAFT } from './open-scenario.js';
+import { SCENARIO_SEARCH_DRAFT_KEY } from './open-scenario.js';
 import { QuestionList } from './question-list.js';
 import { SearchResults } from './search-results.js';
 import { useScenarioWords } from './words.js';
@@ -23,8 +23,8 @@ import './scenario-gallery.css';
 /** Learners' questions, and all scenarios, comparisons and real systems as cards, with a search and an index. */
 export function ScenarioGallery() {
   const { gallery, topics } = useScenarioWords();
-  const words = useCatalogWords(questionWords);
-  const [typed = '', setTyped] = useDraft(SEARCH_DRAFT);
+  const words = useLocalizedCatalog(questionWords);
+  const [typed = '', setTyped] = usePersistedDraft(SCENARIO_SEARCH_DRAFT_KEY);
   const query = useDeferredValue(typed.trim());
   const [sectionInView, setSectionInView] = useState<GallerySection>('questions');
   const list = useRef<HTMLDivElement>(null);

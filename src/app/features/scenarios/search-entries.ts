@@ -7,10 +7,10 @@ import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import { loadedWords, type Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { EntryTexts } from '../../../i18n/search/entry-texts.js';
+import type { SearchItemTexts } from '../../../i18n/search/entry-texts.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
 import {
-  PLACE_BY_QUESTION,
+  SCENARIO_STOP_BY_QUESTION,
   QUESTION_NAMES,
 } from '../../../teaching/scenarios/learner-questions.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
@@ -33,7 +33,7 @@ export interface SearchEntry {
   readonly runDescription: string;
   /** Where the result leads, or null if its text is the whole answer. */
   readonly place: SearchDestination | null;
-  readonly textsIn: (language: Language) => EntryTexts;
+  readonly textsIn: (language: Language) => SearchItemTexts;
 }
 
 /**
@@ -57,7 +57,7 @@ function questionEntries(): readonly SearchEntry[] {
   return QUESTION_NAMES.map((name) => ({
     kind: 'question',
     runDescription: `question/${name}`,
-    place: PLACE_BY_QUESTION[name] && { question: name },
+    place: SCENARIO_STOP_BY_QUESTION[name] && { question: name },
     textsIn(language) {
       const { question, answer, keywords } = questionWords[language].questions[name];
       return { title: question, text: answer, keywords };

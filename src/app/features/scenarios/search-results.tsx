@@ -1,6 +1,6 @@
 import { use, type ReactNode } from 'react';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { loadGallerySearch } from './gallery-search.js';
 import { openSearchDestination } from './open-search-destination.js';
@@ -14,7 +14,7 @@ export function SearchResults({
   readonly query: string;
   readonly otherwise: ReactNode;
 }) {
-  const words = useCatalogWords(questionWords);
+  const words = useLocalizedCatalog(questionWords);
   const { entries, isAnswered } = use(loadGallerySearch())(query);
   const notFound = entries.length === 0 ? words.noMatch : words.noAnswer;
   return (
@@ -37,7 +37,7 @@ export function SearchResults({
 
 function SearchResult({ entry: { kind, place, textsIn } }: { readonly entry: SearchEntry }) {
   const { raftarium } = useApp();
-  const { kinds, showMe } = useCatalogWords(questionWords);
+  const { kinds, showMe } = useLocalizedCatalog(questionWords);
   const { title, text, within = '' } = textsIn(useAppState((state) => state.preferences.language));
   const content = (
     <>

@@ -1,5 +1,5 @@
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
-import type { WithOrWithout } from '../../../teaching/scenarios/scenario-names.js';
+import type { CapabilityComparisonSide } from '../../../teaching/scenarios/scenario-names.js';
 import type { StarterScenarioName } from './gallery-sections.js';
 
 /** A part of a card's small picture. Widths are relative, and not to scale. */
@@ -44,7 +44,7 @@ export const SCENARIO_THUMBNAILS: Readonly<Record<StarterScenarioName, Thumbnail
 };
 
 export const COMPARISON_THUMBNAILS: Readonly<
-  Partial<Record<CapabilityName, Readonly<Record<WithOrWithout, Thumbnail>>>>
+  Partial<Record<CapabilityName, Readonly<Record<CapabilityComparisonSide, Thumbnail>>>>
 > = {
   'pre-vote': {
     without: [

@@ -4,11 +4,16 @@ import { scenarioWords, scenarioTitle } from '../../../i18n/catalogs/scenarios.j
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
-import { useWords, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
+import {
+  useWords,
+  useAppState,
+  useLocalizedCatalog,
+  useSimulationStartMs,
+} from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 
 export function useScenarioWords(): ScenarioWords {
-  return useCatalogWords(scenarioWords);
+  return useLocalizedCatalog(scenarioWords);
 }
 
 /** A text from a file in the current language; undefined if there is no text. */
@@ -35,7 +40,7 @@ export function useRunTitle(runDescription: RunDescription | null): string {
 export function RunTitle() {
   const { title: defaultTitle, modes } = useWords();
   const runTitleOf = useRunTitle(useAppState((state) => state.runDescription));
-  const since = useSimulatedSince();
+  const since = useSimulationStartMs();
   const title = since === null ? runTitleOf : modes.simulated(formatMs(since));
   useEffect(() => {
     document.title = title === '' ? defaultTitle : `${title} · Raftarium`;

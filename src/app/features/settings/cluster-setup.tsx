@@ -1,18 +1,18 @@
 import { ArrowRight, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useBlurOnLeave } from '../../ui/use-blur-on-leave.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { describeSetupDraft } from './describe-setup-draft.js';
-import { NewLeaderTimes } from './new-leader-times.js';
+import { LeaderFailoverTimePlot } from './new-leader-times.js';
 import { useClusterSetupWords } from './number-field.js';
 import { RaftVariantFields } from './raft-variant-fields.js';
 import { ServerCountAndVoterFields } from './server-count-and-voter-fields.js';
 import {
   isSameSetup,
-  SETUP_DRAFT,
+  SETUP_DRAFT_KEY,
   setupDraftOf,
   runOriginOfDraft,
   settingsToApply,
@@ -27,14 +27,14 @@ import './cluster-setup.css';
 /** The Setup form, which edits a draft of the cluster's size, timing and Raft variant. */
 export function ClusterSetupForm() {
   const words = useClusterSetupWords();
-  const capabilityTexts = useCatalogWords(capabilityWords);
+  const capabilityTexts = useLocalizedCatalog(capabilityWords);
   const { raftarium } = useApp();
   const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
   const isEmbedded = useAppState(({ embedding }) => embedding !== 'none');
   const [lastVisitRun] = useState(() => (isEmbedded ? null : readLastVisitRun()));
   const isOwnRun = useAppState(isFreePlay);
   const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
-  const [draft = before, setDraft] = useDraft(SETUP_DRAFT);
+  const [draft = before, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
   useBlurOnLeave();
   function onChange(changes: Partial<SetupDraft>): void {
     const changed = { ...draft, ...changes };
@@ -105,7 +105,7 @@ export function ClusterSetupForm() {
         </div>
       </header>
       <ServerCountAndVoterFields draft={draft} onChange={onChange}>
-        <NewLeaderTimes draft={draft} />
+        <LeaderFailoverTimePlot draft={draft} />
       </ServerCountAndVoterFields>
       <TimingFields draft={draft} onChange={onChange} />
       <RaftVariantFields draft={draft} onChange={onChange} />

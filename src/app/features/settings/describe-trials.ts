@@ -3,7 +3,7 @@ import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
 import { hasCrash, type CrashTrial, type Trial } from '../../../teaching/timeouts/crash-trials.js';
 
 /** Returns the trials in which a leader was crashed, sorted by duration. Those that elected no successor come last. */
-export const fastestFirst = (trials: readonly Trial[]): readonly CrashTrial[] =>
+export const crashTrialsByDuration = (trials: readonly Trial[]): readonly CrashTrial[] =>
   sort(
     trials.filter(hasCrash),
     ({ successor }) => successor === null,
@@ -15,7 +15,7 @@ export function describeTrials(
   trials: readonly Trial[],
   words: ClusterSetupWords['newLeader'],
 ): string {
-  const crashes = fastestFirst(trials);
+  const crashes = crashTrialsByDuration(trials);
   const middle = crashes[Math.ceil(crashes.length / 2) - 1];
   const splits = crashes.filter(({ hasSplitVote }) => hasSplitVote).length;
   const givenUp = crashes.filter(({ successor }) => successor === null);

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import { describeTrials, fastestFirst } from './describe-trials.js';
+import { describeTrials, crashTrialsByDuration } from './describe-trials.js';
 import { useClusterSetupWords } from './number-field.js';
 import { toleratedFailures, type SetupDraft } from './setup-draft.js';
 import { TrialPlot } from './trial-plot.js';
@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** Plots how long a cluster with the settings entered in Setup takes to replace a crashed leader. */
-export function NewLeaderTimes({ draft }: Props) {
+export function LeaderFailoverTimePlot({ draft }: Props) {
   const words = useClusterSetupWords().newLeader;
   return (
     <div className="new-leader column">
@@ -33,7 +33,7 @@ function Trials({ draft }: Props) {
   const summaryId = useId();
   const latest = useCrashTrials(draft);
   const isCurrent = latest?.draft === draft;
-  const crashes = fastestFirst(latest?.trials ?? []);
+  const crashes = crashTrialsByDuration(latest?.trials ?? []);
   return (
     <>
       <p className="muted" id={summaryId} aria-live="polite" aria-busy={!isCurrent}>

@@ -2,11 +2,11 @@ import { useEffect, useId, useRef } from 'react';
 import { isInRange, type NumberRange } from '../../../core/simulation/settings.js';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
 import { clusterSetupWords } from '../../../i18n/catalogs/cluster-setup.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 import './number-field.css';
 
 export function useClusterSetupWords(): ClusterSetupWords {
-  return useCatalogWords(clusterSetupWords);
+  return useLocalizedCatalog(clusterSetupWords);
 }
 
 /** Two fields for a range in ms. */

@@ -6,7 +6,7 @@ import {
   type NumberRange,
 } from '../../../core/simulation/settings.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import {
@@ -27,7 +27,7 @@ const CAPABILITY_GROUPS = [
 
 /** The Setup fields for choosing a Raft variant and its capabilities, such as pre-vote. */
 export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const variant = raftVariantOf(draft);
   const kind = variant === 'own' ? 'figure-2' : variant;
   return (
@@ -74,7 +74,7 @@ function CapabilitySwitch({
   draft: { capabilities: enabled },
   onChange,
 }: SetupDraftProps & { readonly name: CapabilityName }) {
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const { announcer } = useApp();
   const id = useId();
 
@@ -103,7 +103,7 @@ function CapabilitySwitch({
 
 /** The number of entries after which a server takes a snapshot by itself. */
 function SnapshotThreshold({ draft: { settings }, onChange }: SetupDraftProps) {
-  const words = useCatalogWords(capabilityWords);
+  const words = useLocalizedCatalog(capabilityWords);
   const { snapshotAfter = DEFAULT_ENTRIES_PER_SNAPSHOT } = settings;
   const set = (value: number) => onChange({ settings: { ...settings, snapshotAfter: value } });
   const limit: NumberRange = [1, SETTING_LIMITS.snapshotAfter[1]];

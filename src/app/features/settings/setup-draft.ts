@@ -32,7 +32,7 @@ export interface SetupDraft {
   readonly settings: SimulationSettings;
 }
 
-export const SETUP_DRAFT: DraftKey<SetupDraft> = {
+export const SETUP_DRAFT_KEY: DraftKey<SetupDraft> = {
   name: 'setup',
   validate: objectValidator<SetupDraft>({
     nodes: integerRangeValidator(...SETTING_LIMITS.nodes),
@@ -48,7 +48,7 @@ export const SETUP_DRAFT: DraftKey<SetupDraft> = {
  * The storage key for the trial that the user clicked in Setup's plot, as an index from 0. The plot selects that trial
  * again when the user returns.
  */
-export const WATCHED_TRIAL_DRAFT: DraftKey<number> = {
+export const SELECTED_TRIAL_DRAFT_KEY: DraftKey<number> = {
   name: 'setup.watched',
   validate: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
 };

@@ -7,7 +7,7 @@ import { useApp } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useClusterSetupWords } from './number-field.js';
 import { layOutTrialDots } from './place-dots.js';
-import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
+import { SELECTED_TRIAL_DRAFT_KEY } from './setup-draft.js';
 
 const STEP_BY_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
@@ -38,10 +38,10 @@ export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: Tri
   const words = useClusterSetupWords().newLeader;
   const [plot, size] = useElementSize<HTMLDivElement>();
   const { drafts } = useApp().raftarium;
-  const [watched] = useState(() => drafts.read(WATCHED_TRIAL_DRAFT));
+  const [watched] = useState(() => drafts.read(SELECTED_TRIAL_DRAFT_KEY));
   const [wanted, setWanted] = useState(watched ?? 0);
   useEffect(() => {
-    drafts.write(WATCHED_TRIAL_DRAFT, undefined);
+    drafts.write(SELECTED_TRIAL_DRAFT_KEY, undefined);
     // When the user returns from watching a trial, focus the plot again, unless the focus has moved elsewhere.
     if (watched !== undefined && plot.current?.closest('.sheet')?.matches(':focus') === true)
       plot.current.focus();

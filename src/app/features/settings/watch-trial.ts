@@ -7,7 +7,7 @@ import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
 import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
+import { SELECTED_TRIAL_DRAFT_KEY } from './setup-draft.js';
 
 /** How long before the crash playback starts, in simulated ms. */
 const TIME_BEFORE_CRASH = 30;
@@ -28,7 +28,7 @@ export async function watchTrial(
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
   raftarium.showDemonstration(suspended, { sheet: 'setup' });
-  raftarium.drafts.write(WATCHED_TRIAL_DRAFT, position);
+  raftarium.drafts.write(SELECTED_TRIAL_DRAFT_KEY, position);
   raftarium.selectTab('story');
   raftarium.play();
 }

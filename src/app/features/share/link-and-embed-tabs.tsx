@@ -9,7 +9,7 @@ import { visibleQuestion } from '../../store/actions/view-actions.js';
 import {
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useIsLive,
   useIsRecorded,
   useWords,
@@ -17,7 +17,7 @@ import {
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { checkboxDraftKey } from '../../store/state/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import '../../ui/check.css';
 import { formatIframeCode } from './iframe-code.js';
 import { useShareLink } from './use-share-link.js';
@@ -30,8 +30,8 @@ export function ShareLinkTab({
   /** Called when the user edits the note. It is null if the link cannot carry a note. */
   readonly onNote: ((note: string) => void) | null;
 }) {
-  const words = useCatalogWords(shareWords);
-  const liveWords = useCatalogWords(liveClusterWords).share;
+  const words = useLocalizedCatalog(shareWords);
+  const liveWords = useLocalizedCatalog(liveClusterWords).share;
   const ofRun = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();
@@ -93,11 +93,11 @@ export function ShareLinkTab({
 }
 
 export function EmbedTab({ note }: { readonly note: string }) {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { frameNote } = useExplanations();
   const { title } = useWords();
   const preferences = useAppState((state) => state.preferences);
-  const [isForSlide = false, setForSlide] = useDraft(checkboxDraftKey('share.slide'));
+  const [isForSlide = false, setForSlide] = usePersistedDraft(checkboxDraftKey('share.slide'));
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   if (link === undefined) return null;
@@ -136,13 +136,13 @@ export function EmbedTab({ note }: { readonly note: string }) {
 }
 
 function NoLinkNote() {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   return <p className="note">{useIsRecorded() ? words.ofFile : words.noLink}</p>;
 }
 
 /** The texts that say what the link opens: a question about logs, a recording, a lesson, or this moment of a run. */
 function useExplanations(): ShareWords['lesson'] {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   // A link to a lesson opens at the recipient's own saved step. If the sender has left the lesson's branch, the link
   // contains a plain run instead.
   const isLesson = useAppState(

@@ -1,7 +1,7 @@
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { visibleSenderNote } from '../../store/actions/view-actions.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import './share-form.css';
 
 /**
@@ -9,7 +9,7 @@ import './share-form.css';
  * headline.
  */
 export function SenderNoteHeadline() {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { raftarium } = useApp();
   const text = useAppState(visibleSenderNote);
   const textRef = useAnnouncedRef<HTMLParagraphElement>();

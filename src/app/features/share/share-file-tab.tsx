@@ -4,7 +4,7 @@ import { shareWords } from '../../../i18n/catalogs/share.js';
 import {
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useIsLive,
   useIsRecorded,
 } from '../../ui/app-context.js';
@@ -13,7 +13,7 @@ import { runDocumentWithSenderNote } from './use-share-link.js';
 import { downloadFile } from './download-file.js';
 
 export function ShareFileTab({ note }: { readonly note: string }) {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { raftarium } = useApp();
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();

@@ -4,13 +4,13 @@ import { visibleQuestion, visibleSenderNote } from '../../store/actions/view-act
 import {
   useApp,
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useIsLive,
   useIsRecorded,
   useWords,
 } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
@@ -27,7 +27,7 @@ const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
 
 /** The content of the Share menu: a tab for each way to share the run. The user's note goes with all of them. */
 export function ShareForm() {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   const { title } = useWords().share;
   const { raftarium } = useApp();
   const id = useId();
@@ -38,7 +38,7 @@ export function ShareForm() {
   const [senderNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
   const runDescription = useAppState((state) => state.runDescription);
   const actions = useAppState(({ branch }) => branch.actions);
-  const [typed = senderNote, setDraft] = useDraft(
+  const [typed = senderNote, setDraft] = usePersistedDraft(
     noteDraftKey(raftarium.run().origin, runDescription, actions),
   );
   const isRecorded = useIsRecorded();

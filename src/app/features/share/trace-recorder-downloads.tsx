@@ -3,15 +3,15 @@ import { Download } from 'lucide-react';
 // oxlint-disable-next-line import/default
 import typeScriptRecorder from '../../../../docs/recorder.ts?raw';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useCatalogWords } from '../../ui/app-context.js';
-import { OWN_RAFT_GUIDES } from './own-raft-guides.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
+import { RAFT_IMPLEMENTER_GUIDES } from './own-raft-guides.js';
 import './share-form.css';
 
 const toDataUrl = (text: string): string =>
   `data:application/octet-stream,${encodeURIComponent(text)}`;
 
-const GUIDE = toDataUrl(OWN_RAFT_GUIDES['your-own-run.md']);
-const FORMAT = toDataUrl(OWN_RAFT_GUIDES['recordings.md']);
+const GUIDE = toDataUrl(RAFT_IMPLEMENTER_GUIDES['your-own-run.md']);
+const FORMAT = toDataUrl(RAFT_IMPLEMENTER_GUIDES['recordings.md']);
 
 const RECORDERS = [
   ['Go', 'recorder.go', new URL('../../../../docs/recorder.go', import.meta.url).href],
@@ -22,8 +22,8 @@ const RECORDERS = [
 ] as const;
 
 /** Downloads: the guide for people who write a Raft, and the format of recordings. */
-export function OwnRaftGuideDownloads() {
-  const words = useCatalogWords(shareWords);
+export function ImplementerGuideDownloads() {
+  const words = useLocalizedCatalog(shareWords);
   return (
     <>
       <DownloadLink name="your-own-run.md" href={GUIDE} label={words.guide} />
@@ -34,7 +34,7 @@ export function OwnRaftGuideDownloads() {
 
 /** Downloads: a recorder for each language. */
 export function TraceRecorderDownloads() {
-  const words = useCatalogWords(shareWords);
+  const words = useLocalizedCatalog(shareWords);
   return (
     <div className="row" role="group" aria-label={words.recorders}>
       <span aria-hidden="true">{words.recorders}</span>

@@ -3,7 +3,7 @@ import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-docu
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
-import { keepLatestResult } from '../../ui/keep-latest-result.js';
+import { ignoreStaleResults } from '../../ui/keep-latest-result.js';
 import { overlayHashOf } from '../../urls/overlay-hash.js';
 import { pageBaseUrl, scenarioUrl } from '../../urls/page-urls.js';
 import { createRunLink } from '../../urls/create-run-link.js';
@@ -20,7 +20,7 @@ interface ShareLink {
 export function useShareLink(note: string): ShareLink {
   const { raftarium } = useApp();
   const [link, setLink] = useState<string | null>();
-  const [trackLatest] = useState(() => keepLatestResult<string | null>(setLink));
+  const [trackLatest] = useState(() => ignoreStaleResults<string | null>(setLink));
   const latestLink = useCallback(
     () => trackLatest(createShareLink(raftarium, note)),
     [trackLatest, raftarium, note],

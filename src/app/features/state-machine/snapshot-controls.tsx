@@ -4,7 +4,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
-import { useApp, useCatalogWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
+import { useApp, useLocalizedCatalog, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { allowsMembershipChanges } from '../settings/setup-draft.js';
 import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
@@ -21,7 +21,7 @@ interface Props {
  * decide when to take snapshots.
  */
 export function SnapshotControls({ world, initialId }: Props) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const isOn = rulesOf(world).compacts();
   // Cast instead of using `instanceof`, so that a simulated run does not load the code of `ClusterAttachment`.
   const isAllowed = useAppState(
@@ -48,7 +48,7 @@ export function SnapshotControls({ world, initialId }: Props) {
 }
 
 function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDone: () => void }) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const { raftarium } = useApp();
   function switchOn(): void {
     raftarium.dispatch({
@@ -76,7 +76,7 @@ function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDo
 
 /** Previews a snapshot. Nothing changes until it is taken. */
 function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: () => void }) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const { raftarium } = useApp();
   const [id, setId] = useState(initialId);
   const [chosenIndex, setChosenIndex] = useState(Infinity);

@@ -5,7 +5,7 @@ import {
   stateInSnapshot,
   type ReplicatedState,
 } from '../../../core/server/state-machine-state.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../ui/app-context.js';
 
 /** The most keys that are listed for a state machine. The same limit applies to its clients. */
 const MAX_ITEMS = 40;
@@ -20,7 +20,7 @@ export function StateMachineContents({
 }: {
   readonly state: ReplicatedState;
 }) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const values = Object.entries(machine.toRecord()).toSorted(([a], [b]) => (a < b ? -1 : 1));
   const clients = Object.entries(sessions.toRecord());
   const omitted = Math.max(0, values.length - MAX_ITEMS) + Math.max(0, clients.length - MAX_ITEMS);
@@ -42,7 +42,7 @@ export function StateMachineContents({
 
 /** Everything in a snapshot (Figure 13). */
 export function SnapshotContents({ snapshot }: { readonly snapshot: Snapshot }) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const { lastIncludedIndex, lastIncludedTerm, lastConfig } = snapshot;
   return (
     <p className="state-contents row of-snapshot">

@@ -5,12 +5,12 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
-  useCatalogWords,
+  useLocalizedCatalog,
   useShowsRealServers,
   useUnrecordedFields,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
-import { useNodeView } from '../../ui/use-node-view.js';
+import { useNodePerspective } from '../../ui/use-node-view.js';
 import { ServerName } from '../../diagrams/log/log-row.js';
 import { SnapshotControls } from './snapshot-controls.js';
 import {
@@ -22,12 +22,12 @@ import './values-view.css';
 
 /** Each server's state machine. The selected server, or else the leader, also shows its snapshot. */
 export function StateMachineValuesView() {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const world = useWorldIgnoringTimers();
   const selectedId = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : '',
   );
-  const viewer = useNodeView()?.knowledge.node;
+  const viewer = useNodePerspective()?.knowledge.node;
   const shownId = (findServer(world, selectedId) ?? findLeader(world) ?? world.servers[0])?.id;
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -67,7 +67,7 @@ interface RowProps {
 }
 
 function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
-  const words = useCatalogWords(stateMachineWords);
+  const words = useLocalizedCatalog(stateMachineWords);
   const { log, lastApplied } = server.node;
   const isReal = useShowsRealServers();
   const isUnrecorded = useUnrecordedFields().has('log');

@@ -3,7 +3,7 @@ import { storyWords } from '../../../i18n/catalogs/story.js';
 import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
 import type { StoryItem } from '../../../teaching/story/story-items.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import {
   hidesFutureStoryItems,
   useMainEvents,
@@ -39,7 +39,7 @@ function MainEvents({ follows }: Props) {
 }
 
 function Items({ items, follows }: Props & { readonly items: readonly StoryItem[] }) {
-  const words = useCatalogWords(storyWords);
+  const words = useLocalizedCatalog(storyWords);
   const [pages, setPages] = useState(1);
   const reached = useReachedItemCount(items);
   const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
@@ -62,7 +62,7 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
 }
 
 function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
-  const words = useCatalogWords(storyWords);
+  const words = useLocalizedCatalog(storyWords);
   const [pages, setPages] = useState(1);
   const feed = useAppState((state) => state.moment.feed);
   const whole = useAppState((state) =>
@@ -98,7 +98,7 @@ function Rows({
   readonly onEarlier: (() => void) | null;
   readonly children: ReactNode;
 }) {
-  const words = useCatalogWords(storyWords);
+  const words = useLocalizedCatalog(storyWords);
   const list = useRef<HTMLDivElement>(null);
   const playing = useAppState((state) => state.playing);
   useEffect(() => {

@@ -6,7 +6,7 @@ import { storyWords } from '../../../i18n/catalogs/story.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../i18n/format-story-event.js';
 import { storyEventOf, type StoryItem } from '../../../teaching/story/story-items.js';
-import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
 import { stopMarkerLabel } from '../playback/timeline-marker-labels.js';
@@ -41,7 +41,7 @@ export const StoryItemRow = memo(function StoryItemRow({
 });
 
 export function StoryItemText({ item }: { readonly item: StoryItem }) {
-  const words = useCatalogWords(storyWords);
+  const words = useLocalizedCatalog(storyWords);
   const { facts, playback } = useWords();
   const language = useAppState((state) => state.preferences.language);
   const editedLines = useDeepEqualSlice((state) => state.branch.tip.deviations.lines);
@@ -71,7 +71,7 @@ export const FactRow = memo(function FactRow({
   readonly position: RowPlayheadPosition;
 }) {
   const { facts, cited } = useWords();
-  const { rules } = useCatalogWords(storyWords);
+  const { rules } = useLocalizedCatalog(storyWords);
   const { fact } = timedFact;
   return (
     <StoryRow item={storyEventOf(timedFact)} position={position}>

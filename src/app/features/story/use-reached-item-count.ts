@@ -1,5 +1,5 @@
 import { isItemReached, type StoryItem } from '../../../teaching/story/story-items.js';
-import { storyTime } from '../../store/playback/scenario-stops.js';
+import { storyReachedUntilMs } from '../../store/playback/scenario-stops.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /**
@@ -7,7 +7,7 @@ import { useAppState } from '../../ui/app-context.js';
  */
 export function useReachedItemCount(items: readonly StoryItem[]): number {
   return useAppState((state) => {
-    const position = { events: state.moment.world.events, time: storyTime(state) };
+    const position = { events: state.moment.world.events, time: storyReachedUntilMs(state) };
     return items.findLastIndex((item) => isItemReached(item, position)) + 1;
   });
 }

@@ -2,7 +2,7 @@ import { Play } from 'lucide-react';
 import { BUG_DIFFS } from '../../../teaching/bug-lab/bug-diffs.js';
 import { traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import type { BugName } from '../../../core/edits/bugs.js';
-import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useLocalizedCatalog } from '../../ui/app-context.js';
 import { PseudocodeDiff } from '../bug-lab/pseudocode-diff.js';
 import { openBugRepro } from '../bug-lab/open-bug-repro.js';
 import { useBugLabWords } from '../bug-lab/words.js';
@@ -13,7 +13,7 @@ import { useBugLabWords } from '../bug-lab/words.js';
  */
 export function MatchingKnownBugs({ bugs }: { readonly bugs: readonly BugName[] }) {
   const words = useBugLabWords();
-  const judge = useCatalogWords(traceFindingWords);
+  const judge = useLocalizedCatalog(traceFindingWords);
   const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
   return (

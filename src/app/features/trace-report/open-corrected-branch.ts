@@ -2,7 +2,7 @@ import { extractFaultsAndRequests } from '../../../external/trace-replay/extract
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
-import { detourStartAt } from '../../store/modes/detour.js';
+import { captureDetourStart } from '../../store/modes/detour.js';
 import type { Raftarium } from '../../store/store.js';
 import type { TraceStep } from '../../../external/traces/trace.js';
 
@@ -20,12 +20,12 @@ export function openCorrectedBranch(
   step: TraceStep,
   name: string,
 ): void {
-  const fork = forkEventBefore(run, step);
+  const fork = correctedBranchForkEvent(run, step);
   const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
   raftarium.asOneAction('correct-run', () => {
     const id = existing?.id ?? createCorrectedBranch(run, fork + 1);
     raftarium.renameBranch(id, name);
-    const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
+    const detourStart = captureDetourStart(raftarium.store.getState(), raftarium.playhead());
     raftarium.goToBranch(id);
     raftarium.markAsDetour(detourStart);
   });
@@ -35,7 +35,7 @@ export function openCorrectedBranch(
 }
 
 /** The event after which the branch with the correct step begins. */
-export function forkEventBefore(run: RecordedRun, step: TraceStep): number {
+export function correctedBranchForkEvent(run: RecordedRun, step: TraceStep): number {
   return Math.max(1, run.eventNumberOf(step) ?? 1) - 1;
 }
 

@@ -15,7 +15,12 @@ import { groupFindingsByKind } from '../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
 import { goToTraceCluster, goToTraceStep, setTraceNoDisk } from '../../store/runs/open-traces.js';
-import { useApp, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useLocalizedCatalog,
+  useSimulationStartMs,
+} from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { openCorrectedBranch } from './open-corrected-branch.js';
@@ -29,14 +34,14 @@ import './trace-report.css';
  */
 export function TraceReportPanel() {
   const run = useRecordedRun();
-  const since = useSimulatedSince();
+  const since = useSimulationStartMs();
   if (since !== null) return <SimulatedBranchNote since={since} />;
   return run === null ? null : <TraceReport run={run} />;
 }
 
 /** A note shown instead of the report, which does not apply to a simulated branch. `since` is a time in ms. */
 function SimulatedBranchNote({ since }: { readonly since: number }) {
-  const { simulated } = useCatalogWords(traceReportWords);
+  const { simulated } = useLocalizedCatalog(traceReportWords);
   return (
     <section className="trace-report">
       <p>{simulated(formatMs(since))}</p>
@@ -49,7 +54,7 @@ interface RunProps {
 }
 
 function TraceReport({ run }: RunProps) {
-  const words = useCatalogWords(traceFindingWords);
+  const words = useLocalizedCatalog(traceFindingWords);
   const { worstFinding, report } = run;
   const { verdict, trace } = report;
   const formatLocation = useTraceLocationFormatter(run);
@@ -83,7 +88,7 @@ function TraceReport({ run }: RunProps) {
 
 /** The description of a recording that comes with the page. */
 function Introduction() {
-  const { watch, ownEntries, verdict } = useCatalogWords(traceReportWords);
+  const { watch, ownEntries, verdict } = useLocalizedCatalog(traceReportWords);
   const name = useAppState(({ runDescription }) => runDescription?.recording);
   if (name === undefined) return null;
   return (
@@ -97,7 +102,7 @@ function Introduction() {
 
 /** A test program can create several clusters in turn. This selects one of them. */
 function ClusterPicker({ run }: RunProps) {
-  const words = useCatalogWords(traceReportWords).verdict;
+  const words = useLocalizedCatalog(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { recordings } = run.report.trace;
   if (recordings.length < 2) return null;
@@ -123,7 +128,7 @@ function ClusterPicker({ run }: RunProps) {
  * restart.
  */
 function NoDiskSwitch({ run }: RunProps) {
-  const words = useCatalogWords(traceReportWords).verdict;
+  const words = useLocalizedCatalog(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { noDisk, hasEmptyRestart, findings } = run.report.verdict;
   const hasLostState = hasEmptyRestart || findings.some(({ rule }) => rule === 'persistent-state');
@@ -140,7 +145,7 @@ function NoDiskSwitch({ run }: RunProps) {
 
 /** The first of the most serious findings, and the bug from the lab that resembles it. */
 function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFinding }) {
-  const words = useCatalogWords(traceReportWords).verdict;
+  const words = useLocalizedCatalog(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { matchingBugs } = run.report.verdict;
   return (
@@ -161,7 +166,7 @@ function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFind
 
 /** The safety properties that were violated as a result. */
 function ViolationList({ run }: RunProps) {
-  const words = useCatalogWords(traceFindingWords);
+  const words = useLocalizedCatalog(traceFindingWords);
   const formatLocation = useTraceLocationFormatter(run);
   const where: FormatTraceLocation = ({ place }) => formatLocation(place);
   const language = useAppState((state) => state.preferences.language);
@@ -190,8 +195,8 @@ const MAX_REPEATS_LISTED = 12;
  * shown at the top of the report.
  */
 function OtherFindings({ run, severity }: RunProps & { readonly severity: FindingSeverity }) {
-  const words = useCatalogWords(traceFindingWords);
-  const { again } = useCatalogWords(traceReportWords).verdict;
+  const words = useLocalizedCatalog(traceFindingWords);
+  const { again } = useLocalizedCatalog(traceReportWords).verdict;
   const { worstFinding, report } = run;
   const { verdict } = report;
   const kinds = groupFindingsByKind(verdict.findings, severity);
@@ -263,8 +268,8 @@ function StepLink({
 }
 
 function UncheckedList({ run }: RunProps) {
-  const words = useCatalogWords(traceFindingWords);
-  const { gaps } = useCatalogWords(traceReportWords).verdict;
+  const words = useLocalizedCatalog(traceFindingWords);
+  const { gaps } = useLocalizedCatalog(traceReportWords).verdict;
   const missing = run.report.verdict.gaps;
   if (missing.length === 0) return null;
   return (
@@ -281,7 +286,7 @@ function UncheckedList({ run }: RunProps) {
 
 /** Lists the names and numbers in the drawings that differ from those in the file. */
 function DifferencesFromFile({ run }: RunProps) {
-  const { called, countsFromZero } = useCatalogWords(traceReportWords).verdict;
+  const { called, countsFromZero } = useLocalizedCatalog(traceReportWords).verdict;
   const notes = [...run.report.names].map(([name, short]) => called(short, name));
   if (run.recording.steps.some((step) => step.countsFromZero)) notes.push(countsFromZero);
   return notes.length > 0 && <p className="note">{notes.join(' ')}</p>;

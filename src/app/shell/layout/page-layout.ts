@@ -1,8 +1,8 @@
-import { activeToolTab, type AppState } from '../../store/state/app-state.js';
+import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
-import { controlsDisplayOf } from '../../store/modes/story-layout.js';
+import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { storyNeedsUserInput } from '../panel/story-tab.js';
 
 /** Which regions the page has. The style sheets of this folder arrange them. */
@@ -24,9 +24,9 @@ export type PageLayout =
 
 export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
   const { runDescription, tab } = state;
-  if (controlsDisplayOf(state, isRecorded) === 'hidden') return 'story';
+  if (panelVisibilityOf(state, isRecorded) === 'hidden') return 'story';
   const showsDescription =
-    tab === 'story' && activeToolTab(state) === null && runDescription !== null;
+    tab === 'story' && activePanelToolName(state) === null && runDescription !== null;
   if (showsDescription && runDescription.lesson !== undefined) return lessonLayoutOf(state);
   if (state.isPanelExpanded) return 'full';
   const showsPrediction = tab === 'story' && predictionAtPlayhead(state) !== null;
@@ -34,7 +34,7 @@ export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
 }
 
 /** Returns true if a phone in landscape moves the actions into the top bar. A lesson keeps them below its card. */
-export const canMoveActionsToBar = (state: AppState, isRecorded: boolean): boolean =>
+export const canMoveActionsToTopBar = (state: AppState, isRecorded: boolean): boolean =>
   !pageLayoutOf(state, isRecorded).startsWith('lesson');
 
 function lessonLayoutOf(state: AppState): PageLayout {
@@ -52,7 +52,7 @@ function lessonLayoutOf(state: AppState): PageLayout {
 }
 
 /** Returns which diagram to keep if a lesson step has no room for both the cluster and the logs. */
-export function diagramOfStep(state: AppState): 'cluster' | 'logs' {
+export function preferredDiagramForStep(state: AppState): 'cluster' | 'logs' {
   const step = currentLessonStep(state);
   const about = (hasOpenLessonQuestion(state) ? undefined : step?.seenAbout) ?? step?.about ?? {};
   const isAboutServers = step?.bet === true || ('servers' in about && !('index' in about));
@@ -73,7 +73,7 @@ export function panelDisplayOf(state: AppState): 'expanded' | 'inline' | 'closed
  * of a lesson or tool stays below the logs instead, so that the cluster remains visible.
  */
 export function panelNeedsColumn(state: AppState, isRecorded: boolean): boolean {
-  const controls = controlsDisplayOf(state, isRecorded);
+  const controls = panelVisibilityOf(state, isRecorded);
   if (!state.presenting || state.embedding === 'parts' || controls === 'hidden') return false;
   if (controls === 'shown' || state.tab !== 'story') return true;
   return state.isPanelExpanded && !storyNeedsUserInput(state);

@@ -1,14 +1,18 @@
 import { useRef, type ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
-import { activeToolTab, lessonProgressOf, type AppState } from '../../store/state/app-state.js';
+import {
+  activePanelToolName,
+  lessonProgressOf,
+  type AppState,
+} from '../../store/state/app-state.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
-import { controlsDisplayOf } from '../../store/modes/story-layout.js';
+import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import {
-  diagramOfStep,
+  preferredDiagramForStep,
   pageLayoutOf,
   panelDisplayOf,
   panelNeedsColumn,
@@ -25,14 +29,14 @@ interface Props {
 }
 
 /** The grid below the top bar. */
-export function Regions({ isCovered, children }: Props) {
+export function PageRegionGrid({ isCovered, children }: Props) {
   const isRecorded = useIsRecorded();
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const attributes = useAppState((state) => layoutAttributes(state, isRecorded), shallow);
   const ref = useRef<HTMLElement>(null);
   const progress = useAppState(({ tool }) => lessonProgressOf(tool) ?? null);
   const lacksRoom = useHasOverflowed(ref, attributes['data-layout'] === 'lesson' ? progress : null);
-  const diagram = useAppState(diagramOfStep);
+  const diagram = useAppState(preferredDiagramForStep);
   return (
     <main
       ref={ref}
@@ -58,7 +62,10 @@ function layoutAttributes(
   const layout = pageLayoutOf(state, isRecorded);
   const hasManyServers = moment.world.servers.length >= MANY_SERVERS;
   const isCrowded =
-    layout === 'story' || hasManyServers || showsCauses(state) || activeToolTab(state) !== null;
+    layout === 'story' ||
+    hasManyServers ||
+    showsCauses(state) ||
+    activePanelToolName(state) !== null;
   // The row of log tabs is needed to return from Values, and to report a safety violation.
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
@@ -69,7 +76,7 @@ function layoutAttributes(
     'data-tab': tab,
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
-    'data-can-hide-panel': flag(controlsDisplayOf(state, isRecorded) === 'shown'),
+    'data-can-hide-panel': flag(panelVisibilityOf(state, isRecorded) === 'shown'),
     'data-idle-panel': flag(tab === 'story' && tool === null && !isChallenge),
     'data-by-hand': flag(tool?.name === 'by-hand'),
     'data-many-servers': flag(hasManyServers),

@@ -8,13 +8,13 @@ import { MembershipPanel } from '../../features/members/lazy.js';
 import { PredictionPanel } from '../../features/predict/lazy.js';
 import { RunDescriptionCard } from '../../features/scenarios/lazy.js';
 import { TraceReportPanel } from '../../features/trace-report/lazy.js';
-import { activeToolTab, type AppState } from '../../store/state/app-state.js';
-import { useActiveToolTab, useAppState, useIsRecorded } from '../../ui/app-context.js';
+import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
+import { useActivePanelToolName, useAppState, useIsRecorded } from '../../ui/app-context.js';
 
 /** True if the Story asks the user to choose or to do something. */
 export function storyNeedsUserInput(state: AppState): boolean {
   const { runDescription } = state;
-  if (activeToolTab(state) !== null) return true;
+  if (activePanelToolName(state) !== null) return true;
   return (
     runDescription !== null &&
     (runDescription.lesson !== undefined || hasChallengeGoal(runDescription))
@@ -33,7 +33,7 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
-  const hasTool = useActiveToolTab() !== null;
+  const hasTool = useActivePanelToolName() !== null;
   const keepsCardInView = hasChoices || showsVerdict;
   return (
     <>
@@ -48,7 +48,7 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
 }
 
 function StoryCard() {
-  const tool = useActiveToolTab();
+  const tool = useActivePanelToolName();
   const runDescription = useAppState((state) => state.runDescription);
   const isRecorded = useIsRecorded();
   if (tool === 'members') return <MembershipPanel />;

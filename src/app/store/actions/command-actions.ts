@@ -1,27 +1,27 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
 import { pausesForAnimations } from '../playback/visible-highlight.js';
-import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from '../modes/detour.js';
+import { isOnDetour, isScriptedRun, captureDetourStart, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { setActiveTool } from './active-tool.js';
 import {
   lessonToolOf,
   type ClientRequestStatus,
-  type LeaderAttempt,
+  type MakeLeaderAttempt,
   type Tool,
 } from '../state/app-state.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import {
-  scheduleLeaderAttempt,
-  skipToResult,
-  unfinishedLeaderAttempt,
-  cancelLeaderAttempt,
+  scheduleMakeLeaderAttempt,
+  seekToMakeLeaderResult,
+  pendingMakeLeaderAttempt,
+  cancelMakeLeaderAttempt,
 } from './leader-attempt.js';
 import {
   commandToCampaign,
-  resumeLeaderPlan,
-  startLeaderPlan,
+  resumePlanToElectServer,
+  planToElectServer,
 } from '../../../teaching/episodes/leader-plan.js';
 import { findElectionResultEvent } from '../../../teaching/episodes/lost-election.js';
 
@@ -64,7 +64,7 @@ export function createCommandActions(
     const moment = nextBranch.tip;
     const forked = nextBranch.id !== branch.id;
     if (startsDetour || (forked && !isScriptedRun(state)))
-      set(withDetourStart(get(), detourStartAt(state, playhead)));
+      set(withDetourStart(get(), captureDetourStart(state, playhead)));
     controller.branch = nextBranch;
     const startsHighlight = get().playing && pausesForAnimations(get());
     controller.playhead = { moment, time, ...(startsHighlight && { highlightProgress: 0 }) };
@@ -87,15 +87,15 @@ export function createCommandActions(
   function dispatchAll(commands: readonly SimulationCommand[]): void {
     if (commands.length === 0) return;
     recorder.asOneAction(commands, () => {
-      const attempt = cancelLeaderAttempt(controller);
+      const attempt = cancelMakeLeaderAttempt(controller);
       for (const command of commands) carryOut(command);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
         ? null
-        : resumeLeaderPlan(controller.playhead.moment.world, attempt.node);
-      if (plan !== null) scheduleLeaderAttempt(controller, attempt.node, plan);
-      if (stopPolicy.pausesAtElectionResult && unfinishedLeaderAttempt(controller) === null)
+        : resumePlanToElectServer(controller.playhead.moment.world, attempt.node);
+      if (plan !== null) scheduleMakeLeaderAttempt(controller, attempt.node, plan);
+      if (stopPolicy.pausesAtElectionResult && pendingMakeLeaderAttempt(controller) === null)
         controller.pause();
     });
   }
@@ -103,7 +103,7 @@ export function createCommandActions(
   function startAttempt(node: NodeId): void {
     const { run, branch, playhead } = controller;
     const { moment, time } = playhead;
-    const plan = startLeaderPlan(
+    const plan = planToElectServer(
       moment.world,
       node,
       (command) =>
@@ -113,7 +113,7 @@ export function createCommandActions(
     carryOut(first);
     const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
     if (isTakenByLesson) return;
-    scheduleLeaderAttempt(
+    scheduleMakeLeaderAttempt(
       controller,
       node,
       plan ?? {
@@ -132,19 +132,19 @@ export function createCommandActions(
      */
     makeLeader(node: NodeId): void {
       recorder.asOneAction('make-leader', () => {
-        if (cancelLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
+        if (cancelMakeLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
           controller.pause();
         startAttempt(node);
       });
       // In manual mode, jump to the result instead of playing, because playing would end that mode.
-      if (get().tool?.name === 'by-hand') return skipToResult(controller);
-      const playsToResult = !get().playing && unfinishedLeaderAttempt(controller) !== null;
+      if (get().tool?.name === 'by-hand') return seekToMakeLeaderResult(controller);
+      const playsToResult = !get().playing && pendingMakeLeaderAttempt(controller) !== null;
       if (playsToResult) play();
       stopPolicy.pausesAtElectionResult = playsToResult;
     },
 
     /** Continues Make leader on the open branch after a reload, which gives the branches new IDs. */
-    restoreLeaderAttempt(attempt: LeaderAttempt): void {
+    restoreLeaderAttempt(attempt: MakeLeaderAttempt): void {
       set({ leaderAttempt: { ...attempt, branch: controller.branch.id } });
     },
 

@@ -3,15 +3,15 @@
  * and Undo therefore treat them like any other commands.
  */
 import type { NodeId } from '../../../core/raft/node.js';
-import type { LeaderPlan } from '../../../teaching/episodes/leader-plan.js';
-import type { LeaderAttempt } from '../state/app-state.js';
+import type { PlanToElectServer } from '../../../teaching/episodes/leader-plan.js';
+import type { MakeLeaderAttempt } from '../state/app-state.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 
 /**
  * Returns the Make leader attempt that is in progress at the playhead, or null if there is none or it has reached its
  * result.
  */
-export function unfinishedLeaderAttempt(controller: PlayheadController): LeaderAttempt | null {
+export function pendingMakeLeaderAttempt(controller: PlayheadController): MakeLeaderAttempt | null {
   const attempt = controller.store.getState().leaderAttempt;
   if (attempt?.branch !== controller.branch.id) return null;
   const hasBegun = controller.playhead.moment.world.events >= attempt.firstEvent;
@@ -21,10 +21,10 @@ export function unfinishedLeaderAttempt(controller: PlayheadController): LeaderA
 }
 
 /** Adds a plan to the branch, which must end at the playhead. */
-export function scheduleLeaderAttempt(
+export function scheduleMakeLeaderAttempt(
   controller: PlayheadController,
   node: NodeId,
-  { actions, resultEvent }: LeaderPlan,
+  { actions, resultEvent }: PlanToElectServer,
 ): void {
   const { run, playhead, store } = controller;
   const branch = controller.branch.id;
@@ -42,10 +42,10 @@ export function scheduleLeaderAttempt(
  * Cancels the unfinished attempt and returns it. Its future commands are removed, because otherwise the user's next
  * action would start a branch.
  */
-export function cancelLeaderAttempt(controller: PlayheadController): LeaderAttempt | null {
+export function cancelMakeLeaderAttempt(controller: PlayheadController): MakeLeaderAttempt | null {
   const { run, playhead, store } = controller;
   if (store.getState().leaderAttempt === null) return null;
-  const attempt = unfinishedLeaderAttempt(controller);
+  const attempt = pendingMakeLeaderAttempt(controller);
   const { id, actions } = controller.latestBranch;
   if (attempt !== null && actions.some(({ after }) => after >= playhead.moment.world.events)) {
     run.truncate(id, playhead.moment);
@@ -56,8 +56,8 @@ export function cancelLeaderAttempt(controller: PlayheadController): LeaderAttem
 }
 
 /** Moves the playhead to the result of the unfinished attempt, or to a violation before it. */
-export function skipToResult(controller: PlayheadController): void {
-  const { resultEvent = 0 } = unfinishedLeaderAttempt(controller) ?? {};
+export function seekToMakeLeaderResult(controller: PlayheadController): void {
+  const { resultEvent = 0 } = pendingMakeLeaderAttempt(controller) ?? {};
   while (controller.playhead.moment.world.events < resultEvent) {
     const { moment: before, time } = controller.playhead;
     const moment = controller.moments.next(before);

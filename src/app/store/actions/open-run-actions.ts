@@ -5,7 +5,7 @@ import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
 import type { SuspendedRun, SheetToReopen, RunPosition, StackedMode } from '../state/app-state.js';
 import {
-  ownRunOf,
+  freePlayRunOf,
   runToReturnTo,
   captureRun,
   simulatedPosition,
@@ -15,7 +15,7 @@ import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import { findMode, withMode, withoutModes } from '../modes/mode-stack.js';
 import type { LiveClusterSource } from '../state/live-cluster-source.js';
 import { isPredicting } from '../modes/page-modes.js';
-import { setupOf } from '../state/setup-of.js';
+import { clusterSetupOf } from '../state/setup-of.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
 
@@ -73,7 +73,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
    * Exit always returns to free play.
    */
   const modesOverOwnRun = (): readonly StackedMode[] => [
-    { mode: 'content', returnTo: ownRunOf(captureRun(controller)) },
+    { mode: 'content', returnTo: freePlayRunOf(captureRun(controller)) },
   ];
 
   /**
@@ -142,7 +142,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       if (refuseIfLive()) return;
       const { playhead, run } = controller;
       recorder.asOneAction('start-over', () => {
-        replaceRun(startOf({ ...setupOf(playhead.moment.world), seed: run.origin.seed }));
+        replaceRun(startOf({ ...clusterSetupOf(playhead.moment.world), seed: run.origin.seed }));
       });
     },
 
@@ -170,7 +170,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
      */
     returnToFreePlay(): void {
       set({ lecture: null, beforePresenting: null });
-      resume(ownRunOf(captureRun(controller)));
+      resume(freePlayRunOf(captureRun(controller)));
     },
 
     /** Leaves a counterexample and reopens the Break it sheet. Any lecture stays open. */

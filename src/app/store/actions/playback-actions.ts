@@ -17,7 +17,7 @@ import { advancePlayhead, type PlayedEvent, type Playhead } from '../state/playh
 import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/redraw-throttle.js';
 import { startTimeSlice } from '../util/time-slicing.js';
 import { adjacentSpeed } from '../state/playback-speeds.js';
-import { unfinishedLeaderAttempt } from './leader-attempt.js';
+import { pendingMakeLeaderAttempt } from './leader-attempt.js';
 
 const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
   'violation',
@@ -73,7 +73,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       return { moment: before, interruptedBy: 'scenario-stop' };
     const question = get().tool?.stopAt?.(before);
     if (question === 'before') return { moment: before, interruptedBy: 'question' };
-    const attempt = stops.pausesAtElectionResult ? unfinishedLeaderAttempt(controller) : null;
+    const attempt = stops.pausesAtElectionResult ? pendingMakeLeaderAttempt(controller) : null;
     const moment = moments.next(before);
     const isSafe = controller.recordMoment(moment, before);
     const isExplained = stop?.title !== undefined && stops.endsAtStop;

@@ -12,7 +12,7 @@ import {
   findNextStep,
   findPreviousStep,
   isEarlier,
-  type SteppedBranch,
+  type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
@@ -33,7 +33,7 @@ export function createStepActions(
   let canAnimate: (() => boolean) | undefined;
   let animatedMs = 0;
 
-  const steppedBranch = (): SteppedBranch => ({
+  const steppedBranch = (): BranchHistoryWithStops => ({
     ...controller.past,
     // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
     stopTimes: get().tool === null ? activeStops(get()).map(({ at }) => at) : [],

@@ -2,9 +2,9 @@ import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { createPlaybackActions } from './playback-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { advancePlayheadTo } from '../state/playhead.js';
-import { activeStops, followsStops, nextStop } from '../playback/scenario-stops.js';
+import { activeStops, isFollowingScenarioStops, nextStop } from '../playback/scenario-stops.js';
 import type { createStepActions } from './step-actions.js';
-import { controlsDisplayOf } from '../modes/story-layout.js';
+import { panelVisibilityOf } from '../modes/story-layout.js';
 import type { ViewActions } from './view-actions.js';
 
 type Actions = ViewActions &
@@ -15,7 +15,7 @@ type Actions = ViewActions &
 const MAX_EVENTS_IN_JUMP = 20_000;
 
 /** Actions that move through a scenario stop by stop. */
-export function createStopActions(controller: PlayheadController, actions: Actions) {
+export function createScenarioStopActions(controller: PlayheadController, actions: Actions) {
   const { getState: get } = controller.store;
 
   function goToStop({ at }: StoryStop): void {
@@ -30,7 +30,7 @@ export function createStopActions(controller: PlayheadController, actions: Actio
   function advanceToNextStop(): void {
     const stop = nextStop(get());
     if (stop === null) return;
-    const isPanelShown = controlsDisplayOf(get(), controller.run.isRecorded) === 'shown';
+    const isPanelShown = panelVisibilityOf(get(), controller.run.isRecorded) === 'shown';
     if (isPanelShown && !get().presenting) actions.hideControls();
     if (get().playing && !actions.isLingering()) goToStop(stop);
     else actions.playToNextStop();
@@ -50,7 +50,7 @@ export function createStopActions(controller: PlayheadController, actions: Actio
       const stop =
         direction === 1 ? nextStop(state) : activeStops(state).findLast(({ at }) => at < time);
       const isInClass = state.presenting && state.lecture !== null;
-      if (!followsStops(state) || state.lecture?.slideAt(state) === 'end')
+      if (!isFollowingScenarioStops(state) || state.lecture?.slideAt(state) === 'end')
         actions.stepOver(direction);
       else if (stop != null) {
         actions.restoreTabIfPresenting();

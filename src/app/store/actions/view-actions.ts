@@ -6,7 +6,7 @@ import type { LoadWarnings } from '../../../teaching/scenarios/load-warnings.js'
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { findMode, isFreePlay, withMode } from '../modes/mode-stack.js';
 import type { Preferences } from '../state/preferences.js';
-import { controlsDisplayOf } from '../modes/story-layout.js';
+import { panelVisibilityOf } from '../modes/story-layout.js';
 import type {
   LogViewName,
   Lecture,
@@ -130,7 +130,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
      * switch is permanent, unless the panel is needed for something like a lesson or a challenge.
      */
     openTemporaryTab(tab: PanelTab): void {
-      const stays = get().presenting && controlsDisplayOf(get(), false) !== 'fixed';
+      const stays = get().presenting && panelVisibilityOf(get(), false) !== 'fixed';
       set({ tab, sheet: null, areControlsRequested: true, ...(stays && { baseTab: tab }) });
     },
 

@@ -7,7 +7,10 @@ import type { DetourStart, AppState } from '../state/app-state.js';
  * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the
  * command.
  */
-export const detourStartAt = ({ branch, baseTab }: AppState, playhead: Playhead): DetourStart => ({
+export const captureDetourStart = (
+  { branch, baseTab }: AppState,
+  playhead: Playhead,
+): DetourStart => ({
   branch: branch.id,
   playhead,
   tab: baseTab,

@@ -25,5 +25,5 @@ export const isFreePlay = ({ modeStack }: Pick<AppState, 'modeStack'>): boolean 
   modeStack.length === 0;
 
 /** The learner's question whose answer the run shows. */
-export const demonstratedQuestion = ({ modeStack }: AppState): AppState['openQuestion'] =>
+export const questionAnsweredByRun = ({ modeStack }: AppState): AppState['openQuestion'] =>
   findMode(modeStack, 'demonstration')?.leftSheet.openQuestion ?? null;

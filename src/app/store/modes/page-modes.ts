@@ -1,7 +1,7 @@
 import type { AppState, StackedMode } from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
-import { describesSameContent } from './same-content.js';
+import { isSameScenarioOrLesson } from './same-content.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;
@@ -45,7 +45,7 @@ function wasRunOpenedWhilePresenting(state: AppState): boolean {
   const { beforePresenting: before, runDescription, liveSource, lecture } = state;
   if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
   if (!IS_ACTIVE.content(state) || lecture !== null) return false;
-  return before === null || !describesSameContent(runDescription, before.runDescription);
+  return before === null || !isSameScenarioOrLesson(runDescription, before.runDescription);
 }
 
 /** Returns the number of active modes, which is 0 in free play. */

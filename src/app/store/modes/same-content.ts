@@ -1,8 +1,10 @@
 import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 
 /** Returns whether both are the same scenario, lesson or recording, even if it was opened again in between. */
-export const describesSameContent = (a: RunDescription | null, b: RunDescription | null): boolean =>
-  a === b || (a !== null && b !== null && keyOf(a) === keyOf(b));
+export const isSameScenarioOrLesson = (
+  a: RunDescription | null,
+  b: RunDescription | null,
+): boolean => a === b || (a !== null && b !== null && keyOf(a) === keyOf(b));
 
 const keyOf = ({ name, title, lesson, recording }: RunDescription): string =>
   JSON.stringify([lesson === undefined ? name : lesson.name, title, recording]);

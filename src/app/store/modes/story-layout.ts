@@ -5,13 +5,13 @@ import type { AppState } from '../state/app-state.js';
  * The panel's visibility. It is 'fixed' if the panel is always there, and 'shown' or 'hidden' if the user can toggle
  * it.
  */
-export type ControlsDisplay = 'fixed' | 'shown' | 'hidden';
+export type PanelVisibility = 'fixed' | 'shown' | 'hidden';
 
 /**
  * Returns the panel's visibility. Scenarios, presenter mode and embeds hide the panel at first. It is always visible if
  * it holds a lesson, a challenge, a tool's choices or a recording's report.
  */
-export function controlsDisplayOf(state: AppState, isRecorded: boolean): ControlsDisplay {
+export function panelVisibilityOf(state: AppState, isRecorded: boolean): PanelVisibility {
   const { runDescription, tool, presenting, embedding, areControlsRequested, tab } = state;
   const isStory = presenting || embedding === 'frame' || runDescription?.outline !== undefined;
   const hasTask =

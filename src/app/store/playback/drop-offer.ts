@@ -6,7 +6,7 @@ import {
 import { isByUser } from '../../../teaching/annotations/annotate-event.js';
 import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations } from './visible-highlight.js';
-import { followsStops } from './scenario-stops.js';
+import { isFollowingScenarioStops } from './scenario-stops.js';
 
 /**
  * Returns the crashed server whose in-flight messages the headline offers to drop, or null. During playback, the offer
@@ -21,7 +21,7 @@ export function senderOfDroppableMessages(state: AppState, isRecorded: boolean):
     runDescription,
     tool,
   } = state;
-  const isScripted = runDescription?.lesson !== undefined || followsStops(state);
+  const isScripted = runDescription?.lesson !== undefined || isFollowingScenarioStops(state);
   if (isRecorded || liveSource !== null || isScripted || tool?.name === 'by-hand') return null;
   if (playing)
     return pausesForAnimations(state) && isByUser(world.event) ? justCrashedSender(world) : null;

@@ -11,7 +11,7 @@ import type { StoryStop } from '../../../teaching/story/story-items.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../state/playback-speeds.js';
 
 /** A plan for speeding up the routine first part of the stretch between two scenario stops. */
-export interface FastForward {
+export interface FastForwardPlan {
   /** The time in ms from which the run plays normally again. */
   readonly until: number;
   /** Multiplies the speed. */
@@ -21,7 +21,7 @@ export interface FastForward {
 }
 
 /** An event at which the clock normally waits, for `ms` of real time at the default speed. */
-export interface TimedHighlight {
+export interface HighlightPause {
   readonly event: AnnotatedEvent;
   readonly ms: number;
 }
@@ -64,14 +64,14 @@ const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
 export function planFastForward(
   from: number,
   stop: StoryStop,
-  highlights: readonly TimedHighlight[],
+  highlights: readonly HighlightPause[],
   normalMs: number,
-): FastForward | null {
+): FastForwardPlan | null {
   const until = startOfFinalHighlights(stop, highlights) - ARRIVAL_MS;
   if (normalMs <= TARGET_MS || until <= from) return null;
   const factor = Math.max(MIN_FACTOR, (until - from) / DEFAULT_PLAYBACK_SPEED / MAX_DURATION_MS);
   const movingMs = ((until - from) / factor + stop.at - until) / DEFAULT_PLAYBACK_SPEED;
-  const durationWith = (kept: readonly TimedHighlight[]) =>
+  const durationWith = (kept: readonly HighlightPause[]) =>
     kept.reduce((sum, { ms }) => sum + ms, movingMs);
   const shown =
     durationWith(highlights) <= TARGET_MS ? highlights : withoutRoutine(highlights, until, stop);
@@ -84,7 +84,11 @@ export function planFastForward(
 }
 
 /** Plans a uniform speed-up of a long stretch, for speeds without highlight animations. Times are in ms. */
-export function evenFastForward(from: number, until: number, speed: number): FastForward | null {
+export function planUniformFastForward(
+  from: number,
+  until: number,
+  speed: number,
+): FastForwardPlan | null {
   const normalMs = (until - from) / speed;
   if (normalMs <= TARGET_MS) return null;
   return { until, factor: normalMs / (TARGET_MS - MIN_GAIN_MS), highlights: new Map() };
@@ -95,7 +99,7 @@ export function evenFastForward(from: number, until: number, speed: number): Fas
  * still highlighted at the stop. If that event is a majority decision, such as a commit, it is the time of the last
  * vote or copy counted.
  */
-function startOfFinalHighlights(stop: StoryStop, highlights: readonly TimedHighlight[]): number {
+function startOfFinalHighlights(stop: StoryStop, highlights: readonly HighlightPause[]): number {
   const events = highlights.map(({ event: { fact, after } }) => ({
     kind: fact.kind,
     at: after.time,
@@ -112,17 +116,17 @@ function startOfFinalHighlights(stop: StoryStop, highlights: readonly TimedHighl
 }
 
 function withoutRoutine(
-  highlights: readonly TimedHighlight[],
+  highlights: readonly HighlightPause[],
   until: number,
   stop: StoryStop,
-): readonly TimedHighlight[] {
+): readonly HighlightPause[] {
   // Keep the animation of the last commit. Otherwise, followers would be shown learning of a commit that the user never
   // saw.
   const lastDecision = highlights.findLast(
     ({ event }) => event.fact.kind !== 'commit-learned',
   )?.event;
   const lastCommit = lastDecision?.fact.kind === 'committed' ? lastDecision : null;
-  const kept: TimedHighlight[] = [];
+  const kept: HighlightPause[] = [];
   for (const { event, ms } of highlights) {
     const { time } = event.after;
     if (time >= until || event === lastCommit || isEssential(event, stop)) kept.push({ event, ms });

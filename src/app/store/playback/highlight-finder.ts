@@ -9,12 +9,12 @@ import {
   highlightOf,
   highlightOfEventAt,
   highlightOfSingleEvent,
-  majorHighlightAt,
+  lastPausingHighlightAt,
   ANNOTATION_LIFETIME_MS,
   struckOutEntriesAt,
   type RecentEvents,
 } from '../../../teaching/annotations/highlight.js';
-import { withEventTimedByDeviation } from '../../../teaching/annotations/deviation-weight.js';
+import { addEventWithDeviationTiming } from '../../../teaching/annotations/deviation-weight.js';
 import { annotateEntry } from '../../../teaching/annotations/annotate-entry.js';
 import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/annotations/annotate-event.js';
 import { highlightOfServers } from '../../../teaching/annotations/highlight-servers.js';
@@ -22,7 +22,7 @@ import type { Highlight, AnnotatedEvent } from '../../../teaching/annotations/an
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
-import { canBeStep } from './step-targets.js';
+import { canSteppingStopAt } from './step-targets.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
@@ -64,9 +64,9 @@ function chooseHighlight(
   if (isAtStop) return highlightAt(recent, world, time);
   const last = recent.at(-1);
   const isPausedAtEvent = !playing && time === world.time && last?.after.events === world.events;
-  return isPausedAtEvent && (preferences.everyEvent || canBeStep(last.before, moment))
+  return isPausedAtEvent && (preferences.everyEvent || canSteppingStopAt(last.before, moment))
     ? highlightOfSingleEvent(last, recent)
-    : majorHighlightAt(recent, world, time);
+    : lastPausingHighlightAt(recent, world, time);
 }
 
 /**
@@ -88,7 +88,7 @@ export class HighlightFinder {
     // Extend the cached list only if `moment` directly follows `before`. Events can lie in between, because due
     // scripted commands run just before a user's command.
     if (recent !== undefined && moment.world.events === before.world.events + 1)
-      this.#cache.set(moment, withEventTimedByDeviation(recent, before, moment));
+      this.#cache.set(moment, addEventWithDeviationTiming(recent, before, moment));
   }
 
   lastEvent(moment: Moment): AnnotatedEvent | undefined {
@@ -166,7 +166,7 @@ export class HighlightFinder {
     while (moment.world.events < events) {
       const next = this.#past.peek(moment);
       if (next === moment) break;
-      recent = withEventTimedByDeviation(recent, moment, next);
+      recent = addEventWithDeviationTiming(recent, moment, next);
       moment = next;
     }
     return recent;

@@ -4,10 +4,10 @@ import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import { animationPauseMs, pausesForAnimations } from './visible-highlight.js';
 import {
-  evenFastForward,
+  planUniformFastForward,
   planFastForward,
-  type FastForward,
-  type TimedHighlight,
+  type FastForwardPlan,
+  type HighlightPause,
 } from './fast-forward.js';
 import type { HighlightFinder } from './highlight-finder.js';
 import {
@@ -35,7 +35,7 @@ interface Stretch {
    * it is the duration of the whole stretch.
    */
   readonly untilFirstHighlightMs: number;
-  readonly fastForward: FastForward | null;
+  readonly fastForward: FastForwardPlan | null;
 }
 
 /**
@@ -127,14 +127,14 @@ export class PlaybackPacer {
    * Returns the fast-forward that applies at a time, or null. There is none if the user has slowed playback or turned
    * skipping off, since they want to see everything.
    */
-  #fastForwardAt(state: AppState, time: number): FastForward | null {
+  #fastForwardAt(state: AppState, time: number): FastForwardPlan | null {
     const { speed, preferences } = state;
     if (speed < DEFAULT_PLAYBACK_SPEED || !preferences.skipQuiet) return null;
     const stretch = this.#stretchOf(state);
     if (stretch === null) return null;
     const fastForward = pausesForAnimations(state)
       ? stretch.fastForward
-      : evenFastForward(stretch.from, stretch.stop.at, speed);
+      : planUniformFastForward(stretch.from, stretch.stop.at, speed);
     return fastForward !== null && time < fastForward.until ? fastForward : null;
   }
 
@@ -148,7 +148,7 @@ export class PlaybackPacer {
 
   #planStretch(from: number, stop: StoryStop): Stretch {
     const { atTime, nextAt, peek } = this.#branch;
-    const highlights: TimedHighlight[] = [];
+    const highlights: HighlightPause[] = [];
     let moment = atTime(from);
     let [totalMs, untilFirstHighlightMs] = [0, 0];
     for (let count = 0; count < MAX_EVENTS_PLANNED; count++) {

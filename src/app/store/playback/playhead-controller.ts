@@ -13,8 +13,8 @@ import {
   type Playhead,
 } from '../state/playhead.js';
 import { createRunState } from '../state/run-state.js';
-import { stopPositionAt } from './scenario-stops.js';
-import { StopPolicy, type StopOptions } from './stop-policy.js';
+import { playheadPositionAmongStops } from './scenario-stops.js';
+import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 
 /**
@@ -44,15 +44,15 @@ export class PlayheadController {
     this.#highlightFinder,
     (state) => this.stopPolicy.comingStop(state),
   );
-  readonly stopPolicy: StopPolicy;
+  readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];
   /** The playhead to draw instead of the real one while the panels lag or a step is animated; otherwise null. */
   #heldPlayhead: Playhead | null = null;
 
-  constructor(store: StoreApi<AppState>, run: Run, stopOptions: StopOptions) {
+  constructor(store: StoreApi<AppState>, run: Run, stopOptions: ScenarioStopOptions) {
     const { moment, branch } = store.getState();
     this.store = store;
-    this.stopPolicy = new StopPolicy(stopOptions);
+    this.stopPolicy = new ScenarioStopPausePolicy(stopOptions);
     this.run = run;
     this.source = run;
     this.branch = branch;
@@ -164,8 +164,10 @@ export class PlayheadController {
   #stopPosition(runDescription = this.store.getState().runDescription) {
     const { branch, playhead } = this;
     const { liveSource } = this.store.getState();
-    const position = stopPositionAt({ runDescription, branch, liveSource }, playhead, () =>
-      this.moments.nextAt(playhead.moment),
+    const position = playheadPositionAmongStops(
+      { runDescription, branch, liveSource },
+      playhead,
+      () => this.moments.nextAt(playhead.moment),
     );
     return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }

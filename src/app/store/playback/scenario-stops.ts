@@ -27,14 +27,19 @@ export function activeStops({ runDescription, branch, liveSource }: OpenRun): re
  * Returns whether playback follows a scenario's stops, which it does unless the user has left the script or activated a
  * tool.
  */
-export function followsStops({ runDescription, branch, liveSource, tool }: AppState): boolean {
+export function isFollowingScenarioStops({
+  runDescription,
+  branch,
+  liveSource,
+  tool,
+}: AppState): boolean {
   const outline = runDescription?.outline;
   if (outline === undefined || liveSource !== null || tool !== null) return false;
   return departureFromScript(outline, branch) === undefined;
 }
 
 /** The playhead's place among the stops. `nextEventAt` is in ms. */
-export function stopPositionAt(
+export function playheadPositionAmongStops(
   run: OpenRun,
   { moment, time, highlightProgress, readingMs }: Playhead,
   nextEventAt: () => number,
@@ -59,7 +64,7 @@ export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop |
 
 /** Returns the stop after the playhead, or null if the scenario has ended or playback no longer follows its stops. */
 export function nextStop(state: AppState): StoryStop | null {
-  if (!followsStops(state)) return null;
+  if (!isFollowingScenarioStops(state)) return null;
   return activeStops(state).find(({ at }) => at > (state.lastStop?.at ?? -1)) ?? null;
 }
 
@@ -67,5 +72,5 @@ export function nextStop(state: AppState): StoryStop | null {
  * Returns the time in ms up to which the Story tab's rows count as reached. It can be later than the last event,
  * because a scenario stop can lie between two events.
  */
-export const storyTime = ({ moment, lastStop }: AppState): number =>
+export const storyReachedUntilMs = ({ moment, lastStop }: AppState): number =>
   Math.max(moment.world.time, lastStop?.at ?? 0);

@@ -21,7 +21,7 @@ import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.j
 import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
-export interface SteppedBranch extends BranchHistory {
+export interface BranchHistoryWithStops extends BranchHistory {
   /** The times of the scenario's stops in ms, in ascending order. */
   readonly stopTimes: readonly number[];
   /** True if the user has chosen to make every event a step. */
@@ -71,7 +71,7 @@ const sentExchangeIds = (before: World, after: World): readonly number[] =>
  * Returns whether stepping could stop at this event, judging by the event alone. Whether it really stops there can
  * depend on later events.
  */
-export const canBeStep = (before: World, moment: Moment): boolean =>
+export const canSteppingStopAt = (before: World, moment: Moment): boolean =>
   isHeartbeatRound(moment.world) ||
   sentExchangeIds(before, moment.world).length > 0 ||
   isSignificantEvent(before, moment);
@@ -84,7 +84,7 @@ interface LinkedEvent {
   readonly next: () => LinkedEvent | null;
 }
 
-function eventAfter(previous: Moment, branch: SteppedBranch): LinkedEvent | null {
+function eventAfter(previous: Moment, branch: BranchHistoryWithStops): LinkedEvent | null {
   const moment = branch.peek(previous);
   if (moment === previous) return null;
   let next: LinkedEvent | null = null;
@@ -109,7 +109,7 @@ function sendsSignificantMessage(event: LinkedEvent): boolean {
   return false;
 }
 
-function isIdleAfter(event: LinkedEvent, { stopTimes }: SteppedBranch): boolean {
+function isIdleAfter(event: LinkedEvent, { stopTimes }: BranchHistoryWithStops): boolean {
   const { time, settings } = event.moment.world;
   const until = time + IDLE_MS + settings.electionTimeout[1];
   if (stopTimes.some((at) => time <= at && at <= until)) return false;
@@ -118,7 +118,7 @@ function isIdleAfter(event: LinkedEvent, { stopTimes }: SteppedBranch): boolean 
   return true;
 }
 
-const isStep = (event: LinkedEvent, branch: SteppedBranch): boolean =>
+const isStep = (event: LinkedEvent, branch: BranchHistoryWithStops): boolean =>
   branch.stopsAtEveryEvent ||
   event.isSignificant ||
   sendsSignificantMessage(event) ||
@@ -133,14 +133,14 @@ export const isEarlier = (a: Playhead, b: Playhead): boolean =>
 const stopsBetween = (
   moment: Moment,
   next: LinkedEvent | null,
-  { stopTimes }: SteppedBranch,
+  { stopTimes }: BranchHistoryWithStops,
 ): readonly Playhead[] =>
   stopTimes
     .filter((time) => moment.world.time <= time && time < (next?.moment.world.time ?? Infinity))
     .map((time) => ({ moment, time }));
 
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
-export function findNextStep(from: Playhead, branch: SteppedBranch): Playhead {
+export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   let { moment } = from;
   let event = eventAfter(moment, branch);
   for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
@@ -155,7 +155,7 @@ export function findNextStep(from: Playhead, branch: SteppedBranch): Playhead {
 }
 
 /** Returns the last step before a playhead. If there is none, it returns the start of the run. */
-export function findPreviousStep(from: Playhead, branch: SteppedBranch): Playhead {
+export function findPreviousStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   const first = branch.first();
   for (let lookbackMs = FIRST_LOOKBACK_MS; ; lookbackMs *= 2) {
     const since = from.time - lookbackMs;
@@ -168,7 +168,7 @@ export function findPreviousStep(from: Playhead, branch: SteppedBranch): Playhea
 function findLastStepBetween(
   start: Moment,
   end: Playhead,
-  branch: SteppedBranch,
+  branch: BranchHistoryWithStops,
 ): Playhead | undefined {
   let event = eventAfter(start, branch);
   const steps = [...stopsBetween(start, event, branch)];

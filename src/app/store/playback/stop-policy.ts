@@ -4,20 +4,20 @@ import { pausesForAnimations } from './visible-highlight.js';
 import { nextStop } from './scenario-stops.js';
 
 /** What Play does with a scenario's stops. */
-export interface StopOptions {
+export interface ScenarioStopOptions {
   readonly lingersAtStops: boolean;
   readonly pausesAtEnd: boolean;
 }
 
 /** Decides at which of a scenario's stops a playing run lingers or pauses. */
-export class StopPolicy {
+export class ScenarioStopPausePolicy {
   /** True after Next stop, until the next Play. */
   pausesAtNextStop = false;
   /** True after Make leader in a paused run, until the next Play. */
   pausesAtElectionResult = false;
-  readonly #options: StopOptions;
+  readonly #options: ScenarioStopOptions;
 
-  constructor(options: StopOptions) {
+  constructor(options: ScenarioStopOptions) {
     this.#options = options;
   }
 

@@ -48,11 +48,11 @@ export const runToReturnTo = ({ modeStack }: Pick<AppState, 'modeStack'>): Suspe
     ?.returnTo ?? null;
 
 /** Returns the user's own run from the bottom of the stack of suspended runs, without any run description. */
-export function ownRunOf(suspended: SuspendedRun): SuspendedRun {
+export function freePlayRunOf(suspended: SuspendedRun): SuspendedRun {
   const { position, state } = suspended;
   if (isFreePlay(state)) return suspended;
   const below = runToReturnTo(state);
-  if (below !== null) return ownRunOf(below);
+  if (below !== null) return freePlayRunOf(below);
   return {
     ...suspended,
     position: { ...position, runDescription: null },

@@ -1,6 +1,6 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
 import {
-  isNamedTarget,
+  isTargetReferencedByText,
   type Highlight,
   type AnnotatedEvent,
   type DeletionAnnotation,
@@ -25,7 +25,7 @@ export const pausesForAnimations = ({ speed, liveSource }: AppState): boolean =>
  * yet.
  */
 const isExplained = (state: AppState, { fact }: AnnotatedEvent): boolean =>
-  isNamedTarget(fact) ||
+  isTargetReferencedByText(fact) ||
   factTrait(fact, 'topic') !== 'elections' ||
   !partsHiddenByLesson(state).includes('elections');
 
@@ -33,7 +33,10 @@ const isExplained = (state: AppState, { fact }: AnnotatedEvent): boolean =>
  * Returns whether playback pauses to explain how an edited rule changed an event. A scenario explains this at its stops
  * instead.
  */
-export const waitsForDeviation = (state: AppState, event: AnnotatedEvent | undefined): boolean =>
+export const pausesToExplainEditedRule = (
+  state: AppState,
+  event: AnnotatedEvent | undefined,
+): boolean =>
   event?.isDecisive === true && nextStop(state) === null && state.tool?.name !== 'lesson';
 
 /**
@@ -42,7 +45,7 @@ export const waitsForDeviation = (state: AppState, event: AnnotatedEvent | undef
  */
 export function animationPauseMs(state: AppState, event: AnnotatedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
-  if (fullMs > 0 && waitsForDeviation(state, event))
+  if (fullMs > 0 && pausesToExplainEditedRule(state, event))
     return DEVIATION_MS * animationTimeScaleAt(state.speed);
   const hidesLogs = partsHiddenByLesson(state).includes('log');
   return (hidesLogs ? fullMs / 2 : fullMs) * animationTimeScaleAt(state.speed);

@@ -1,4 +1,4 @@
-import type { LeaderAttempt, LessonProgress } from '../state/app-state.js';
+import type { MakeLeaderAttempt, LessonProgress } from '../state/app-state.js';
 import { readStored, writeStored } from '../util/browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
@@ -18,7 +18,7 @@ export interface StoredDetour {
 }
 
 /** The files of the user's own runs, other than the open one. */
-export interface StoredOwnRuns {
+export interface StoredFreePlayRuns {
   /** The run to which Exit returns. */
   readonly covered: string | null;
   /** The run to which Undo returns. */
@@ -38,9 +38,9 @@ export interface SavedBrowserTab {
   readonly previousRun: string | null;
   readonly detour: StoredDetour | null;
   /** The user's own runs. Earlier releases lack this field, and store the user's own run as `previousRun`. */
-  readonly ownRuns?: StoredOwnRuns | null;
+  readonly ownRuns?: StoredFreePlayRuns | null;
   /** The last use of Make leader, if it belongs to the open branch. */
-  readonly leaderAttempt?: LeaderAttempt | null;
+  readonly leaderAttempt?: MakeLeaderAttempt | null;
 }
 
 /** The stored format of a tab. The value may have been written by an earlier release. */
@@ -50,8 +50,8 @@ type StoredTab = readonly [
   url: string,
   previousRun?: string | null,
   detour?: StoredDetour | null,
-  ownRuns?: StoredOwnRuns | null,
-  leaderAttempt?: LeaderAttempt | null,
+  ownRuns?: StoredFreePlayRuns | null,
+  leaderAttempt?: MakeLeaderAttempt | null,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */

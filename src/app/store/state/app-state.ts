@@ -113,7 +113,7 @@ export type QuestionPauseTiming = 'before' | 'after' | null;
 
 /** The last prediction question, and the number of answers and correct ones. */
 export interface PredictionState {
-  readonly pending: PendingQuestion | null;
+  readonly pending: PredictionQuestionState | null;
   readonly answerCount: number;
   readonly correctCount: number;
   /**
@@ -125,7 +125,7 @@ export interface PredictionState {
 }
 
 /** A question with its moment and the user's answer. */
-export interface PendingQuestion {
+export interface PredictionQuestionState {
   readonly question: PredictionQuestion;
   readonly moment: Moment;
   /** The user's prediction. It is 'shown' if they revealed the outcome instead, and null while the question is open. */
@@ -259,7 +259,7 @@ export interface UndoHistory {
 /**
  * A use of the Make leader action. It covers a branch's events from the user's last action to the election's result.
  */
-export interface LeaderAttempt {
+export interface MakeLeaderAttempt {
   readonly node: NodeId;
   readonly branch: number;
   readonly firstEvent: number;
@@ -304,7 +304,7 @@ export interface RunState {
   /** The warnings from opening the run, such as ignored fields. They stay until the user dismisses them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
-  readonly leaderAttempt: LeaderAttempt | null;
+  readonly leaderAttempt: MakeLeaderAttempt | null;
   readonly undoHistory: UndoHistory;
 }
 
@@ -395,7 +395,7 @@ export interface AppState extends RunState {
 const TOOLS_WITH_TAB = ['by-hand', 'predict', 'members'] as const;
 
 /** The active tool's name, if that tool offers choices in the panel. */
-export function activeToolTab({ tool }: AppState): (typeof TOOLS_WITH_TAB)[number] | null {
+export function activePanelToolName({ tool }: AppState): (typeof TOOLS_WITH_TAB)[number] | null {
   return TOOLS_WITH_TAB.find((name) => name === tool?.name) ?? null;
 }
 

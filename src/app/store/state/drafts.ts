@@ -47,7 +47,8 @@ export const checkboxDraftKey = (name: string): DraftKey<boolean> =>
   choiceDraftKey(name, [true, false]);
 
 /** True if the lesson editor was open when the tab was saved for a reload. */
-export const LESSON_EDITOR_OPEN: DraftKey<boolean> = checkboxDraftKey('lesson-editor-open');
+export const LESSON_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> =
+  checkboxDraftKey('lesson-editor-open');
 
 /** What the user has entered into sheets and forms. */
 export interface Drafts {

@@ -1,11 +1,11 @@
-import { predictionStateOf, type AppState, type PendingQuestion } from './app-state.js';
+import { predictionStateOf, type AppState, type PredictionQuestionState } from './app-state.js';
 
 /**
  * Returns the Predict question to display at the playhead, or null. An unanswered question is displayed just before its
  * event, and an answered question just after. If the user seeks away from an unanswered question and returns, it is
  * asked again.
  */
-export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestion | null {
+export function predictionAtPlayhead({ tool, moment }: AppState): PredictionQuestionState | null {
   const pending = predictionStateOf(tool)?.pending;
   if (pending == null) return null;
   const { event, events } = moment.world;

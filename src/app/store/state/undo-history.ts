@@ -6,7 +6,7 @@ export const EMPTY_UNDO_HISTORY: UndoHistory = { done: [], undone: [] };
 const MAX_UNDOABLE_ACTIONS = 200;
 
 /** Returns a captured run without its Undo history, which would keep all earlier states in memory. */
-export const toUndoPoint = (suspended: SuspendedRun): SuspendedRun => ({
+export const withoutUndoHistory = (suspended: SuspendedRun): SuspendedRun => ({
   ...suspended,
   state: { ...suspended.state, undoHistory: EMPTY_UNDO_HISTORY },
 });

@@ -2,7 +2,7 @@ import type { SuspendedRun, UndoHistory } from '../state/app-state.js';
 import { runToReturnTo, captureRun, resumeRun } from '../playback/suspended-run.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { EMPTY_UNDO_HISTORY, toUndoPoint } from '../state/undo-history.js';
+import { EMPTY_UNDO_HISTORY, withoutUndoHistory } from '../state/undo-history.js';
 import type { UndoRecorder } from './undo-recorder.js';
 
 export function createUndoActions(controller: PlayheadController, recorder: UndoRecorder) {
@@ -44,7 +44,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       const { done, undone } = undoHistory;
       const action = done.at(-1);
       if (action === undefined) return;
-      const after = toUndoPoint(captureRun(controller));
+      const after = withoutUndoHistory(captureRun(controller));
       const history = { done: done.slice(0, -1), undone: [...undone, { ...action, after }] };
       if (action.change === undefined) return revertTo(action.before, history);
       set({ undoHistory: history });

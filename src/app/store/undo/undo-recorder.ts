@@ -8,7 +8,7 @@ import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { SuspendedRun } from '../state/app-state.js';
 import { captureRun } from '../playback/suspended-run.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { toUndoPoint, withNewAction } from '../state/undo-history.js';
+import { withoutUndoHistory, withNewAction } from '../state/undo-history.js';
 
 /**
  * Records every edit of the open run for Undo. The run reports its edits itself, so a feature can only group and name
@@ -58,7 +58,7 @@ export class UndoRecorder {
   }
 
   #record(name: UserActionName, before: SuspendedRun): void {
-    const action = { name, before: toUndoPoint(before) };
+    const action = { name, before: withoutUndoHistory(before) };
     this.#controller.store.setState({
       undoHistory: withNewAction(before.state.undoHistory, action),
     });

@@ -1,17 +1,17 @@
 /** The compiler turns the page's JSX into calls of these functions (`jsxImportSource` in tsconfig.json). */
 import type { Component, ExoticComponent, ReactElement } from 'react';
 import * as react from 'react/jsx-runtime';
-import { translatableProps, type ElementProps } from './translatable-props.js';
+import { browserTranslationSafeProps, type ElementProps } from './translatable-props.js';
 
 export { Fragment } from 'react/jsx-runtime';
 
 export const jsx: typeof react.jsx = (type, props, key) =>
-  react.jsx(type, translatableProps(type, props as ElementProps), key);
+  react.jsx(type, browserTranslationSafeProps(type, props as ElementProps), key);
 
 export const jsxs: typeof react.jsxs = (type, props, key) =>
-  react.jsxs(type, translatableProps(type, props as ElementProps), key);
+  react.jsxs(type, browserTranslationSafeProps(type, props as ElementProps), key);
 
-/** What a component may return. A bare string would bypass `translatableProps`, so write `<>{text}</>`. */
+/** What a component may return. A bare string would bypass `browserTranslationSafeProps`, so write `<>{text}</>`. */
 export type Markup = ReactElement | readonly Markup[] | false | null | undefined;
 
 export declare namespace JSX {

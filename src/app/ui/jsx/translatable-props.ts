@@ -16,7 +16,7 @@ const CODE_TAGS = new Set(['code', 'kbd', 'pre']);
 const IsInSvgText = createContext(false);
 
 /** The props of a JSX element, changed so that a translator can replace its text, and leaves code alone. */
-export function translatableProps(type: unknown, props: ElementProps): ElementProps {
+export function browserTranslationSafeProps(type: unknown, props: ElementProps): ElementProps {
   if (typeof type === 'string') {
     const children = childrenOfTag(type, props.children);
     if (CODE_TAGS.has(type)) return { translate: 'no', ...props, children };

@@ -3,11 +3,11 @@ import {
   parseNonNegativeInteger,
   parseJsonLine,
   isDamagedJsonLine,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   parseRole,
   stringifyValue,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from '../parse-json-fields.js';
 import type { TraceNodeStateChanges } from '../trace-builder.js';
 import { TraceStepAssembler } from '../step-assembler.js';
@@ -65,7 +65,7 @@ interface CcfEvent {
   readonly node: NodeId;
   readonly peer: NodeId | null;
   readonly changes: TraceNodeStateChanges;
-  readonly packet: JsonObjectFields;
+  readonly packet: ParsedJsonObject;
 }
 
 const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cft'];
@@ -73,10 +73,10 @@ const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cf
 function parseEvent(text: string, line = 0): CcfEvent | null {
   const fields = parseJsonLine(text);
   const { tag, msg, h_ts: time, ts, pid, m_ts: number } = fields ?? {};
-  if (fields === null || !TAGS.includes(tag) || !isJsonObjectFields(msg)) return null;
+  if (fields === null || !TAGS.includes(tag) || !isParsedJsonObject(msg)) return null;
   const { state } = msg;
   const name = msg['function'] ?? fields['function'];
-  if (!isJsonObjectFields(state) || typeof name !== 'string') return null;
+  if (!isParsedJsonObject(state) || typeof name !== 'string') return null;
   const node = parseServerName(state['node_id']);
   if (node === undefined) return null;
   const packet = msg['packet'] ?? msg['paket'];
@@ -93,7 +93,7 @@ function parseEvent(text: string, line = 0): CcfEvent | null {
       currentTerm: parseNonNegativeInteger(state['current_view']),
       commitIndex: parseNonNegativeInteger(state['commit_idx']),
     },
-    packet: isJsonObjectFields(packet) ? packet : {},
+    packet: isParsedJsonObject(packet) ? packet : {},
   };
 }
 
@@ -125,9 +125,9 @@ function addEvent(
 }
 
 /** The type of a message, without the `raft_` of older versions. */
-const messageType = ({ msg }: JsonObjectFields) => stringifyValue(msg).replace(/^raft_/, '');
+const messageType = ({ msg }: ParsedJsonObject) => stringifyValue(msg).replace(/^raft_/, '');
 
-function parseRequest(packet: JsonObjectFields, from: NodeId): TraceRpcRequest | null {
+function parseRequest(packet: ParsedJsonObject, from: NodeId): TraceRpcRequest | null {
   const count = (field: string) => parseNonNegativeInteger(packet[field]) ?? 0;
   const term = count('term');
   switch (messageType(packet)) {
@@ -158,7 +158,7 @@ function parseRequest(packet: JsonObjectFields, from: NodeId): TraceRpcRequest |
 /** The maximum number of entries in a message. A higher count probably means that the line is damaged. */
 const MAX_ENTRIES = 100_000;
 
-function parseReply(packet: JsonObjectFields): TraceRpcReply | null {
+function parseReply(packet: ParsedJsonObject): TraceRpcReply | null {
   const term = parseNonNegativeInteger(packet['term']) ?? 0;
   const { vote_granted: voteGranted, success } = packet;
   const kind = messageType(packet);
@@ -170,7 +170,7 @@ function parseReply(packet: JsonObjectFields): TraceRpcReply | null {
 
 /** Reconstructs the request for a reply, because the trace does not repeat it. */
 function inferRequest(
-  packet: JsonObjectFields,
+  packet: ParsedJsonObject,
   node: NodeId,
   currentTerm: number,
 ): TraceRpcRequest | null {

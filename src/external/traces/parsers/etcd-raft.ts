@@ -3,11 +3,11 @@ import {
   parseNonNegativeInteger,
   parseJsonLine,
   isDamagedJsonLine,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   memoizeBounded,
   parseRole,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from '../parse-json-fields.js';
 import {
   EtcdLogReconstructor,
@@ -55,9 +55,9 @@ const ALWAYS_RECORDED = [
 function parseEvent(line: string): EtcdTraceEvent | null {
   const fields = parseJsonLine(line);
   const event = fields?.['event'];
-  if (fields === null || !isJsonObjectFields(event)) return null;
+  if (fields === null || !isParsedJsonObject(event)) return null;
   const { name, nid, state, role, log, conf, msg } = event;
-  if (!isJsonObjectFields(state)) return null;
+  if (!isParsedJsonObject(state)) return null;
   const node = parseServerName(nid);
   const term = parseNonNegativeInteger(state['term']);
   if (typeof name !== 'string' || node === undefined || term === undefined) return null;
@@ -76,7 +76,7 @@ function parseEvent(line: string): EtcdTraceEvent | null {
       voters: parseConf(JSON.stringify(conf)),
       commitIndex: parseNonNegativeInteger(state['commit']),
     },
-    message: isJsonObjectFields(msg) ? parseMessage(msg) : null,
+    message: isParsedJsonObject(msg) ? parseMessage(msg) : null,
   };
 }
 
@@ -90,7 +90,7 @@ const parseConf = memoizeBounded((conf: string | undefined): VoterSets | undefin
   return voters.length === 0 ? undefined : voters;
 });
 
-function parseMessage(msg: JsonObjectFields): EtcdTraceMessage | null {
+function parseMessage(msg: ParsedJsonObject): EtcdTraceMessage | null {
   const [from, to] = [parseServerName(msg['from']), parseServerName(msg['to'])];
   const { type, reject } = msg;
   if (from === undefined || to === undefined || typeof type !== 'string') return null;

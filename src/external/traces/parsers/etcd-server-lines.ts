@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { parseJsonLine, type JsonObjectFields } from '../parse-json-fields.js';
+import { parseJsonLine, type ParsedJsonObject } from '../parse-json-fields.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import type { TraceRpcRequest } from '../trace.js';
 
@@ -7,7 +7,7 @@ import type { TraceRpcRequest } from '../trace.js';
 export interface EtcdLogLine {
   readonly at: number | undefined;
   readonly text: string;
-  readonly fields: JsonObjectFields;
+  readonly fields: ParsedJsonObject;
 }
 
 /** etcd's text formats, and that of etcd-raft's default logger. */

@@ -2,10 +2,10 @@ import type { NodeId } from '../../../core/raft/node.js';
 import {
   parseNonNegativeInteger,
   parseJsonLine,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   stringifyValue,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
@@ -55,7 +55,7 @@ class EventStreamParser {
     const event = parseJsonLine(data) ?? {};
     const { at, boot, seq, input, sends, answers, facts, state } = event;
     const node = parseServerName(event['node']);
-    const isStep = isJsonObjectFields(input) && isJsonObjectFields(state) && typeof at === 'number';
+    const isStep = isParsedJsonObject(input) && isParsedJsonObject(state) && typeof at === 'number';
     if (node === undefined || !isStep) return this.#builder.addUnreadableLine(line);
     const run = stringifyValue(boot);
     // Also begin an incarnation at a `stop` or `start` fault, because a stream that outlives its node reports these
@@ -80,16 +80,16 @@ class EventStreamParser {
     }
   }
 
-  #parseRequest({ path, body }: JsonObjectFields, sender: NodeId | null): TraceRpcRequest | null {
+  #parseRequest({ path, body }: ParsedJsonObject, sender: NodeId | null): TraceRpcRequest | null {
     const request = this.#structs.request(body, sender, path);
     return request?.path === path ? request : null;
   }
 
   /** The kind of step; null if the node's own state did not change. */
   #parseInput(
-    input: JsonObjectFields,
-    answers: readonly JsonObjectFields[],
-    state: JsonObjectFields,
+    input: ParsedJsonObject,
+    answers: readonly ParsedJsonObject[],
+    state: ParsedJsonObject,
     node: NodeId,
   ): Pick<ParsedTraceLine, 'event' | 'peer' | 'request' | 'reply' | 'command'> | null {
     const { kind, exchange, from, body, command, fault } = input;
@@ -124,7 +124,7 @@ class EventStreamParser {
         return { event: 'reply', peer, request, reply: this.#structs.reply(body, request) };
       }
       case 'command':
-        return isJsonObjectFields(state['leadership'])
+        return isParsedJsonObject(state['leadership'])
           ? { event: 'command', command: stringifyValue(command) }
           : null;
       case 'fault':
@@ -138,19 +138,19 @@ class EventStreamParser {
   #parseNewEntry({
     log,
     leadership,
-  }: JsonObjectFields): Pick<ParsedTraceLine, 'event' | 'command'> | null {
-    const [entry, ...more] = objectsOf(isJsonObjectFields(log) ? log['entries'] : undefined);
+  }: ParsedJsonObject): Pick<ParsedTraceLine, 'event' | 'command'> | null {
+    const [entry, ...more] = objectsOf(isParsedJsonObject(log) ? log['entries'] : undefined);
     if (entry === undefined) return null;
-    const isOne = more.length === 0 && isJsonObjectFields(leadership);
+    const isOne = more.length === 0 && isParsedJsonObject(leadership);
     return isOne
       ? { event: 'command', command: stringifyValue(entry['command']) }
       : { event: 'other' };
   }
 
   /** The state with the names of Figure 2, a derived role, and new log entries. */
-  #parseState(state: JsonObjectFields): ParsedStateFields {
+  #parseState(state: ParsedJsonObject): ParsedStateFields {
     const { leadership, electionTimer, log } = state;
-    const { from, entries, snapshot } = isJsonObjectFields(log) ? log : {};
+    const { from, entries, snapshot } = isParsedJsonObject(log) ? log : {};
     if (isEstimate(electionTimer)) this.#builder.recordedFields.add('estimates');
     return this.#structs.state({
       currentTerm: state['currentTerm'],
@@ -160,9 +160,9 @@ class EventStreamParser {
       role: deriveRole(state),
       configuration: state['firstConfiguration'],
       snapshot,
-      ...(isJsonObjectFields(electionTimer) &&
+      ...(isParsedJsonObject(electionTimer) &&
         !isEstimate(electionTimer) && { deadline: electionTimer['deadline'] }),
-      ...(isJsonObjectFields(leadership) && {
+      ...(isParsedJsonObject(leadership) && {
         ...(!isEstimate(leadership['heartbeatTimer']) && { nextIndex: leadership['nextIndex'] }),
         matchIndex: leadership['matchIndex'],
       }),
@@ -172,21 +172,21 @@ class EventStreamParser {
   }
 }
 
-function deriveRole({ leadership, candidacy, currentTerm }: JsonObjectFields): string {
-  if (isJsonObjectFields(leadership)) return 'leader';
-  if (!isJsonObjectFields(candidacy)) return 'follower';
+function deriveRole({ leadership, candidacy, currentTerm }: ParsedJsonObject): string {
+  if (isParsedJsonObject(leadership)) return 'leader';
+  if (!isParsedJsonObject(candidacy)) return 'follower';
   return (candidacy['term'] ?? currentTerm) === currentTerm ? 'candidate' : 'pre-candidate';
 }
 
 /** Identifies a step by its facts, if it changes neither term nor log. */
-function eventFromFacts(facts: readonly JsonObjectFields[]): Pick<ParsedTraceLine, 'event'> | null {
+function eventFromFacts(facts: readonly ParsedJsonObject[]): Pick<ParsedTraceLine, 'event'> | null {
   const has = (kind: string) => facts.some((fact) => fact['kind'] === kind);
   if (has('pre-vote-started')) return { event: 'timeout' };
   return has('configured') || has('committed') ? { event: 'other' } : null;
 }
 
 /** True for values of another system that were estimated from outside, so that they cannot be compared. */
-const isEstimate = (timer: unknown) => isJsonObjectFields(timer) && timer['unsure'] !== undefined;
+const isEstimate = (timer: unknown) => isParsedJsonObject(timer) && timer['unsure'] !== undefined;
 
-const objectsOf = (value: unknown): readonly JsonObjectFields[] =>
-  Array.isArray(value) ? value.filter(isJsonObjectFields) : [];
+const objectsOf = (value: unknown): readonly ParsedJsonObject[] =>
+  Array.isArray(value) ? value.filter(isParsedJsonObject) : [];

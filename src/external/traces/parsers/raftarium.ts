@@ -1,9 +1,9 @@
 import {
   parseJsonLine,
-  isJsonObjectFields,
+  isParsedJsonObject,
   parseServerName,
   stringifyValue,
-  type JsonObjectFields,
+  type ParsedJsonObject,
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
@@ -38,7 +38,7 @@ export const raftariumTraceFormat: TraceFormat = {
 };
 
 function parseLine(
-  fields: JsonObjectFields,
+  fields: ParsedJsonObject,
   structs: TraceStateAndRpcParser,
 ): ParsedTraceLine | null {
   const { t, node: id, boot, ev, peer: peerName, path, req, res, state, panic } = fields;
@@ -49,7 +49,7 @@ function parseLine(
   const isCall = event === 'send' || event === 'request' || event === 'reply';
   const request = isCall ? structs.request(req, event === 'request' ? peer : node, path) : null;
   const takenSnapshot = event === 'snapshot' ? structs.snapshot(req) : undefined;
-  const parsedState = isJsonObjectFields(state)
+  const parsedState = isParsedJsonObject(state)
     ? structs.state(state, takenSnapshot)
     : { snapshot: takenSnapshot };
   const finalState =

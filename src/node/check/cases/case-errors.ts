@@ -1,5 +1,5 @@
 /** Ends a case in which the node broke a rule. The message says what it did. */
-export class BrokenRule extends Error {
+export class RuleViolationError extends Error {
   readonly correct: string;
 
   constructor(observed: string, correct: string) {
@@ -9,13 +9,13 @@ export class BrokenRule extends Error {
 }
 
 /** Thrown to end a case without a verdict, because it can prove nothing about this node. */
-export class Undecided extends Error {}
+export class UndecidedCaseError extends Error {}
 
 /** Thrown to end an attempt without a verdict when a retry may succeed. */
-export class RetryableCaseError extends Undecided {}
+export class RetryableCaseError extends UndecidedCaseError {}
 
 /** Thrown when the node steps down unexpectedly during a case that needs it to be leader. */
-export class StoppedLeading extends RetryableCaseError {
+export class UnexpectedStepDownError extends RetryableCaseError {
   constructor() {
     super('Your node stopped leading in the middle of the case.');
   }

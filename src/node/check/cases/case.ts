@@ -1,5 +1,5 @@
 import type { CaseDescription } from '../case-result.js';
-import type { OtherServers } from './other-servers.js';
+import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 /**
@@ -27,5 +27,5 @@ export interface Case extends CaseDescription {
    * Runs the case, and throws unless the node passes. The first case resolves with the node's election timeouts in ms,
    * and the others with nothing.
    */
-  play(node: TestedNode, others: OtherServers): Promise<readonly number[] | void>;
+  play(node: TestedNode, others: SimulatedPeers): Promise<readonly number[] | void>;
 }

@@ -1,19 +1,25 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { RetryableCaseError, Undecided } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
-import { isAppend, lastIndexOf, type NetworkAction, type SentAppend } from './node-link.js';
-import type { OtherServers } from './other-servers.js';
+import {
+  isSentAppendEntries,
+  lastIndexOf,
+  type NetworkAction,
+  type SentAppendEntries,
+} from './node-link.js';
+import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
-export const onlyTo =
+export const deliverOnlyTo =
   (follower: NodeId) =>
-  ({ to }: SentAppend): NetworkAction =>
+  ({ to }: SentAppendEntries): NetworkAction =>
     to === follower ? 'deliver' : 'drop';
 
 /** Waits until a follower has confirmed the log up to `index`. */
 async function awaitAcknowledgement(node: TestedNode, term: number, index: number): Promise<void> {
-  const isAcknowledged = (sent: SentAppend) => sent.reply?.success && lastIndexOf(sent) >= index;
+  const isAcknowledged = (sent: SentAppendEntries) =>
+    sent.reply?.success && lastIndexOf(sent) >= index;
   if (!(await node.waitFor(() => node.sent.appends(term).some(isAcknowledged))))
     throw new RetryableCaseError('Your node did not replicate the entries that this case needs.');
 }
@@ -30,8 +36,8 @@ export function announcesCommitIndex(
 }
 
 /** Elects the node, delays its first AppendEntries to S2, and drops all others. */
-async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
-  const firstToS2 = () => node.sent.all.filter(isAppend).find(({ to }) => to === 'S2');
+async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppendEntries> {
+  const firstToS2 = () => node.sent.all.filter(isSentAppendEntries).find(({ to }) => to === 'S2');
   await node.lead((sent) => (sent === firstToS2() ? 'delay' : 'drop'));
   const sent = await node.waitFor(firstToS2);
   if (sent === undefined) throw new RetryableCaseError('Your node sent no AppendEntries to S2.');
@@ -42,12 +48,12 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
  * Makes S3 leader so that it overwrites the tested node's log. Then elects the tested node again, and submits a second
  * entry that is replicated only to S3. S2 receives no messages throughout. Resolves with the new term.
  */
-async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Promise<number> {
+async function leadAgainWithNewLog(node: TestedNode, others: SimulatedPeers): Promise<number> {
   node.sent.actionFor = () => 'drop';
   others.elect('S3', node.freshTerm(), ['S4', 'S5']);
   others.write('S3', 1);
   await node.store('S3');
-  const term = await node.lead(onlyTo('S3'), ['S3', 'S4', 'S5']);
+  const term = await node.lead(deliverOnlyTo('S3'), ['S3', 'S4', 'S5']);
   await node.submit(term, 1);
   await awaitAcknowledgement(node, term, 2);
   return term;
@@ -101,7 +107,7 @@ export const COMMIT_CASES: readonly Case[] = [
       // committed.
       await node.receive(late);
       const term = await node.lead(() => 'drop');
-      const [first] = node.sent.appends(term) as [SentAppend];
+      const [first] = node.sent.appends(term) as [SentAppendEntries];
       node.sent.show(first);
       const { leaderCommit } = first.request;
       // Fail only if leaderCommit is 1, the end of the node's old log. A correct node can report 2, if it waited until
@@ -112,7 +118,7 @@ export const COMMIT_CASES: readonly Case[] = [
         'A follower commits at most up to prevLogIndex plus the number of entries in the request, not to the end of its log. This does harm only if a leader sends less than the follower lacks.',
       );
       if (leaderCommit > 1)
-        throw new Undecided(
+        throw new UndecidedCaseError(
           'Your node took leaderCommit from a heartbeat that confirmed none of its entries. That is safe only if it waits until its log matches, which its messages cannot show. Figure 2 commits at most up to prevLogIndex plus the number of entries in the request.',
         );
     },
@@ -127,10 +133,10 @@ export const COMMIT_CASES: readonly Case[] = [
     async play(node, others) {
       await startWithEntries(node, others, 2);
       const term = await node.lead((sent) =>
-        lastIndexOf(sent) <= 2 ? onlyTo('S2')(sent) : 'drop',
+        lastIndexOf(sent) <= 2 ? deliverOnlyTo('S2')(sent) : 'drop',
       );
       if (node.sent.appends(term).every((sent) => lastIndexOf(sent) > 2))
-        throw new Undecided(
+        throw new UndecidedCaseError(
           'Your node starts its term with an entry of its own, which hides this rule.',
         );
       await awaitAcknowledgement(node, term, 2);
@@ -151,7 +157,7 @@ export const COMMIT_CASES: readonly Case[] = [
     options: ['--submit'],
     dependsOnTiming: true,
     async play(node) {
-      const term = await node.lead(onlyTo('S2'));
+      const term = await node.lead(deliverOnlyTo('S2'));
       const index = lastIndexOf(await node.submit(term, 0));
       await awaitAcknowledgement(node, term, index);
       node.expect(
@@ -170,7 +176,7 @@ export const COMMIT_CASES: readonly Case[] = [
     needs: ['repairs-follower'],
     options: ['--submit'],
     async play(node) {
-      const term = await node.lead(onlyTo('S2'));
+      const term = await node.lead(deliverOnlyTo('S2'));
       await awaitAcknowledgement(node, term, lastIndexOf(await node.submit(term, 0)));
       node.expect(
         (await node.announcedCommit(term)) === 0,
@@ -209,7 +215,7 @@ export const COMMIT_CASES: readonly Case[] = [
     options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
-      await awaitAcknowledgement(node, await node.lead(onlyTo('S2')), 2);
+      await awaitAcknowledgement(node, await node.lead(deliverOnlyTo('S2')), 2);
       await node.sleep(node.shortestTimeout / 4);
       const term = await leadAgainWithNewLog(node, others);
       node.expect(

@@ -1,8 +1,8 @@
 import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { announcesCommitIndex, onlyTo } from './commit-cases.js';
+import { announcesCommitIndex, deliverOnlyTo } from './commit-cases.js';
 import { startWithEntries } from './log-cases.js';
-import { lastIndexOf, type SentAppend } from './node-link.js';
+import { lastIndexOf, type SentAppendEntries } from './node-link.js';
 
 export const DISK_CASES: readonly Case[] = [
   {
@@ -81,7 +81,7 @@ export const DISK_CASES: readonly Case[] = [
       // Forgetting its own vote is harmful only after the node has counted that vote, so make it win with only S2's
       // vote and its own.
       const term = await node.lead(() => 'drop', ['S2']);
-      node.sent.show(node.sent.appends(term)[0] as SentAppend);
+      node.sent.show(node.sent.appends(term)[0] as SentAppendEntries);
       await node.restart();
       node.expect(
         !(await node.receive(others.voteRequest('S3', term))).voteGranted,
@@ -99,8 +99,8 @@ export const DISK_CASES: readonly Case[] = [
     needs: ['saves-log', 'commits'],
     options: ['--submit', '--durable'],
     async play(node) {
-      const term = await node.lead(onlyTo('S2'));
-      const [first] = node.sent.appends(term) as [SentAppend];
+      const term = await node.lead(deliverOnlyTo('S2'));
+      const [first] = node.sent.appends(term) as [SentAppendEntries];
       const index = lastIndexOf(await node.submit(term, lastIndexOf(first)));
       // Wait for the commit, because a leader may send an entry before saving it (D§10.2.1). To commit with only S2's
       // confirmation, the leader must count its own copy, so that copy must be on disk.
@@ -108,7 +108,7 @@ export const DISK_CASES: readonly Case[] = [
         throw new RetryableCaseError(
           'Your node did not commit the command that this case starts with.',
         );
-      node.sent.show(node.sent.appends(term).at(-1) as SentAppend);
+      node.sent.show(node.sent.appends(term).at(-1) as SentAppendEntries);
       await node.restart();
       node.expect(
         (await node.timeOut()).request.lastLogIndex >= index,

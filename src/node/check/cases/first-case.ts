@@ -1,7 +1,7 @@
-import { Undecided } from './case-errors.js';
+import { UndecidedCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { gapsBetween } from './timing.js';
-import { isAppend, isVoteRequest, type SentRequest } from './node-link.js';
+import { msBetweenCalls } from './timing.js';
+import { isSentAppendEntries, isVoteRequest, type SentRequest } from './node-link.js';
 
 /** How long to wait for the node's first request, in ms. */
 const WAIT_FOR_FIRST_ELECTION = 15_000;
@@ -9,7 +9,7 @@ const WAIT_FOR_FIRST_ELECTION = 15_000;
 /**
  * Checks that the node starts elections. It runs first, because it measures the election timeouts for all other cases.
  */
-export const FIRST_CASE: Case = {
+export const STARTS_ELECTION_CASE: Case = {
   name: 'starts-elections',
   stage: 'votes',
   title: 'Starts elections until it gets votes',
@@ -20,7 +20,7 @@ export const FIRST_CASE: Case = {
   async play(node) {
     const first = await node.waitFor(() => node.sent.all[0], WAIT_FOR_FIRST_ELECTION);
     if (first === undefined)
-      throw new Undecided(
+      throw new UndecidedCaseError(
         'Your node sent no request in 15 seconds. When its election timer runs out, it must send RequestVote to the other servers.',
       );
     const patience = 5000 + 10 * node.uptime;
@@ -35,10 +35,10 @@ export const FIRST_CASE: Case = {
     while (elections.length <= 10) {
       const { term } = node;
       const next = await node.waitFor(
-        () => node.sent.all.find(isAppend) ?? node.sent.firstAfter(term, isVoteRequest),
+        () => node.sent.all.find(isSentAppendEntries) ?? node.sent.firstAfter(term, isVoteRequest),
         patience,
       );
-      if (next !== undefined && isAppend(next)) node.sent.show(next);
+      if (next !== undefined && isSentAppendEntries(next)) node.sent.show(next);
       node.expect(
         next === undefined || isVoteRequest(next),
         'Your node sent AppendEntries although no other server had voted for it.',
@@ -51,6 +51,6 @@ export const FIRST_CASE: Case = {
       );
       elections.push(next as SentRequest);
     }
-    return gapsBetween(elections);
+    return msBetweenCalls(elections);
   },
 };

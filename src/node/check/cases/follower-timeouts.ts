@@ -1,6 +1,6 @@
-import { RetryableCaseError, Undecided } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 import { isVoteRequest } from './node-link.js';
-import type { OtherServers } from './other-servers.js';
+import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 const SAMPLES = 10;
@@ -13,14 +13,15 @@ const LONGEST_WAIT = 15_000;
 /** Measures the times in ms from a leader's heartbeat to the node's next election. Needs three servers. */
 export async function measureFollowerTimeouts(
   node: TestedNode,
-  others: OtherServers,
+  others: SimulatedPeers,
 ): Promise<number[]> {
   const electionAfter = async (term: number) => {
     const election = await node.waitFor(
       () => node.sent.firstAfter(term, isVoteRequest),
       Math.max(LONGEST_WAIT, node.patience),
     );
-    if (election === undefined) throw new Undecided('As a follower, your node did not time out.');
+    if (election === undefined)
+      throw new UndecidedCaseError('As a follower, your node did not time out.');
     return election;
   };
   // Wait for an election first, so that the first sample starts with a fresh timer even if heartbeats do not reset the

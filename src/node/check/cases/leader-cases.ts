@@ -1,8 +1,13 @@
-import { RetryableCaseError, StoppedLeading } from './case-errors.js';
+import { RetryableCaseError, UnexpectedStepDownError } from './case-errors.js';
 import type { Case } from './case.js';
-import { gapsBetween, quantile } from './timing.js';
+import { msBetweenCalls, quantile } from './timing.js';
 import { startWithEntries } from './log-cases.js';
-import { isAppend, isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
+import {
+  isSentAppendEntries,
+  isVoteRequest,
+  lastIndexOf,
+  type SentAppendEntries,
+} from './node-link.js';
 import type { TestedNode } from './tested-node.js';
 
 /** The number of timely votes that a node must ignore, while it keeps starting elections, before the case fails. */
@@ -20,7 +25,7 @@ function countTimelyVotes(node: TestedNode, term: number): number {
 /** Delivers the node's vote requests to all servers, and expects it to become leader and send AppendEntries. */
 async function expectToLead(node: TestedNode, observed: string): Promise<void> {
   const { term } = node;
-  const hasLed = () => node.sent.firstAfter(term, isAppend) !== undefined;
+  const hasLed = () => node.sent.firstAfter(term, isSentAppendEntries) !== undefined;
   await node.runForLeader(() => 'drop');
   // Try again before failing, because on a busy machine the votes can repeatedly arrive after the node's next timeout.
   if (!hasLed()) {
@@ -46,7 +51,7 @@ function chanceOfTimeout(timeouts: readonly number[], heartbeatGaps: readonly nu
   return races.filter(Boolean).length / races.length;
 }
 
-const hasThirdEntry = (sent: SentAppend): boolean =>
+const hasThirdEntry = (sent: SentAppendEntries): boolean =>
   sent.request.prevLogIndex < 3 && lastIndexOf(sent) >= 3;
 
 export const LEADER_CASES: readonly Case[] = [
@@ -88,13 +93,14 @@ export const LEADER_CASES: readonly Case[] = [
       const silence = (election()?.at ?? Infinity) - (heartbeats().at(-1)?.at ?? 0);
       // Retry instead of failing if a long silence preceded the election. A correct leader may step down when replies
       // are late (D§6.2), and then waits a whole timeout before it starts an election.
-      if (election() !== undefined && silence > 0.6 * usualTimeout) throw new StoppedLeading();
+      if (election() !== undefined && silence > 0.6 * usualTimeout)
+        throw new UnexpectedStepDownError();
       node.expect(
         election() === undefined,
         'Your node started an election while it was leader and all followers replied.',
         'A leader has no election timer. It leads until it sees a higher term.',
       );
-      const gaps = gapsBetween(heartbeats());
+      const gaps = msBetweenCalls(heartbeats());
       // Use the lower quartile and the median of the heartbeat intervals, because a busy machine lengthens only some
       // intervals.
       const isSlow = quantile(gaps, 0.25) > 0.6 * usualTimeout;
@@ -123,7 +129,7 @@ export const LEADER_CASES: readonly Case[] = [
       others.timeOut('S3', node.freshTerm());
       const hasNewTerm = () => node.term > term;
       const hasSteppedDown = await node.reaches(term, 'S3', hasNewTerm).catch((error: unknown) => {
-        const hasFallenSilent = error instanceof StoppedLeading && node.isSilent;
+        const hasFallenSilent = error instanceof UnexpectedStepDownError && node.isSilent;
         const sawHigherTerm = node.sent
           .appends(term)
           .some(({ reply }) => reply && reply.term > term);

@@ -1,13 +1,13 @@
-import { RetryableCaseError, Undecided } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import type { OtherServers } from './other-servers.js';
+import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
-import { timesOutDespite } from './vote-cases.js';
+import { timesOutWhileRejectingRpcs } from './vote-cases.js';
 
 /** Elects S2, which replicates `count` entries to the tested node only. Resolves with their term. */
 export async function startWithEntries(
   node: TestedNode,
-  others: OtherServers,
+  others: SimulatedPeers,
   count: number,
 ): Promise<number> {
   const term = node.freshTerm();
@@ -18,7 +18,7 @@ export async function startWithEntries(
 }
 
 /** Elects S2 and then S3, and sends S3's heartbeat to the node. Resolves with S3's term, which S2 does not know of. */
-async function replaceLeader(node: TestedNode, others: OtherServers): Promise<number> {
+async function replaceLeader(node: TestedNode, others: SimulatedPeers): Promise<number> {
   others.elect('S2', node.freshTerm());
   const term = node.freshTerm();
   others.elect('S3', term, ['S4', 'S5']);
@@ -149,7 +149,7 @@ export const LOG_CASES: readonly Case[] = [
         'A follower deletes entries only if they conflict with new ones, and appends only those that it lacks.',
       );
       if (!success)
-        throw new Undecided(
+        throw new UndecidedCaseError(
           'Your node rejected the late request, which hides this rule. The start of the log always matches, so correct Raft accepts it.',
         );
     },
@@ -265,7 +265,7 @@ export const LOG_CASES: readonly Case[] = [
       node.requireFollowerTimeouts();
       await replaceLeader(node, others);
       node.expect(
-        await timesOutDespite(node, () => others.heartbeat('S2')),
+        await timesOutWhileRejectingRpcs(node, () => others.heartbeat('S2')),
         'Your node started no election for as long as it kept rejecting an outdated leader.',
         'Only the current leader’s AppendEntries reset the election timer.',
       );

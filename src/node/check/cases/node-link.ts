@@ -10,7 +10,7 @@ export type RequestToNode = VoteExchange | AppendExchange;
  * Connects the simulated peers to the tested node. In a check, that is the user's program (`real-link.ts`). In a
  * scenario that explains a failure, it is a correct simulated S1 (`simulated-link.ts`).
  */
-export interface NodeLink extends Omit<
+export interface TestedNodeConnection extends Omit<
   NodeUnderTest,
   'withOutput' | 'requestVote' | 'appendEntries'
 > {
@@ -29,15 +29,16 @@ export type SentRequest = CaseExchange & {
 };
 
 export type SentVoteRequest = Extract<SentRequest, { path: '/request_vote' }>;
-export type SentAppend = Extract<SentRequest, { path: '/append_entries' }>;
+export type SentAppendEntries = Extract<SentRequest, { path: '/append_entries' }>;
 
 export const isVoteRequest = (sent: SentRequest): sent is SentVoteRequest =>
   sent.path === '/request_vote';
 
-export const isAppend = (sent: SentRequest): sent is SentAppend => sent.path === '/append_entries';
+export const isSentAppendEntries = (sent: SentRequest): sent is SentAppendEntries =>
+  sent.path === '/append_entries';
 
 /** The last index that an AppendEntries covers. */
-export const lastIndexOf = ({ request }: SentAppend): number =>
+export const lastIndexOf = ({ request }: SentAppendEntries): number =>
   request.prevLogIndex + request.entries.length;
 
 /** Strips the fields that are not in Figure 2 from a simulated server's reply. */

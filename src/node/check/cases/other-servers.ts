@@ -12,7 +12,7 @@ import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
 import { TESTED_SERVER } from '../node-under-test.js';
-import { RetryableCaseError, Undecided } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 
 /* Times in ms. */
 const TICK = 5;
@@ -25,7 +25,7 @@ export const SIMULATED_ELECTION_TIMEOUT = [400, 500] as const;
 const MAX_TIMEOUTS = 500;
 
 /** A description of an event in a case. It can become a stop in the scenario that explains a failure. */
-export interface StoryNote {
+export interface CaseEventDescription {
   readonly at: number;
   readonly name: string;
   readonly title: string;
@@ -33,13 +33,13 @@ export interface StoryNote {
 
 /**
  * The simulated, correct peers of the tested node. Their clocks are slow, so they act only when a case makes them, and
- * their requests are dropped unless the case delivers them. The simulated S1 stays down unless `SimulatedLink` starts
+ * their requests are dropped unless the case delivers them. The simulated S1 stays down unless `SimulatedNodeConnection` starts
  * it.
  */
-export class OtherServers {
+export class SimulatedPeers {
   readonly script: ScriptRecorder;
   readonly ids: readonly NodeId[];
-  readonly notes: StoryNote[] = [];
+  readonly notes: CaseEventDescription[] = [];
   /** The exchanges that have been delivered, dropped or delayed. */
   readonly #routed = new Set<number>();
   readonly #onNodeRequest: (exchange: Exchange) => void;
@@ -190,7 +190,8 @@ export class OtherServers {
     const { currentTerm, leadership } = this.stateOf(id);
     if (currentTerm >= term)
       throw new RetryableCaseError('Your node’s elections interrupted the case.');
-    if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
+    if (term - currentTerm > MAX_TIMEOUTS)
+      throw new UndecidedCaseError('Your node’s term rises too fast.');
     if (leadership !== null) {
       this.script.do({ do: 'kill', node: id });
       this.script.do({ do: 'restart', node: id });

@@ -1,7 +1,7 @@
 import type { RaftRequest, ReplyInput, RequestVoteReply } from '../../../core/raft/messages.js';
 import {
   TESTED_SERVER,
-  type NodeCall,
+  type RpcFromTestedNode,
   type NodeUnderTest,
   type StartNode,
 } from '../node-under-test.js';
@@ -9,18 +9,18 @@ import type { AppendReply } from '../../dialect/dialect.js';
 import {
   toFigure2Reply,
   type NetworkAction,
-  type NodeLink,
+  type TestedNodeConnection,
   type SentRequest,
 } from './node-link.js';
-import type { OtherServers } from './other-servers.js';
+import type { SimulatedPeers } from './other-servers.js';
 
 /** Starts a node outside the simulation, and carries messages between it and the simulated servers. */
-export async function startRealLink(
+export async function startAndConnectRealNode(
   start: StartNode,
   servers: 3 | 5,
-  others: OtherServers,
+  others: SimulatedPeers,
   onRequest: (sent: SentRequest) => void,
-): Promise<NodeLink & Pick<NodeUnderTest, 'withOutput'>> {
+): Promise<TestedNodeConnection & Pick<NodeUnderTest, 'withOutput'>> {
   const node = await start(servers, (call) => onRequest(toSentRequest(call, others)));
   return {
     termGap: 10,
@@ -41,7 +41,7 @@ export async function startRealLink(
   };
 }
 
-function toSentRequest(call: NodeCall, others: OtherServers): SentRequest {
+function toSentRequest(call: RpcFromTestedNode, others: SimulatedPeers): SentRequest {
   const { path, to, request, at } = call;
   const sent = { path, from: TESTED_SERVER, to, request, at, reply: null as unknown, route };
 

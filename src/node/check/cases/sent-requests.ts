@@ -1,10 +1,15 @@
 import type { CaseExchange } from '../case-result.js';
-import { isAppend, type NetworkAction, type SentAppend, type SentRequest } from './node-link.js';
+import {
+  isSentAppendEntries,
+  type NetworkAction,
+  type SentAppendEntries,
+  type SentRequest,
+} from './node-link.js';
 
 const EXCHANGES_IN_REPORT = 8;
 
 /** Records the requests that the tested node sends, and delivers, drops or delays each according to `actionFor`. */
-export class SentRequests {
+export class SentRequestInterceptor {
   readonly all: SentRequest[] = [];
   highestTerm = 0;
   actionFor: (sent: SentRequest) => NetworkAction = () => 'drop';
@@ -33,8 +38,8 @@ export class SentRequests {
     return this.all.find((sent): sent is Sent => sent.request.term > term && isOfKind(sent));
   }
 
-  appends(term: number): SentAppend[] {
-    return this.all.filter(isAppend).filter(({ request }) => request.term === term);
+  appends(term: number): SentAppendEntries[] {
+    return this.all.filter(isSentAppendEntries).filter(({ request }) => request.term === term);
   }
 
   /** Adds a request to or from the node to the evidence for the report, or moves it to the end. */

@@ -4,20 +4,20 @@ import type { AppendReply } from '../../dialect/dialect.js';
 import {
   toFigure2Reply,
   type NetworkAction,
-  type NodeLink,
+  type TestedNodeConnection,
   type SentRequest,
 } from './node-link.js';
-import { OtherServers } from './other-servers.js';
+import { SimulatedPeers } from './other-servers.js';
 
 /** Runs a correct S1 in the same simulation as the other servers, so that `others.script` records the whole run. */
-export class SimulatedLink implements NodeLink {
+export class SimulatedNodeConnection implements TestedNodeConnection {
   readonly termGap = 1;
-  readonly others: OtherServers;
+  readonly others: SimulatedPeers;
   /** S1's requests, by the number of their exchange. */
   readonly #sent = new Map<number, { reply: unknown }>();
 
   constructor(servers: number, onRequest: (sent: SentRequest) => void) {
-    this.others = new OtherServers(servers, (exchange) => onRequest(this.#track(exchange)));
+    this.others = new SimulatedPeers(servers, (exchange) => onRequest(this.#track(exchange)));
     this.others.script.do({ do: 'restart', node: TESTED_SERVER });
     this.others.tick();
   }
@@ -31,7 +31,7 @@ export class SimulatedLink implements NodeLink {
     return Promise.resolve();
   }
 
-  deliver(request: Exchange, isReplyLost: boolean): ReturnType<NodeLink['deliver']> {
+  deliver(request: Exchange, isReplyLost: boolean): ReturnType<TestedNodeConnection['deliver']> {
     const { others } = this;
     others.admit(request);
     while (others.inFlight(request.id)?.phase === 'request') this.#tick();

@@ -3,22 +3,27 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
 import type { CaseExchange } from '../case-result.js';
 import type { AppendReply } from '../../dialect/dialect.js';
-import { BrokenRule, RetryableCaseError, StoppedLeading, Undecided } from './case-errors.js';
+import {
+  RuleViolationError,
+  RetryableCaseError,
+  UnexpectedStepDownError,
+  UndecidedCaseError,
+} from './case-errors.js';
 import { quantile } from './timing.js';
 import { describeExchange } from './describe-exchange.js';
 import {
-  isAppend,
+  isSentAppendEntries,
   isVoteRequest,
   lastIndexOf,
   type NetworkAction,
-  type NodeLink,
+  type TestedNodeConnection,
   type RequestToNode,
-  type SentAppend,
+  type SentAppendEntries,
   type SentRequest,
   type SentVoteRequest,
 } from './node-link.js';
-import type { OtherServers } from './other-servers.js';
-import type { SentRequests } from './sent-requests.js';
+import type { SimulatedPeers } from './other-servers.js';
+import type { SentRequestInterceptor } from './sent-requests.js';
 
 type ReplyTo<Request> = Request extends VoteExchange ? RequestVoteReply : AppendReply;
 
@@ -27,7 +32,7 @@ const ROUNDS = 20;
 
 /** The node under test, with the steps that cases have in common. Times are in ms. */
 export class TestedNode {
-  readonly sent: SentRequests;
+  readonly sent: SentRequestInterceptor;
   /**
    * The intervals between the node's elections when no peer replies. The first case measures them for all other cases.
    */
@@ -39,15 +44,15 @@ export class TestedNode {
   readonly #followerTimeouts: readonly number[] | null;
   /** Called before each expectation, with its sentence about correct Raft. */
   onExpectation: (correct: string) => void = () => {};
-  readonly #link: NodeLink;
-  readonly #others: OtherServers;
+  readonly #link: TestedNodeConnection;
+  readonly #others: SimulatedPeers;
   #highestReceivedTerm = 0;
   readonly #startedAt: number;
 
   constructor(
-    link: NodeLink,
-    others: OtherServers,
-    sent: SentRequests,
+    link: TestedNodeConnection,
+    others: SimulatedPeers,
+    sent: SentRequestInterceptor,
     electionTimeouts: readonly number[],
     followerTimeouts: readonly number[] | null = null,
   ) {
@@ -61,7 +66,7 @@ export class TestedNode {
 
   expect(isMet: boolean, observed: string, correct: string): void {
     this.onExpectation(correct);
-    if (!isMet) throw new BrokenRule(observed, correct);
+    if (!isMet) throw new RuleViolationError(observed, correct);
   }
 
   // Time
@@ -92,7 +97,9 @@ export class TestedNode {
    */
   requireFollowerTimeouts(): readonly number[] {
     if (this.#followerTimeouts?.length === 0)
-      throw new Undecided('The checker could not measure how long your node waits as a follower.');
+      throw new UndecidedCaseError(
+        'The checker could not measure how long your node waits as a follower.',
+      );
     return this.#followerTimeouts ?? this.#electionTimeouts;
   }
 
@@ -159,7 +166,8 @@ export class TestedNode {
   /** Replicates a new leader's first entries to the node. Throws `Undecided` if the node rejects them. */
   async store(leader: NodeId): Promise<void> {
     const { success } = await this.receive(this.#others.entries(leader));
-    if (!success) throw new Undecided('Your node rejected the entries that this case starts with.');
+    if (!success)
+      throw new UndecidedCaseError('Your node rejected the entries that this case starts with.');
   }
 
   async restart(): Promise<void> {
@@ -175,7 +183,9 @@ export class TestedNode {
    */
   async timeOut(): Promise<SentVoteRequest> {
     if (this.#electionTimeouts.length === 0)
-      throw new Undecided('Its replies were right, but the rest of the case needs elections.');
+      throw new UndecidedCaseError(
+        'Its replies were right, but the rest of the case needs elections.',
+      );
     const { term } = this;
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
     if (sent === undefined)
@@ -213,19 +223,19 @@ export class TestedNode {
    * none.
    */
   async runForLeader(
-    actionFor: (sent: SentAppend) => NetworkAction,
+    actionFor: (sent: SentAppendEntries) => NetworkAction,
     voters: readonly NodeId[] = this.#others.ids,
-  ): Promise<SentAppend | undefined> {
+  ): Promise<SentAppendEntries | undefined> {
     const { term } = this;
     this.sent.actionFor = (sent) => {
       if (sent.request.term <= term) return 'drop';
-      if (isAppend(sent)) return actionFor(sent);
+      if (isSentAppendEntries(sent)) return actionFor(sent);
       return voters.includes(sent.to) ? 'deliver' : 'drop';
     };
-    const first = await this.waitFor(() => this.sent.firstAfter(term, isAppend));
+    const first = await this.waitFor(() => this.sent.firstAfter(term, isSentAppendEntries));
     const wonTerm = first?.request.term;
     this.sent.actionFor = (sent) =>
-      isAppend(sent) && sent.request.term === wonTerm ? actionFor(sent) : 'drop';
+      isSentAppendEntries(sent) && sent.request.term === wonTerm ? actionFor(sent) : 'drop';
     if (first !== undefined) this.#others.note('S1 is elected', `S1 wins term ${wonTerm}.`);
     return first;
   }
@@ -237,7 +247,7 @@ export class TestedNode {
    * delivered, dropped or delayed.
    */
   async lead(
-    actionFor: (sent: SentAppend) => NetworkAction,
+    actionFor: (sent: SentAppendEntries) => NetworkAction,
     voters?: readonly NodeId[],
   ): Promise<number> {
     const first = await this.runForLeader(actionFor, voters);
@@ -246,7 +256,7 @@ export class TestedNode {
   }
 
   /** Sends a client's command. Resolves when the leader sends an entry after `index`. */
-  async submit(term: number, index: number): Promise<SentAppend> {
+  async submit(term: number, index: number): Promise<SentAppendEntries> {
     this.#link.submit('SET x = 1');
     const sent = await this.waitFor(() =>
       this.sent
@@ -273,7 +283,7 @@ export class TestedNode {
     for (let round = 0; round < ROUNDS || this.now < until; round++) {
       const before = replies();
       if (!(await this.waitFor(() => isReached() || replies() > before)))
-        throw new StoppedLeading();
+        throw new UnexpectedStepDownError();
       // Wait briefly, so that a burst of requests counts as one round.
       if (await this.waitFor(isReached, this.shortestTimeout / 8)) return true;
     }
@@ -285,7 +295,7 @@ export class TestedNode {
     const before = this.sent.appends(term).length;
     await this.sleep(this.longestTimeout);
     const appends = this.sent.appends(term);
-    if (appends.length === before) throw new StoppedLeading();
+    if (appends.length === before) throw new UnexpectedStepDownError();
     const highest = appends.reduce((a, b) =>
       b.request.leaderCommit >= a.request.leaderCommit ? b : a,
     );

@@ -3,6 +3,6 @@ export function quantile(values: readonly number[], fraction: number): number {
   return values.toSorted((a, b) => a - b)[Math.round(fraction * (values.length - 1))] ?? 0;
 }
 
-export function gapsBetween(calls: readonly { readonly at: number }[]): number[] {
+export function msBetweenCalls(calls: readonly { readonly at: number }[]): number[] {
   return calls.slice(1).map(({ at }, i) => at - (calls[i]?.at ?? at));
 }

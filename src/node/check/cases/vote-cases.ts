@@ -1,12 +1,17 @@
 import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { gapsBetween, quantile } from './timing.js';
-import { isAppend, isVoteRequest, type RequestToNode, type SentRequest } from './node-link.js';
-import type { OtherServers } from './other-servers.js';
+import { msBetweenCalls, quantile } from './timing.js';
+import {
+  isSentAppendEntries,
+  isVoteRequest,
+  type RequestToNode,
+  type SentRequest,
+} from './node-link.js';
+import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 /** True if the node times out while it keeps getting, and rejecting, the same request. */
-export async function timesOutDespite(
+export async function timesOutWhileRejectingRpcs(
   node: TestedNode,
   nextRequest: () => RequestToNode,
 ): Promise<boolean> {
@@ -209,7 +214,7 @@ export const VOTE_CASES: readonly Case[] = [
       const term = node.freshTerm();
       await node.receive(others.voteRequest('S2', term));
       node.expect(
-        await timesOutDespite(node, () => others.voteRequest('S3', term)),
+        await timesOutWhileRejectingRpcs(node, () => others.voteRequest('S3', term)),
         'Your node started no election for as long as it kept refusing S3’s requests.',
         'Only a granted vote or the current leader resets the timer. Otherwise a candidate that cannot win delays those that can.',
       );
@@ -225,7 +230,7 @@ export const VOTE_CASES: readonly Case[] = [
     async play(node, others) {
       const elections = [await node.timeOut()];
       while (elections.length <= 12) elections.push(await node.timeOut());
-      const timeouts = gapsBetween(elections);
+      const timeouts = msBetweenCalls(elections);
       const usual = quantile(timeouts, 0.5);
       const deviations = timeouts.map((timeout) => Math.abs(timeout - usual));
       node.expect(
@@ -243,7 +248,7 @@ export const VOTE_CASES: readonly Case[] = [
 ];
 
 /** Measures how much the node's reply time varies, in ms. A busy machine makes its timers vary about as much. */
-async function measureJitter(node: TestedNode, others: OtherServers): Promise<number> {
+async function measureJitter(node: TestedNode, others: SimulatedPeers): Promise<number> {
   const replyTimes: number[] = [];
   while (replyTimes.length < 12) {
     // Use an outdated request, because rejecting it needs no disk write.
@@ -267,7 +272,10 @@ async function delayElection(node: TestedNode): Promise<SentRequest> {
 
 /** True if the node soon sends AppendEntries in a term after `term`. */
 async function leadsAfter(node: TestedNode, term: number): Promise<boolean> {
-  const sent = await node.waitFor(() => node.sent.firstAfter(term, isAppend), node.longestTimeout);
+  const sent = await node.waitFor(
+    () => node.sent.firstAfter(term, isSentAppendEntries),
+    node.longestTimeout,
+  );
   if (sent !== undefined) node.sent.show(sent);
   return sent !== undefined;
 }

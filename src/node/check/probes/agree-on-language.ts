@@ -1,11 +1,11 @@
 import type { JsonObject } from '../../dialect/dialect.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
-import type { NodeCall } from '../node-under-test.js';
-import { agreeOnAppends } from './append-probes.js';
+import type { RpcFromTestedNode } from '../node-under-test.js';
+import { detectAppendEntriesFormat } from './append-probes.js';
 import { probeTexts } from './probe-texts.js';
-import { isFailure, orFailure, type WithFreshNode } from './probe.js';
-import { agreeOnVotes, WAIT_FOR_ELECTION } from './vote-probes.js';
+import { isProbeFailure, catchProbeFailure, type WithFreshNode } from './probe.js';
+import { detectRequestVoteFormat, ELECTION_WAIT_MS } from './vote-probes.js';
 
 /** The time limit in ms for a candidate to act on its votes, and for a leader to send a client's command. */
 const WAIT_FOR_LEADER = 3000;
@@ -23,12 +23,12 @@ export async function agreeOnLanguage(
   const { translator, routes } = context;
   const { heard } = translator;
   const voteRoute = routes.vote ?? translator.language.voteRoute;
-  const ofVotes = await agreeOnVotes(
+  const ofVotes = await detectRequestVoteFormat(
     withFreshNode,
     { ...translator.language, voteRoute },
     heard.vote?.body,
   );
-  if (isFailure(ofVotes)) {
+  if (isProbeFailure(ofVotes)) {
     const conclusion = heard.vote
       ? probeTexts.notUnderstood('RequestVote')
       : context.withFirstOutput(probeTexts.speaksNoRaft(context.notes.values()));
@@ -36,9 +36,16 @@ export async function agreeOnLanguage(
   }
   translator.adopt(ofVotes);
   // Ignore a crash here. The test cases will report it.
-  if (heard.vote) await orFailure(withFreshNode((process) => listenToLeader(process, context)));
-  const language = await agreeOnAppends(withFreshNode, ofVotes, heard, routes, sampleEntry);
-  if (isFailure(language))
+  if (heard.vote)
+    await catchProbeFailure(withFreshNode((process) => listenToLeader(process, context)));
+  const language = await detectAppendEntriesFormat(
+    withFreshNode,
+    ofVotes,
+    heard,
+    routes,
+    sampleEntry,
+  );
+  if (isProbeFailure(language))
     throw new ProgramError(`${language.message}\n${probeTexts.notUnderstood('AppendEntries')}`);
   translator.adopt(language);
 }
@@ -46,7 +53,7 @@ export async function agreeOnLanguage(
 /** Elects the node, so that the translator can record its heartbeats and, with `--submit`, its entries. */
 async function listenToLeader(process: NodeProcess, context: HttpNodeContext): Promise<void> {
   const { heard } = context.translator;
-  const calls: NodeCall[] = [];
+  const calls: RpcFromTestedNode[] = [];
   const node = new HttpNode(process, context, (call) => {
     const { term } = call.request;
     calls.push(call);
@@ -59,7 +66,7 @@ async function listenToLeader(process: NodeProcess, context: HttpNodeContext): P
     return isDone();
   };
   const leads = () => (heard.heartbeat ?? heard.entries) !== undefined;
-  if (!(await waitUntil(() => calls.length > 0, WAIT_FOR_ELECTION))) return;
+  if (!(await waitUntil(() => calls.length > 0, ELECTION_WAIT_MS))) return;
   if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || !context.routes.submit) return;
   node.submit('SET x = 1');
   await waitUntil(() => heard.entries !== undefined, WAIT_FOR_LEADER);

@@ -1,28 +1,32 @@
 import type { AppendEntries } from '../../../core/raft/messages.js';
 import { COMMAND_ENCODINGS } from '../../dialect/commands.js';
 import {
-  entryFormatsLike,
+  entryFormatsFromSample,
   fieldOf,
-  spellFields,
-  tagsOf,
+  toDialectFieldNames,
+  rpcDiscriminatorFieldsOf,
   type EntryFormat,
   type JsonObject,
 } from '../../dialect/dialect.js';
-import { guessAppendRoutes, HEARTBEAT_ROUTE, type NamedRoutes } from '../../dialect/routes.js';
+import {
+  guessAppendRoutes,
+  HEARTBEAT_ROUTE_REGEX,
+  type UserSpecifiedRoutes,
+} from '../../dialect/routes.js';
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError } from '../node-under-test.js';
-import { NO_EXTRAS } from '../reply-extras.js';
-import type { Translator } from '../translator.js';
+import { NO_EXTRA_REPLY_FIELDS } from '../reply-extras.js';
+import type { RpcBodyTranslator } from '../translator.js';
 import { probeTexts } from './probe-texts.js';
 import {
   InconclusiveProbeError,
-  expectTermsAreRead,
-  extrasOf,
+  assertNodeReadsTermField,
+  extraReplyFieldsFromProbes,
   FIRST_TERM,
-  firstThatWorks,
-  isFailure,
-  orFailure,
+  firstSuccessfulGuess,
+  isProbeFailure,
+  catchProbeFailure,
   SECOND_TERM,
   sendProbe,
   type ProbeFailure,
@@ -34,7 +38,7 @@ import {
  * reply about that field is a bug, which the test cases report.
  */
 
-type Heard = Translator['heard'];
+type Heard = RpcBodyTranslator['heard'];
 
 const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
   term,
@@ -49,15 +53,15 @@ const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntr
  * Finds the route and format in which the node accepts AppendEntries. A missing route means that the node is
  * unfinished, which the test cases report.
  */
-export async function agreeOnAppends(
+export async function detectAppendEntriesFormat(
   withFreshNode: WithFreshNode,
   ofVotes: Language,
   heard: Heard,
-  named: NamedRoutes,
+  named: UserSpecifiedRoutes,
   sampleEntry: JsonObject | undefined,
 ): Promise<Language | ProbeFailure> {
   const own = heard.entries ?? heard.heartbeat;
-  const tagged = { ...ofVotes, appendTags: tagsOf(own?.body ?? {}) };
+  const tagged = { ...ofVotes, appendTags: rpcDiscriminatorFieldsOf(own?.body ?? {}) };
   const candidates = routesToTry(ofVotes.voteRoute, heard, named);
   const served = await withFreshNode((node) => findRoute(node, tagged, candidates));
   const appendRoute = served ?? candidates[0] ?? ofVotes.appendRoute;
@@ -68,54 +72,62 @@ export async function agreeOnAppends(
   const isShown = own !== undefined && fieldOf(own.body, 'prevLogIndex') !== undefined;
   const fromZero = { ...routed.dialect, firstIndex: 0, emptyLogTerm: -1 } as const;
   const guesses = heard.vote ? [routed] : [routed, { ...routed, dialect: fromZero }];
-  const ofHeartbeats = await firstThatWorks(guesses, (language) =>
+  const ofHeartbeats = await firstSuccessfulGuess(guesses, (language) =>
     withFreshNode((node) => probeHeartbeats(node, language, isShown)),
   );
-  if (isFailure(ofHeartbeats)) return ofHeartbeats;
+  if (isProbeFailure(ofHeartbeats)) return ofHeartbeats;
 
   const [ownEntry] = (fieldOf(heard.entries?.body ?? {}, 'entries') ?? []) as JsonObject[];
   const sample = sampleEntry ?? ownEntry;
-  const formats = sample ? entryFormatsLike(sample, ownEntry) : usualFormats(ofHeartbeats);
+  const formats = sample ? entryFormatsFromSample(sample, ownEntry) : usualFormats(ofHeartbeats);
   const isProofNeeded = ownEntry === undefined;
-  const ofEntries = await firstThatWorks(formats, (entries) =>
+  const ofEntries = await firstSuccessfulGuess(formats, (entries) =>
     withFreshNode((node) => probeEntries(node, { ...ofHeartbeats, entries }, isProofNeeded)),
   );
-  if (isFailure(ofEntries)) {
+  if (isProbeFailure(ofEntries)) {
     ofEntries.message += `\n${probeTexts.entryAdvice}`;
     return ofEntries;
   }
-  const rejectionExtras = await orFailure(
+  const rejectionExtras = await catchProbeFailure(
     withFreshNode((node) => probeRejections(node, ofEntries)),
   );
   return {
     ...ofEntries,
-    rejectionExtras: isFailure(rejectionExtras) ? NO_EXTRAS : rejectionExtras,
+    rejectionExtras: isProbeFailure(rejectionExtras) ? NO_EXTRA_REPLY_FIELDS : rejectionExtras,
   };
 }
 
 function ownHeartbeatRoute({ heartbeat, entries }: Heard): string | undefined {
   if (heartbeat === undefined) return undefined;
   const differs = entries !== undefined && entries.route !== heartbeat.route;
-  return differs || HEARTBEAT_ROUTE.test(heartbeat.route) ? heartbeat.route : undefined;
+  return differs || HEARTBEAT_ROUTE_REGEX.test(heartbeat.route) ? heartbeat.route : undefined;
 }
 
 /**
  * Returns the candidate routes for AppendEntries. Some are guesses, because a leader without entries may have used only
  * its heartbeat route.
  */
-function routesToTry(voteRoute: string, heard: Heard, named: NamedRoutes): readonly string[] {
+function routesToTry(
+  voteRoute: string,
+  heard: Heard,
+  named: UserSpecifiedRoutes,
+): readonly string[] {
   const known = named.append ?? heard.entries?.route;
   if (known !== undefined) return [known];
   const guesses = guessAppendRoutes(voteRoute);
   const route = heard.heartbeat?.route;
   if (route === undefined) return guesses;
-  return route === named.heartbeat || HEARTBEAT_ROUTE.test(route) ? [...guesses, route] : [route];
+  return route === named.heartbeat || HEARTBEAT_ROUTE_REGEX.test(route)
+    ? [...guesses, route]
+    : [route];
 }
 
 async function findRoute(node: NodeProcess, language: Language, routes: readonly string[]) {
   for (const appendRoute of routes) {
     const heartbeat = appendIn(FIRST_TERM, 0, 0);
-    const result = await orFailure(sendProbe(node, { ...language, appendRoute }, heartbeat));
+    const result = await catchProbeFailure(
+      sendProbe(node, { ...language, appendRoute }, heartbeat),
+    );
     const isMissing = result instanceof NoReplyError && result.reason === 'no-route';
     if (!isMissing) return appendRoute;
   }
@@ -125,7 +137,7 @@ async function findRoute(node: NodeProcess, language: Language, routes: readonly
 async function probeHeartbeats(node: NodeProcess, language: Language, isShown: boolean) {
   const first = await sendProbe(node, language, appendIn(FIRST_TERM, 0, 0));
   const second = await sendProbe(node, language, appendIn(SECOND_TERM, 0, 0));
-  expectTermsAreRead(first, second);
+  assertNodeReadsTermField(first, second);
   if (isShown) return language;
   if (!first.isAccepted && !second.isAccepted)
     throw new InconclusiveProbeError(probeTexts.rejectsHeartbeat, first);
@@ -139,7 +151,7 @@ const usualFormats = ({ dialect }: Language): readonly EntryFormat[] =>
   COMMAND_ENCODINGS.flatMap((encode) =>
     [true, false].map((hasIndex) => ({
       hasIndex,
-      fieldsOf: (command: string) => spellFields({ command: encode(command) }, dialect),
+      fieldsOf: (command: string) => toDialectFieldNames({ command: encode(command) }, dialect),
     })),
   );
 
@@ -156,11 +168,14 @@ async function probeEntries(node: NodeProcess, language: Language, isProofNeeded
     if (!first.isAccepted) throw new InconclusiveProbeError(probeTexts.rejectsEntries, first);
     if (!second.isAccepted)
       throw new InconclusiveProbeError(probeTexts.losesEntries, first, second);
-    return { ...language, successExtras: extrasOf(node, language, first, second) };
+    return {
+      ...language,
+      successExtras: extraReplyFieldsFromProbes(node, language, first, second),
+    };
   };
   if (!isProofNeeded) {
-    const learned = await orFailure(learnExtras());
-    return isFailure(learned) ? language : learned;
+    const learned = await catchProbeFailure(learnExtras());
+    return isProbeFailure(learned) ? language : learned;
   }
   const learned = await learnExtras();
   const commit = { ...appendIn(SECOND_TERM, 2, 0), leaderCommit: 2 };
@@ -173,5 +188,5 @@ async function probeRejections(node: NodeProcess, language: Language) {
   const send = (request: AppendEntries) =>
     sendProbe(node, language, request, { mayOmitFalse: true });
   const first = await send(appendIn(FIRST_TERM, 5, 2));
-  return extrasOf(node, language, first, await send(appendIn(SECOND_TERM, 7, 5)));
+  return extraReplyFieldsFromProbes(node, language, first, await send(appendIn(SECOND_TERM, 7, 5)));
 }

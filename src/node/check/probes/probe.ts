@@ -1,9 +1,14 @@
 import type { AppendEntries, RequestVote } from '../../../core/raft/messages.js';
-import { readAppendReply, readVoteReply, spellId, type JsonObject } from '../../dialect/dialect.js';
-import { bodyFor, routeFor, type Language } from '../language.js';
+import {
+  readAppendReply,
+  readVoteReply,
+  toDialectServerId,
+  type JsonObject,
+} from '../../dialect/dialect.js';
+import { encodeRequestBody, routeForRequest, type Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError, TESTED_SERVER } from '../node-under-test.js';
-import { learnReplyExtras, type ReplyExtras } from '../reply-extras.js';
+import { inferExtraReplyFields, type ExtraReplyFieldsBuilder } from '../reply-extras.js';
 import { probeTexts } from './probe-texts.js';
 
 /** Runs `use` with a fresh process, and then stops it. */
@@ -12,7 +17,7 @@ export type WithFreshNode = <T>(use: (node: NodeProcess) => Promise<T>) => Promi
 /** The terms used in probes. They are far apart, so that the node's own elections do not catch up. */
 export const [FIRST_TERM, SECOND_TERM] = [1000, 2000];
 
-export interface Probe {
+export interface ProbeResult {
   readonly request: RequestVote | AppendEntries;
   readonly reply: JsonObject;
   readonly term: number;
@@ -23,32 +28,32 @@ export interface Probe {
 
 /** Thrown for a reply that a node could have given without understanding the request. */
 export class InconclusiveProbeError extends Error {
-  constructor(sentence: string, ...probes: readonly Probe[]) {
+  constructor(sentence: string, ...probes: readonly ProbeResult[]) {
     super([sentence, ...probes.map(({ transcript }) => transcript)].join('\n'));
   }
 }
 
 export type ProbeFailure = InconclusiveProbeError | NoReplyError;
 
-export const isFailure = (result: unknown): result is ProbeFailure =>
+export const isProbeFailure = (result: unknown): result is ProbeFailure =>
   result instanceof InconclusiveProbeError || result instanceof NoReplyError;
 
 /** Resolves with a failure instead of rejecting with it. */
-export const orFailure = <T>(promise: Promise<T>): Promise<T | ProbeFailure> =>
-  promise.catch((error: unknown) => (isFailure(error) ? error : Promise.reject(error)));
+export const catchProbeFailure = <T>(promise: Promise<T>): Promise<T | ProbeFailure> =>
+  promise.catch((error: unknown) => (isProbeFailure(error) ? error : Promise.reject(error)));
 
 /**
  * Tries each guess and returns the first success, or else the most informative failure. It stops at a missing route or
  * a timeout, which a different body cannot fix.
  */
-export async function firstThatWorks<Guess, T>(
+export async function firstSuccessfulGuess<Guess, T>(
   guesses: readonly Guess[],
   attempt: (guess: Guess) => Promise<T>,
 ): Promise<T | ProbeFailure> {
   const failures: ProbeFailure[] = [];
   for (const guess of guesses) {
-    const result = await orFailure(attempt(guess));
-    if (!isFailure(result)) return result;
+    const result = await catchProbeFailure(attempt(guess));
+    if (!isProbeFailure(result)) return result;
     failures.push(result);
     if (result instanceof NoReplyError && ['no-route', 'timed-out'].includes(result.reason)) break;
   }
@@ -67,11 +72,11 @@ export async function sendProbe(
   language: Language,
   request: RequestVote | AppendEntries,
   { mayOmitFalse = false } = {},
-): Promise<Probe> {
-  const route = routeFor(request, language);
-  const body = bodyFor(request, language, node.addresses);
+): Promise<ProbeResult> {
+  const route = routeForRequest(request, language);
+  const body = encodeRequestBody(request, language, node.addresses);
   const sent = probeTexts.request(route, body);
-  const read = (reply: JsonObject): Probe => {
+  const read = (reply: JsonObject): ProbeResult => {
     const readReply = 'entries' in request ? readAppendReply : readVoteReply;
     const answer = readReply(reply, mayOmitFalse);
     const isAccepted = 'success' in answer ? answer.success : answer.voteGranted;
@@ -90,14 +95,15 @@ export async function sendProbe(
  * Throws a `InconclusiveProbeError` unless two probes show that the node reads the term field. The second reply may still have the
  * first request's term: that is a bug, but it shows that terms are read.
  */
-export function expectTermsAreRead(first: Probe, second: Probe): void {
+export function assertNodeReadsTermField(first: ProbeResult, second: ProbeResult): void {
   if (first.term >= SECOND_TERM) throw new InconclusiveProbeError(probeTexts.keepsState, first);
   if (second.term < FIRST_TERM) throw new InconclusiveProbeError(probeTexts.ignoresTerm, second);
 }
 
-export const extrasOf = (
+export const extraReplyFieldsFromProbes = (
   node: NodeProcess,
   { dialect }: Language,
-  first: Probe,
-  second: Probe,
-): ReplyExtras => learnReplyExtras(first, second, spellId(TESTED_SERVER, dialect, node.addresses));
+  first: ProbeResult,
+  second: ProbeResult,
+): ExtraReplyFieldsBuilder =>
+  inferExtraReplyFields(first, second, toDialectServerId(TESTED_SERVER, dialect, node.addresses));

@@ -1,17 +1,22 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RequestVote } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import { fieldOf, namingOf, readRequestVote, type JsonObject } from '../../dialect/dialect.js';
+import {
+  fieldOf,
+  detectNamingConvention,
+  readRequestVote,
+  type JsonObject,
+} from '../../dialect/dialect.js';
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { TESTED_SERVER } from '../node-under-test.js';
 import { probeTexts } from './probe-texts.js';
 import {
   InconclusiveProbeError,
-  expectTermsAreRead,
-  extrasOf,
+  assertNodeReadsTermField,
+  extraReplyFieldsFromProbes,
   FIRST_TERM,
-  firstThatWorks,
+  firstSuccessfulGuess,
   SECOND_TERM,
   sendProbe,
   type ProbeFailure,
@@ -19,7 +24,7 @@ import {
 } from './probe.js';
 
 /** How long to wait for the node to start an election, in ms. */
-export const WAIT_FOR_ELECTION = 15_000;
+export const ELECTION_WAIT_MS = 15_000;
 
 const NAMINGS_TO_TRY = ['camelCase', 'snake_case', 'PascalCase', 'lowercase'] as const;
 
@@ -34,7 +39,7 @@ const voteIn = (term: number, candidateId: NodeId): RequestVote => ({
  * Finds the JSON format in which the node accepts RequestVote. `own` is the first RequestVote that the program sent, if
  * any. If `own` is missing or has no candidate id, the common formats are tried in turn.
  */
-export function agreeOnVotes(
+export function detectRequestVoteFormat(
   withFreshNode: WithFreshNode,
   heard: Language,
   own: JsonObject | undefined,
@@ -46,7 +51,7 @@ export function agreeOnVotes(
       dialect: { ...heard.dialect, naming, hasNumericIds },
     })),
   );
-  return firstThatWorks(isShown ? [heard] : guesses, (language) =>
+  return firstSuccessfulGuess(isShown ? [heard] : guesses, (language) =>
     withFreshNode((node) => probeVotes(node, language, own, isShown)),
   );
 }
@@ -67,12 +72,15 @@ async function probeVotes(
   let first = await sendProbe(node, language, voteIn(FIRST_TERM, 'S2'));
   if (first.term < FIRST_TERM && own !== undefined) {
     // Probe again after the node's first election timeout, because it may ignore candidates until then (§6).
-    await Promise.race([hasCalled, delay(WAIT_FOR_ELECTION, null, { ref: false })]);
+    await Promise.race([hasCalled, delay(ELECTION_WAIT_MS, null, { ref: false })]);
     first = await sendProbe(node, language, voteIn(FIRST_TERM, 'S2'));
   }
   const second = await sendProbe(node, language, voteIn(SECOND_TERM, 'S2'));
-  expectTermsAreRead(first, second);
-  const agreed = { ...language, voteExtras: extrasOf(node, language, first, second) };
+  assertNodeReadsTermField(first, second);
+  const agreed = {
+    ...language,
+    voteExtras: extraReplyFieldsFromProbes(node, language, first, second),
+  };
   const isGranted = first.isAccepted || second.isAccepted;
   if (own !== undefined && isShown) {
     const { lastLogIndex, lastLogTerm } = readRequestVote(own, TESTED_SERVER, language.dialect);
@@ -90,7 +98,7 @@ async function probeVotes(
   if (rival.isAccepted)
     throw new InconclusiveProbeError(probeTexts.ignoresCandidate, second, rival);
   const granted = first.isAccepted ? first : second;
-  if (namingOf(granted.reply) !== language.dialect.naming)
+  if (detectNamingConvention(granted.reply) !== language.dialect.naming)
     throw new InconclusiveProbeError(probeTexts.otherSpelling, granted);
   return agreed;
 }

@@ -2,7 +2,7 @@ import { recentlyHeardNodes } from '../../../core/raft/check-quorum.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasGivenUpLease } from '../../../core/raft/reads.js';
-import { rulesOf, stepTimeFor, type World } from '../../../core/simulation/world.js';
+import { rulesOf, stepClockAndTimeoutsFor, type World } from '../../../core/simulation/world.js';
 
 /** A period in ms, and how much of it remains. */
 interface Countdown {
@@ -38,7 +38,7 @@ export function leaderQuorumContact(
     .find((candidate) => hasQuorum(voterSetsOf(node, rules), heardSince(candidate), rules));
   const { seed, settings, oddities } = world;
   const [minTimeout, maxTimeout] =
-    stepTimeFor(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??
+    stepClockAndTimeoutsFor(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??
     settings.electionTimeout;
   const countdown = (of: number, from = -Infinity) => ({ of, left: Math.max(0, from + of - time) });
   const hasLease =

@@ -13,7 +13,7 @@ import {
   voterSetsOf,
 } from '../../../core/raft/quorum.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
-import { findServer, stepTimeFor, type World } from '../../../core/simulation/world.js';
+import { findServer, stepClockAndTimeoutsFor, type World } from '../../../core/simulation/world.js';
 import { tallyPerVoterSet, isShortOfMajority } from '../voter-tallies.js';
 import { entryOrNullAt } from '../log-lookup.js';
 
@@ -237,8 +237,8 @@ function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   if (!capabilities.includes('check-quorum') || beyond == null) return null;
   if (fact === undefined || fact.rule === 'members') return null;
   const [, maxTimeout = 0] =
-    stepTimeFor(seed, settings, 0, time, oddities.clocks[nodeBefore.id] ?? 1).electionTimeouts ??
-    [];
+    stepClockAndTimeoutsFor(seed, settings, 0, time, oddities.clocks[nodeBefore.id] ?? 1)
+      .electionTimeouts ?? [];
   const stepsDown = fact.kind === 'stepped-down';
   const ms = stepsDown ? fact.within : maxTimeout;
   const overdueMs = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);

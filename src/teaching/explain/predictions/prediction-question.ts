@@ -38,7 +38,7 @@ export const OUTCOMES_BY_DECISION = { ...MESSAGE_OUTCOMES, ...CAPABILITY_PREDICT
 
 export type DecisionKind = keyof typeof OUTCOMES_BY_DECISION;
 export type DecisionOutcome = (typeof OUTCOMES_BY_DECISION)[DecisionKind][number];
-export type PerOutcome<T> = {
+export type TableByDecisionAndOutcome<T> = {
   readonly [D in DecisionKind]: Readonly<Record<(typeof OUTCOMES_BY_DECISION)[D][number], T>>;
 };
 

@@ -9,7 +9,7 @@ import {
 import { canLead } from '../../../core/raft/quorum.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 import {
-  firstCountedIndex,
+  firstUncommittedOwnTermIndex,
   tallyPendingEntry,
   tallyPerVoterSet,
   downVotersNeededForQuorum,
@@ -154,7 +154,7 @@ function leaderlessSituation(
 function leaderSituation(world: World, node: RaftNode): ClusterSituation {
   const { id: leader, log, commitIndex, currentTerm: term, leadership } = node;
   if (log.has(commitIndex + 1)) {
-    const index = firstCountedIndex(node) ?? log.length;
+    const index = firstUncommittedOwnTermIndex(node) ?? log.length;
     const entryTerm = log.at(index).term;
     return {
       kind: 'waiting',

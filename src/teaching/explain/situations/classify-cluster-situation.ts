@@ -6,8 +6,8 @@ import { findLeader, rulesOf, type World } from '../../../core/simulation/world.
 import { findCapabilitySituation } from './capability-situations.js';
 import { isConnectedToMajority, nodesReachableFrom } from '../reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
-import { findUnseenLeader } from './unseen-leader.js';
-import { firstCountedIndex } from '../voter-tallies.js';
+import { findLeaderUnreachableFromPage } from './unseen-leader.js';
+import { firstUncommittedOwnTermIndex } from '../voter-tallies.js';
 
 /**
  * Describes a world in which nothing new has happened. `isCommitted` tells whether an entry is committed, which the
@@ -17,7 +17,7 @@ export function classifySituation(
   world: World,
   isCommitted: (index: number, entry: Entry) => boolean = () => false,
 ): ClusterSituation {
-  const unseen = findUnseenLeader(world);
+  const unseen = findLeaderUnreachableFromPage(world);
   if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
   const special =
     partlySeenSituation(world) ?? noRepliesSituation(world) ?? findCapabilitySituation(world);
@@ -38,7 +38,7 @@ export function classifySituation(
   const isWithheld = (at: number) =>
     at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
   const isOnMajority = isWithheld(commitIndex + 1);
-  const index = firstCountedIndex(leader);
+  const index = firstUncommittedOwnTermIndex(leader);
   if (index !== null && !isOnMajority) {
     const [{ command }, copies] = [log.at(index), countEntryReplicas(index, matches)];
     const counts = { copies, needed, nodes: numberOfVoters(leader) };

@@ -1,6 +1,6 @@
 import type { RuleId } from '../../../core/raft/facts.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { UnseenLeader } from './unseen-leader.js';
+import type { LeaderUnreachableFromPage } from './unseen-leader.js';
 import type { PendingEntryTally, VoterSetTally } from '../voter-tallies.js';
 
 export interface HasTerm {
@@ -75,7 +75,7 @@ export type ClusterSituation =
       readonly nodes: number;
     })
   | { readonly kind: 'no-leader' }
-  | (UnseenLeader & { readonly kind: 'unseen-leader' })
+  | (LeaderUnreachableFromPage & { readonly kind: 'unseen-leader' })
   /** A majority depends on real servers that the page cannot reach. */
   | {
       readonly kind: 'partly-seen';

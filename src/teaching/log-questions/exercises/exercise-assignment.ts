@@ -2,11 +2,11 @@ import { TASK_KINDS, type TaskKind } from './exercise-task.js';
 
 /** The cluster sizes for exercises. Seven logs are tedious to solve by hand and slow for the solver to refute. */
 export const SERVER_COUNTS = [3, 5] as const;
-export const TASKS_PER_KIND = [1, 2, 3] as const;
+export const TASKS_PER_KIND_OPTIONS = [1, 2, 3] as const;
 
 /** Generator versions. A link must always give a student the same logs, so any change in output needs a new version. */
 const GENERATOR_VERSIONS = [1, 2] as const;
-export const LATEST_GENERATOR = 2;
+export const LATEST_GENERATOR_VERSION = 2;
 
 /** The teacher's choices, which are the same for the whole class. */
 export interface Assignment {
@@ -35,7 +35,7 @@ export function parseAssignment(code: string): Assignment | null {
   const [kindNames = '', serverCount, taskCount, id = '', version = 'v1'] = code.split('-');
   const kinds = TASK_KINDS.filter((kind) => kindNames.split('.').includes(kind));
   const servers = SERVER_COUNTS.find((count) => `${count}` === serverCount);
-  const tasksPerKind = TASKS_PER_KIND.find((count) => `${count}` === taskCount);
+  const tasksPerKind = TASKS_PER_KIND_OPTIONS.find((count) => `${count}` === taskCount);
   const generator = GENERATOR_VERSIONS.find((one) => `v${one}` === version);
   if (kinds.length === 0 || !servers || !tasksPerKind || !generator) return null;
   const assignment = { kinds, servers, tasksPerKind, id, generator };

@@ -20,7 +20,7 @@ const MAX_ENTRIES = 6;
 const MAX_DRAWS = 500_000;
 
 /** Returns a whole number from 0 to `below` − 1. */
-export type RandomInteger = (below: number) => number;
+export type RandomIntegerGenerator = (below: number) => number;
 
 /**
  * A rule to break in one election, to generate impossible logs. `no-majority` elects a leader with too few votes, and
@@ -28,8 +28,8 @@ export type RandomInteger = (below: number) => number;
  */
 export type ElectionFlaw = 'no-majority' | 'two-starts';
 
-export function drawUntil(
-  roll: RandomInteger,
+export function generateLogsUntilAccepted(
+  roll: RandomIntegerGenerator,
   servers: number,
   flaw: ElectionFlaw | null,
   accept: (logs: TermLogs) => boolean,
@@ -49,7 +49,7 @@ export function drawUntil(
  * on a partly sent log. The last leader always appends an entry, so the highest term appears in the logs.
  */
 function playRandomRounds(
-  roll: RandomInteger,
+  roll: RandomIntegerGenerator,
   servers: number,
   flaw: ElectionFlaw | null,
 ): TermLogs {
@@ -74,7 +74,7 @@ function playRandomRounds(
 const random = (seed: number, value: number): number =>
   seededRandom(seed, RandomPurpose.exercise, value, 0, 0);
 
-export function createRandomInteger(text: string): RandomInteger {
+export function createSeededIntegerGenerator(text: string): RandomIntegerGenerator {
   let seed = 0;
   for (const character of text) seed = random(seed, character.codePointAt(0) ?? 0) * 2 ** 32;
   let rolls = 0;

@@ -4,17 +4,17 @@
  */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import type { Assignment } from './exercise-assignment.js';
-import { drawUntil, type RandomInteger } from './exercise-draws.js';
+import { generateLogsUntilAccepted, type RandomIntegerGenerator } from './exercise-draws.js';
 import {
   laterLogLacksMajorityEntry,
   countCopies,
-  entriesOfAllElectable,
+  entriesInEveryElectableLog,
   entriesOnMajority,
   answersByRulesOfThumb,
   type RuleOfThumbName,
 } from './exercise-rules-of-thumb.js';
 import { areSameOptions, type TaskKind } from './exercise-task.js';
-import { findShapeFlaw } from '../solver/log-shape.js';
+import { findStructuralLogFlaw } from '../solver/log-shape.js';
 import { explainImpossibleElections } from '../solver/past-rounds.js';
 import {
   compareLogs,
@@ -29,18 +29,18 @@ import {
 
 const DRAWS = { occur: drawLookAlike, elect: drawElection, safe: drawSafety };
 
-export const drawWithGenerator2 = (
-  roll: RandomInteger,
+export const generateTaskLogsV2 = (
+  roll: RandomIntegerGenerator,
   { servers }: Assignment,
   kind: TaskKind,
 ): TermLogs => DRAWS[kind](roll, servers);
 
 /** Generates possible logs and a similar impossible "twin", and returns one of the two at random. */
-function drawLookAlike(roll: RandomInteger, servers: number): TermLogs {
+function drawLookAlike(roll: RandomIntegerGenerator, servers: number): TermLogs {
   // Count the diverging branches first, because logs with few branches hardly ever have an impossible twin.
   const hasTwin = (logs: TermLogs) =>
     countBranches(logs) > majorityOf(logs) && impossibleTwinsOf(logs).length > 0;
-  const possible = drawUntil(roll, servers, null, hasTwin);
+  const possible = generateLogsUntilAccepted(roll, servers, null, hasTwin);
   const twins = impossibleTwinsOf(possible);
   const logs = roll(2) === 0 ? possible : (twins[roll(twins.length)] as TermLogs);
   // Add a random offset to every term above 1. The answer stays the same, but small term numbers no longer give a clue.
@@ -57,7 +57,7 @@ function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
     .flatMap((a, i) => terms.slice(i + 1).map((b) => swap(a, b)))
     .filter(
       (twin) =>
-        findShapeFlaw({ logs: twin }) === null &&
+        findStructuralLogFlaw({ logs: twin }) === null &&
         laterLogLacksMajorityEntry(twin) === laterLogLacksMajorityEntry(logs) &&
         explainImpossibleElections(twin).kind === 'no-majority',
     );
@@ -70,12 +70,12 @@ const countBranches = (logs: TermLogs): number =>
  * Generates logs on which rules of thumb predict the wrong winners. Three logs cannot defeat all rules at once, so a
  * random choice decides whether terms or lengths mislead.
  */
-function drawElection(roll: RandomInteger, servers: number): TermLogs {
+function drawElection(roll: RandomIntegerGenerator, servers: number): TermLogs {
   const spared: readonly RuleOfThumbName[] =
     roll(2) === 0
       ? ['votes-by-term', 'votes-by-entries', 'majority-entries-win']
       : ['votes-by-length', 'votes-by-entries', 'only-prefix-loses'];
-  return drawUntil(roll, servers, null, (logs) => {
+  return generateLogsUntilAccepted(roll, servers, null, (logs) => {
     const winners = electableServers(logs).map(serverName);
     return answersByRulesOfThumb('elect', logs)
       .filter(({ name }) => servers > 3 || !spared.includes(name))
@@ -87,13 +87,13 @@ function drawElection(roll: RandomInteger, servers: number): TermLogs {
  * Generates logs for "Which entries are safe?". Safe entries are always those with at least some threshold of copies.
  * So the logs have entries with every count from a majority to all servers, and the threshold is random.
  */
-function drawSafety(roll: RandomInteger, servers: number): TermLogs {
+function drawSafety(roll: RandomIntegerGenerator, servers: number): TermLogs {
   const choices = Math.ceil(servers / 2);
   const enough = servers - roll(choices);
-  return drawUntil(roll, servers, null, (logs) => {
+  return generateLogsUntilAccepted(roll, servers, null, (logs) => {
     const counts = new Set(entriesOnMajority(logs).map((entry) => countCopies(logs, entry)));
     if (counts.size < choices) return false;
-    const safe = entriesOfAllElectable(logs);
+    const safe = entriesInEveryElectableLog(logs);
     if (Math.min(...safe.map((entry) => countCopies(logs, entry))) !== enough) return false;
     // If some entries on a majority are unsafe, require the most up-to-date log to contain one, as in Figure 8 (c).
     // Otherwise students could read the answer from that log.

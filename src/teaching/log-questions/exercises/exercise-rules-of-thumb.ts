@@ -1,5 +1,5 @@
 import {
-  entryOption,
+  answerOptionForEntry,
   areSameOptions,
   isTaskSolved,
   type ExerciseTask,
@@ -29,7 +29,7 @@ export const entriesOnMajority = (logs: TermLogs): EntryId[] =>
   distinctEntries(logs).filter((entry) => countCopies(logs, entry) >= majorityOf(logs));
 
 /** The safe entries if leaders always send their whole log. Partial sends can endanger some of them. */
-export function entriesOfAllElectable(logs: TermLogs): EntryId[] {
+export function entriesInEveryElectableLog(logs: TermLogs): EntryId[] {
   const electable = electableLogs(logs);
   return distinctEntries(logs).filter((entry) => electable.every((log) => hasEntry(log, entry)));
 }
@@ -100,13 +100,16 @@ const RULES_OF_THUMB = {
     kind: 'elect',
     ticks: (logs) => serversWith(logs, (log) => !isPrefixOfAnotherLog(logs, log)),
   },
-  'majority-is-safe': { kind: 'safe', ticks: (logs) => entriesOnMajority(logs).map(entryOption) },
+  'majority-is-safe': {
+    kind: 'safe',
+    ticks: (logs) => entriesOnMajority(logs).map(answerOptionForEntry),
+  },
   'safe-needs-all': {
     kind: 'safe',
     ticks: (logs) =>
       distinctEntries(logs)
         .filter((entry) => countCopies(logs, entry) === logs.length)
-        .map(entryOption),
+        .map(answerOptionForEntry),
   },
 } satisfies Record<string, RuleOfThumb>;
 

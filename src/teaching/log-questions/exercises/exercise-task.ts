@@ -31,14 +31,14 @@ export const questionOfTask = ({ logs, term }: ExerciseTask): LogQuestion => ({
   currentTerms: term,
 });
 
-export const entryOption = ({ index, term }: EntryId): string => `${index}:${term}`;
+export const answerOptionForEntry = ({ index, term }: EntryId): string => `${index}:${term}`;
 
 /** Everything that a student can tick. */
 export function taskOptions({ kind, logs }: ExerciseTask): string[] {
   if (kind === 'occur') return ['yes', 'no'];
   return kind === 'elect'
     ? serversOf(logs).map(serverName)
-    : distinctEntries(logs).map(entryOption);
+    : distinctEntries(logs).map(answerOptionForEntry);
 }
 
 /**
@@ -51,7 +51,7 @@ export function correctOptions(task: ExerciseTask): string[] | null {
   if (!answer.possible) return null;
   return task.kind === 'elect'
     ? answer.elections.filter(({ wins }) => wins).map(({ candidate }) => serverName(candidate))
-    : answer.entries.filter(({ safety }) => safety === 'safe').map(entryOption);
+    : answer.entries.filter(({ safety }) => safety === 'safe').map(answerOptionForEntry);
 }
 
 /** True if both lists have the same options in any order. `expected` must have no duplicates. */

@@ -1,7 +1,13 @@
 /* Detects rows of commands, which lecture slides often put under each row of terms. */
-import { ASSIGNMENT, checkSameCommands, isBlank, RAFT_WORD, parseTermCell } from './log-entries.js';
-import { hasWord, isFreeFormName, isServerName } from './log-labels.js';
-import { statesFact } from './log-remarks.js';
+import {
+  ASSIGNMENT_COMMAND_REGEX,
+  checkSameCommands,
+  isBlank,
+  RAFT_KEYWORD_REGEX,
+  parseTermCell,
+} from './log-entries.js';
+import { containsKeyword, isFreeFormName, isServerName } from './log-labels.js';
+import { isStatementAboutCluster } from './log-remarks.js';
 import { areConsecutiveNumbers, wordsOf, type Row } from './log-rows.js';
 
 const COMMAND_LABEL =
@@ -9,7 +15,7 @@ const COMMAND_LABEL =
 const EMPTY_FIRST_CELL = /^(?:[,;]|\| *\|)/;
 const VERB = '(?:set|put|write) ';
 const STARTS_WITH_VERB = new RegExp(String.raw`^\W*${VERB}`, 'i');
-const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT}|\S+`, 'giu');
+const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT_COMMAND_REGEX}|\S+`, 'giu');
 
 function termsIn(row: Row): readonly number[] {
   const numbers = wordsOf(row)
@@ -22,7 +28,7 @@ const isCommand = (cell: string): boolean =>
   /^\p{L}[^:]*$/u.test(cell.replace(':=', '=')) &&
   !isBlank(cell) &&
   Number.isNaN(parseTermCell(cell)) &&
-  !hasWord(RAFT_WORD, cell);
+  !containsKeyword(RAFT_KEYWORD_REGEX, cell);
 
 /**
  * True if `row` may be another log instead of the commands of `log`. For example, `Bob,` under `Ann,1` is an empty log,
@@ -40,7 +46,8 @@ function mayBeNextLog(log: Row, row: Row): boolean {
 function commandsUnder(log: Row, row: Row): readonly string[] | null {
   const count = termsIn(log).length;
   const isMarked = COMMAND_LABEL.test(row.text) || STARTS_WITH_VERB.test(row.text);
-  if (count === 0 || statesFact(row) || (!isMarked && mayBeNextLog(log, row))) return null;
+  if (count === 0 || isStatementAboutCluster(row) || (!isMarked && mayBeNextLog(log, row)))
+    return null;
   const cells = row.text
     .replace(COMMAND_LABEL, '')
     .split(/[\t,;|[\]]/)

@@ -1,7 +1,11 @@
 /* Reads the entries of the rows that are logs. */
-import { CRASHED_WORD, LEADER_WORD, TERM_WORD } from './log-labels.js';
-import { LOG_QUESTION_LIMITS, type LogNote, type TermLog } from '../log-question.js';
-import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
+import {
+  CRASHED_KEYWORD_PATTERN,
+  LEADER_KEYWORD_PATTERN,
+  TERM_KEYWORD_PATTERN,
+} from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote, type TermLog } from '../log-question.js';
+import { TERM_SEQUENCE_REGEX, LogParseError, type Row } from './log-rows.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
 /** Parses a term written as `2`, `t2` or a spreadsheet's `2.0`. Returns NaN for anything else. */
@@ -11,12 +15,15 @@ const isTerm = (cell: string) =>
   parseTermCell(cell) >= 1 && parseTermCell(cell) <= LOG_QUESTION_LIMITS.maxTerm;
 
 /** Matches a command such as `x←3` or `x=3`. */
-export const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
+export const ASSIGNMENT_COMMAND_REGEX = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
 /** Matches a command after a term: the `add` in `1(add)`, `1:add` and `(1, add)`. */
 const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
 /** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
-export const RAFT_WORD = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
-const COMMAND = new RegExp(`(?!${RAFT_WORD})(?:${ASSIGNMENT}|${WORDS_AFTER_TERM})`, 'giu');
+export const RAFT_KEYWORD_REGEX = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
+const COMMAND = new RegExp(
+  `(?!${RAFT_KEYWORD_REGEX})(?:${ASSIGNMENT_COMMAND_REGEX}|${WORDS_AFTER_TERM})`,
+  'giu',
+);
 /** The placeholder for a removed command. It is unambiguous because no row contains a line break. */
 const MARK = '\n';
 const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*\(?\n\)?|\n[ :]*(?=t?\d)/g;
@@ -39,34 +46,34 @@ const NAMED_LIST = /\w *[:=] *[[{]/;
 /** `->` or `→` between two terms */
 const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
 const STATE_AFTER_TERMS = new RegExp(
-  String.raw`(?<=\d\W+)(?:${LEADER_WORD}|candidate|follower|${CRASHED_WORD}|${TERM_WORD}[ :=]*\d+)(?=\W*$)`,
+  String.raw`(?<=\d\W+)(?:${LEADER_KEYWORD_PATTERN}|candidate|follower|${CRASHED_KEYWORD_PATTERN}|${TERM_KEYWORD_PATTERN}[ :=]*\d+)(?=\W*$)`,
   'i',
 );
 
 /** Refuses numbers that are grouped in any way, since they are not simply terms. */
 function checkNoGroups(row: Row, terms: string): void {
   const groups = terms.match(GROUP) ?? [];
-  const hasLists = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
+  const hasLists = groups.length > 1 && groups.some((group) => TERM_SEQUENCE_REGEX.test(group));
   const arePairs = groups.every((group) => group.match(/\d+|[a-z]+(?=[,\]])/gi)?.length === 2);
   if (NAMED_LIST.test(terms) || (!arePairs && (hasLists || /\], *\[/.test(terms))))
-    throw new UnreadableLogs('several-lists', row);
-  if (hasLists || PAIRS.some((form) => form.test(terms))) throw new UnreadableLogs('pairs', row);
+    throw new LogParseError('several-lists', row);
+  if (hasLists || PAIRS.some((form) => form.test(terms))) throw new LogParseError('pairs', row);
 }
 
 /** True if a row has a whole log in one column and further numbers in another, which is ambiguous. */
 function hasOtherColumns(terms: string): boolean {
   const columns = terms.split('\t').filter((column) => /\d/.test(column));
-  return columns.length > 1 && columns.some((column) => SEVERAL_TERMS.test(column));
+  return columns.length > 1 && columns.some((column) => TERM_SEQUENCE_REGEX.test(column));
 }
 
 /** A row's cells without their commands: terms, blanks or invalid text. */
 export function cellsOf(row: Row): readonly string[] {
   const terms = row.body.replaceAll(COMMAND, MARK).replaceAll(MARK_BESIDE_TERM, ' ');
   const arrow = ARROW.exec(terms)?.[0];
-  if (arrow) throw new UnreadableLogs('not-a-term', row, arrow);
+  if (arrow) throw new LogParseError('not-a-term', row, arrow);
   checkNoGroups(row, terms);
-  if (terms.includes(MARK)) throw new UnreadableLogs('unclear-commands', row);
-  if (hasOtherColumns(terms)) throw new UnreadableLogs('other-columns', row);
+  if (terms.includes(MARK)) throw new LogParseError('unclear-commands', row);
+  if (hasOtherColumns(terms)) throw new LogParseError('other-columns', row);
   const cells = terms
     .replaceAll(BRACKET, ' ')
     .split(/,\t|[\t,]/)
@@ -83,7 +90,7 @@ const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
 export function readLogs(
   rows: readonly Row[],
   margin: number,
-): { logs: TermLog[]; notes: LogNote[] } {
+): { logs: TermLog[]; notes: LogParseNote[] } {
   const table = rows.map((row) => cellsOf(row).slice(margin));
   const loneNumbers = rows.map(({ body }) => LONE_NUMBER.exec(body)?.[1]);
   const firstTerms = table.flatMap(([first = ''], i) =>
@@ -95,7 +102,8 @@ export function readLogs(
   const logs = rows.map((row, i) => termsOf(row, readings[i]?.cells ?? table[i] ?? []));
   checkCommands(rows, logs);
   const notes = readings.flatMap((reading) => reading?.note ?? []);
-  const isFirstOfKind = (note: LogNote) => note === notes.find(({ kind }) => kind === note.kind);
+  const isFirstOfKind = (note: LogParseNote) =>
+    note === notes.find(({ kind }) => kind === note.kind);
   return { logs, notes: notes.filter(isFirstOfKind) };
 }
 
@@ -105,14 +113,14 @@ export function readLogs(
  */
 function readLoneNumber(text: string, firstTerms: readonly number[]) {
   const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
-  const note: LogNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
+  const note: LogParseNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
   return { cells: isOneTerm ? [text] : text.split(''), note };
 }
 
 /** Returns an error for a row that ends with a role or a current term, and otherwise null. */
-function findStateAfterTerms(row: Row): UnreadableLogs | null {
+function findStateAfterTerms(row: Row): LogParseError | null {
   const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[0];
-  return state ? new UnreadableLogs('after-terms', row, state) : null;
+  return state ? new LogParseError('after-terms', row, state) : null;
 }
 
 function termsOf(row: Row, cells: readonly string[]): TermLog {
@@ -125,8 +133,8 @@ function termsOf(row: Row, cells: readonly string[]): TermLog {
     return cells.map(parseTermCell);
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
   if (invalid !== undefined)
-    throw findStateAfterTerms(row) ?? new UnreadableLogs('not-a-term', row, invalid);
-  if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
+    throw findStateAfterTerms(row) ?? new LogParseError('not-a-term', row, invalid);
+  if (cells.some(isBlank)) throw new LogParseError('hole', row);
   return cells.map(parseTermCell);
 }
 
@@ -140,7 +148,7 @@ function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
   if (table.every(({ commands }) => commands.length === 0)) return;
   const unclear = table.find(({ commands, terms }) => commands.length !== terms.length);
   if (unclear)
-    throw findStateAfterTerms(unclear.row) ?? new UnreadableLogs('unclear-commands', unclear.row);
+    throw findStateAfterTerms(unclear.row) ?? new LogParseError('unclear-commands', unclear.row);
   checkSameCommands(table);
 }
 
@@ -154,7 +162,7 @@ export function checkSameCommands(
       const command = written.replaceAll(' ', '').replace(/<-|:?=/, '←');
       const entry = `${i} ${terms[i]}`;
       if ((commandsByEntry.get(entry) ?? command) !== command)
-        throw new UnreadableLogs('different-commands', row, command);
+        throw new LogParseError('different-commands', row, command);
       commandsByEntry.set(entry, command);
     }
   }

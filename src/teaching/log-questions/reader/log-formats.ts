@@ -1,24 +1,24 @@
 /* Chooses one format for the whole text. The format says where each row ends. */
-import type { LogNote } from '../log-question.js';
+import type { LogParseNote } from '../log-question.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
   isComment,
   rowOf,
-  SEVERAL_TERMS,
-  UnreadableLogs,
+  TERM_SEQUENCE_REGEX,
+  LogParseError,
   wordsOf,
   type Line,
   type Row,
 } from './log-rows.js';
 
-export interface Reading {
+export interface ParsedRowsWithNotes {
   readonly rows: readonly Row[];
-  readonly notes: readonly LogNote[];
+  readonly notes: readonly LogParseNote[];
 }
-type Format = (line: Line) => Reading;
+type Format = (line: Line) => ParsedRowsWithNotes;
 
-export function splitIntoRows(allLines: readonly Line[]): Reading {
+export function splitIntoRows(allLines: readonly Line[]): ParsedRowsWithNotes {
   const lines = withListsJoined(allLines);
   const read = chooseFormat(lines.filter((line) => !isComment(line)));
   return combine(lines.map((line) => (isComment(line) ? readOneRow(line) : read(line))));
@@ -39,7 +39,7 @@ function chooseFormat(lines: readonly Line[]): Format {
   return (line) => readParts(line, readOneRow);
 }
 
-const combine = (readings: readonly Reading[]): Reading => ({
+const combine = (readings: readonly ParsedRowsWithNotes[]): ParsedRowsWithNotes => ({
   rows: readings.flatMap(({ rows }) => rows),
   notes: readings.flatMap(({ notes }) => notes),
 });
@@ -53,14 +53,14 @@ const STARTS_WITH_LOG = /^(?:\W*logs *:)?\P{L}*[\d[]/iu;
 const SEPARATOR = /[|;]| \/ |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))/iu;
 const partsOf = ({ text }: Line) => text.split(SEPARATOR);
 
-function readParts(line: Line, readPart: Format): Reading {
+function readParts(line: Line, readPart: Format): ParsedRowsWithNotes {
   const parts = partsOf(line);
   if (parts.length === 1) return readPart(line);
   const outerBars = [parts[0], parts.at(-1)].filter((part) => part?.trim() === '').length;
   const mayBeBorder = outerBars > 0 && parts.length > 3;
   // Reject `| 1 | 1 | 2 |` as ambiguous: it could be five logs (two of them empty), three logs, or one table row.
   if (mayBeBorder && line.text.startsWith('| ') && line.text.endsWith(' |'))
-    throw new UnreadableLogs('unclear-empty-log', line);
+    throw new LogParseError('unclear-empty-log', line);
   const { rows, notes } = combine(
     parts.map((part) => readPart({ ...line, text: dashIfEmpty(part) })),
   );
@@ -73,7 +73,7 @@ const BAR = /[|;]/;
 const tableCellsOf = ({ text }: Line) => text.replace(/^\s*\|/, '').split(BAR);
 const rowsBetweenBars = (line: Line) => tableCellsOf(line).map((text) => rowOf({ ...line, text }));
 
-function readTableRow(line: Line): Reading {
+function readTableRow(line: Line): ParsedRowsWithNotes {
   const parts = rowsBetweenBars(line);
   return {
     rows: areWholeRows(parts) ? parts : [rowOf(line, tableCellsOf(line).join('\t'))],
@@ -105,7 +105,7 @@ function isTable(lines: readonly Line[]): boolean {
     .map(rowsBetweenBars)
     .filter((cells) => !areWholeRows(cells));
   const columnsWithLogs = table.flatMap((cells) =>
-    cells.flatMap(({ body }, column) => (SEVERAL_TERMS.test(body) ? column : [])),
+    cells.flatMap(({ body }, column) => (TERM_SEQUENCE_REGEX.test(body) ? column : [])),
   );
   const hasWords = table.flat().some(({ text }) => /\p{L}/u.test(text));
   if (table.length < 2) return table.some(isNamedRow);
@@ -118,7 +118,7 @@ const SLASHED_PAIRS = /^\d+\/\d+(?:,\d+\/\d+)*$/;
 const isAddress = (text: string) =>
   /^[\d,/-]+$/.test(text.trim()) && !SLASHED_PAIRS.test(text.trim());
 
-function readAddress(part: Line): Reading {
+function readAddress(part: Line): ParsedRowsWithNotes {
   const logs = isAddress(part.text) ? part.text.split('/').map(dashIfEmpty) : [part.text];
   return { rows: logs.map((text) => rowOf({ ...part, text })), notes: [] };
 }
@@ -133,7 +133,7 @@ const LIST_OF_LISTS = new RegExp(
 const LONE_BRACKET = /^\s*(?:[[{]|[\]}][,;]?)\s*$/;
 const isListOfLists = (text: string) => LIST_OF_LISTS.test(text.trim());
 const areIndexes = (text: string): boolean =>
-  SEVERAL_TERMS.test(text) && areConsecutiveNumbers(text.trim().split(/[\s,]+/));
+  TERM_SEQUENCE_REGEX.test(text) && areConsecutiveNumbers(text.trim().split(/[\s,]+/));
 
 /** Joins a JSON array of logs that spans several lines into one line. */
 function withListsJoined(lines: readonly Line[]): readonly Line[] {
@@ -149,7 +149,7 @@ function withListsJoined(lines: readonly Line[]): readonly Line[] {
   return lines.filter((line) => !LONE_BRACKET.test(line.text));
 }
 
-function readLists(part: Line): Reading {
+function readLists(part: Line): ParsedRowsWithNotes {
   if (areIndexes(part.text)) return { rows: [rowOf(part, `index: ${part.text}`)], notes: [] };
   if (!isListOfLists(part.text)) return readOneRow(part);
   const rows = (part.text.match(LIST) ?? []).map((text) => rowOf({ ...part, text }));
@@ -160,6 +160,6 @@ function readLists(part: Line): Reading {
     areConsecutiveNumbers(lists.map(([first = '']) => first)) &&
     lists.some(([first, second]) => Number(first) > Number(second));
   const hasTuples = rows.some(({ text }) => !text.startsWith('['));
-  if (hasIndexes || hasTuples) throw new UnreadableLogs('pairs', part);
+  if (hasIndexes || hasTuples) throw new LogParseError('pairs', part);
   return { rows, notes: [{ kind: 'pairs-as-logs' }] };
 }

@@ -1,22 +1,22 @@
 /* Distinguishes indentation from missing entries. Ignoring a real gap would shift entries to other indexes. */
 import { cellsOf, countRowEntries } from './log-entries.js';
-import type { LogNote } from '../log-question.js';
-import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+import type { LogParseNote } from '../log-question.js';
+import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 const TAB_WIDTH = 8;
 
 /** Finds the margin: the number of leading cells in every log that are only layout. Throws if it detects a gap. */
-export function readMargin(
+export function countLeadingLayoutCells(
   rows: readonly Row[],
   heading?: Row,
-): { margin: number; notes: readonly LogNote[] } {
+): { margin: number; notes: readonly LogParseNote[] } {
   const logs = rows.filter((row) => countRowEntries(row) > 0);
   const [top] = logs;
   if (!top) return { margin: 0, notes: [] };
   const margin = Math.min(...logs.map(marginOf));
   if (heading) {
     const withGap = startUnderLaterCell(logs, heading) ? top : findSpacedGap(logs, heading);
-    if (withGap) throw new UnreadableLogs('hole', withGap);
+    if (withGap) throw new LogParseError('hole', withGap);
   }
   const mayBeGap = heading
     ? margin > emptyCellsOf(heading)

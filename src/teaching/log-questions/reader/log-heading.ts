@@ -1,15 +1,15 @@
 /* Detects a table's heading row, which lists the indexes or names the column of logs. */
 import { countRowEntries } from './log-entries.js';
 import { isFreeFormName } from './log-labels.js';
-import { isRoleName, withLabelsJoined } from './log-names.js';
-import { LOG_QUESTION_LIMITS, type LogNote } from '../log-question.js';
+import { isRoleName, joinLabelsWithNextRow } from './log-names.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
 import { isIndexLabel, type RowsByKind } from './log-row-kinds.js';
-import { areConsecutiveNumbers, rowOf, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+import { areConsecutiveNumbers, rowOf, LogParseError, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
   readonly heading?: Row;
   readonly logs: readonly Row[];
-  readonly notes: readonly LogNote[];
+  readonly notes: readonly LogParseNote[];
 }
 
 const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
@@ -22,10 +22,10 @@ const areNamed = (logs: readonly Row[]) => logs.every(({ label }) => label !== '
 
 export function splitOffHeading(rows: RowsByKind): Table {
   const [labelled, second] = rows.heading;
-  if (second) throw new UnreadableLogs('given-twice', second, second.label);
-  const all = withLabelsJoined([...rows.heading, ...rows.log]);
+  if (second) throw new LogParseError('given-twice', second, second.label);
+  const all = joinLabelsWithNextRow([...rows.heading, ...rows.log]);
   const [first] = all;
-  const others = withLabelsJoined(all.slice(1));
+  const others = joinLabelsWithNextRow(all.slice(1));
   if (!first) return { logs: [], notes: [] };
   const kind = labelled ? 'heading' : kindOfFirstRow(first, others);
   if (kind === 'heading') return readHeading(first, others);
@@ -58,7 +58,7 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
   }
   const minIndexes = first.body.includes('\t') ? 2 : 3;
   if (!spansLogs || numbers.length < minIndexes) return 'log';
-  if (isFreeFormName(first.name)) throw new UnreadableLogs('no-name', top);
+  if (isFreeFormName(first.name)) throw new LogParseError('no-name', top);
   if (first.label !== '') return 'log';
   // Few logs start with 1 2 3 4, so assume a heading if enough other rows remain for a cluster.
   const isLikelyHeading =
@@ -72,21 +72,21 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
     body: heading.body.replace(/^- /, '').replaceAll(WORD_BEFORE_INDEX, ''),
   });
   if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { logs: rows, notes: [] };
-  if (!areConsecutiveNumbers(columns)) throw new UnreadableLogs('other-columns', heading);
+  if (!areConsecutiveNumbers(columns)) throw new LogParseError('other-columns', heading);
   const first = Number(columns[0]);
-  const note: LogNote =
+  const note: LogParseNote =
     first === 1 ? { kind: 'header-skipped' } : { kind: 'indexes-shifted', first };
   if (heading.label === '' || areNamed(rows)) return { heading, logs: rows, notes: [note] };
 
   const hasRowNumbers = firstColumnCountsUp(rows);
   const mayNameRows = heading.label === '#' ? hasRowNumbers : !isIndexLabel(heading.label);
   if (mayNameRows) {
-    if (!hasRowNumbers) throw new UnreadableLogs('no-name', rows[0] ?? heading);
+    if (!hasRowNumbers) throw new LogParseError('no-name', rows[0] ?? heading);
     const logs = rows.map((row) => rowOf(row, `S${row.body.trimStart()}`));
     return { heading, logs, notes: [note, { kind: 'first-column-as-names' }] };
   }
   if (!hasRowNumbers) return { heading, logs: rows, notes: [note] };
   const tooLong = rows.find((row) => countRowEntries(row) > columns.length);
-  if (tooLong) throw new UnreadableLogs('no-name', tooLong);
+  if (tooLong) throw new LogParseError('no-name', tooLong);
   return { heading, logs: rows, notes: [note, { kind: 'first-column-as-terms' }] };
 }

@@ -4,29 +4,32 @@ const anyOf = (...sources: readonly string[]) => `(?:${sources.join('|')})`;
 const whole = (source: string) => new RegExp(`^${source}$`, 'iu');
 const END_OF_WORD = String.raw`(?!\p{L})`;
 
-export const SERVER_WORD = anyOf('server', 'node', 'peer', 'replica', '服务器', '节点');
-export const INDEX_WORD = anyOf('(?:log )?(?:index(?:es)?|indices|idx)', '(?:日志)?索引');
-export const LEADER_WORD = anyOf('leader', '领导者');
-export const CRASHED_WORD = anyOf('crashed', 'down', '宕机');
-export const TERM_WORD = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期');
+export const SERVER_KEYWORD_PATTERN = anyOf('server', 'node', 'peer', 'replica', '服务器', '节点');
+export const INDEX_KEYWORD_PATTERN = anyOf(
+  '(?:log )?(?:index(?:es)?|indices|idx)',
+  '(?:日志)?索引',
+);
+export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导者');
+export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '宕机');
+export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期');
 /** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
 const FOLLOWER_WORD = anyOf(String.raw`(?<!^)follower|follower(?! ?\d| [a-z]\b)`, '跟随者');
 
-const ROLE = anyOf(LEADER_WORD, CRASHED_WORD, FOLLOWER_WORD) + END_OF_WORD;
+const ROLE = anyOf(LEADER_KEYWORD_PATTERN, CRASHED_KEYWORD_PATTERN, FOLLOWER_WORD) + END_OF_WORD;
 /** Matches a server's current term, as in `for term 8` or `(term 8)`, but not the first entry in `S1 terms: 1 1 2`. */
 const OWN_TERM = anyOf(
   String.raw`(?:for|of|in) term \d+`,
-  String.raw`${TERM_WORD}[ :=]*\d+(?=[):]|, *\p{L}{2})`,
+  String.raw`${TERM_KEYWORD_PATTERN}[ :=]*\d+(?=[):]|, *\p{L}{2})`,
 );
 /** Matches a remark in parentheses, such as `(slow)` or `(candidate, term 3)`. */
-const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_WORD}[ :=]*)\d\d?)+\)`;
+const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_KEYWORD_PATTERN}[ :=]*)\d\d?)+\)`;
 /** Matches the roles after a name, such as ` (leader, term 4)`, ` crashed` or `*`. */
 const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
 /**
  * Matches trailing roles, as in `1 1 2 (leader)`. A role is required, because `(term 4)` alone may describe the last
  * entry.
  */
-export const ROLES_AFTER_ENTRIES = new RegExp(
+export const TRAILING_ROLES_REGEX = new RegExp(
   String.raw` *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
   'iu',
 );
@@ -34,7 +37,7 @@ export const ROLES_AFTER_ENTRIES = new RegExp(
 const WORDS_AFTER_NAME = String.raw`[ .](?:log|terms?)${END_OF_WORD}(?! \d+:)|(?: \p{L}{2,})+(?= *:)`;
 
 /** Matches names such as `Server 2` and `Node b`. */
-const WORD_AND_ID = String.raw`${SERVER_WORD} ?(?:#?\d+|[a-z])(?![\p{L}\d])`;
+const WORD_AND_ID = String.raw`${SERVER_KEYWORD_PATTERN} ?(?:#?\d+|[a-z])(?![\p{L}\d])`;
 /** Matches names such as `S1` and `log1`, but not the term `t1`. */
 const NUMBERED_WORD = String.raw`(?!t\d)[a-z]+\d+(?![\p{L}\d])`;
 /** Matches list letters such as `(a)`, `a)` and `a.`. */
@@ -44,7 +47,8 @@ const LETTER = String.raw`[a-z](?![\p{L}\d]| +(?!${ROLE}|(?:empty|none) *$)\p{L}
 /** `(1)` or `1.` before terms, but not the entries `(1) (1) (2)` */
 const LIST_NUMBER = String.raw`(?:[([]\d[)\]]|\d[.)](?=\s))(?=\s*[^\s,([]|\s*[([]\d+[ ,])`;
 const SERVER_NAME = anyOf(WORD_AND_ID, NUMBERED_WORD, LIST_LETTER, LETTER, LIST_NUMBER);
-const KEYWORD = anyOf(INDEX_WORD, SERVER_WORD, TERM_WORD) + END_OF_WORD;
+const KEYWORD =
+  anyOf(INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN, TERM_KEYWORD_PATTERN) + END_OF_WORD;
 /** Matches the part after the keyword in names such as `node-1:` and `Server one:`. */
 const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:`;
 const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
@@ -88,19 +92,19 @@ export function splitOffLabel(text: string): LabelledText {
   return { label, name: match.groups?.['name'] ?? '', body };
 }
 
-export const isWord = (word: string, text: string): boolean => whole(word).test(text);
-export const hasWord = (word: string, text: string): boolean =>
+export const matchesWholeText = (word: string, text: string): boolean => whole(word).test(text);
+export const containsKeyword = (word: string, text: string): boolean =>
   new RegExp(`(?<![a-z])${word}(?![a-z])`, 'iu').test(text);
-export const isServerName = (name: string): boolean => isWord(SERVER_NAME, name);
+export const isServerName = (name: string): boolean => matchesWholeText(SERVER_NAME, name);
 const FOLLOWER = whole(FOLLOWER_WORD);
 export const isFollower = (label: string): boolean => FOLLOWER.test(label);
 
 const KNOWN_WORDS = new RegExp(
-  anyOf(ROLE, 'follower', OWN_TERM, TERM_WORD, 'log', 'empty', 'none'),
+  anyOf(ROLE, 'follower', OWN_TERM, TERM_KEYWORD_PATTERN, 'log', 'empty', 'none'),
   'giu',
 );
 /** The words of a label that the answers do not use: `slow` in `S1 (leader, slow)`. */
-export const remarkIn = ({ label, name }: LabelledText): string =>
+export const unrecognizedWordsInLabel = ({ label, name }: LabelledText): string =>
   (
     `${label}:`
       .replace(name, '')
@@ -109,9 +113,9 @@ export const remarkIn = ({ label, name }: LabelledText): string =>
   ).join(' ');
 
 const PUNCTUATION = /[^\p{L}\d]/gu;
-const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_WORD})(?=\d)`);
+const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_KEYWORD_PATTERN})(?=\d)`);
 /** Normalizes a name for comparison, so that `(a)` equals `A`, and `Server 2` equals `S2` and `2`. */
-export const keyOf = (name: string): string =>
+export const normalizeServerLabel = (name: string): string =>
   name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
 
 const NUMBER_OR_LETTER = /\d+(?:\.\d+)*|(?<![\p{Script=Latin}\d_])[a-z](?![\p{Script=Latin}\d_])/u;

@@ -1,4 +1,4 @@
-import { LOG_QUESTION_LIMITS, type LogProblem, type LogQuestion } from '../log-question.js';
+import { LOG_QUESTION_LIMITS, type LogInputProblem, type LogQuestion } from '../log-question.js';
 import { serverName, serversOf } from '../term-logs.js';
 
 const { minServers, maxServers, maxEntries, maxTerm, maxNameLength } = LOG_QUESTION_LIMITS;
@@ -10,7 +10,7 @@ const isInRange = (value: number, min: number, max: number) =>
 const isName = (name: string) => name.length <= maxNameLength && /^[^\p{C},]+$/u.test(name);
 
 /** Checks a question against `LOG_QUESTION_LIMITS`. */
-export function findLogProblem(question: LogQuestion): LogProblem | null {
+export function findLogLimitViolation(question: LogQuestion): LogInputProblem | null {
   const {
     logs,
     currentTerms = 0,

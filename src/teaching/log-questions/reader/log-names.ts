@@ -1,21 +1,21 @@
 /* The names of the logs. Names that cannot tell the logs apart are replaced by S1, S2 and so on. */
-import type { Reading } from './log-formats.js';
+import type { ParsedRowsWithNotes } from './log-formats.js';
 import {
   haveSameNamingStyle,
   isFollower,
   isFreeFormName,
   isServerName,
-  isWord,
-  keyOf,
-  LEADER_WORD,
+  matchesWholeText,
+  normalizeServerLabel,
+  LEADER_KEYWORD_PATTERN,
 } from './log-labels.js';
-import { LOG_QUESTION_LIMITS, type LogNote } from '../log-question.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
   rowOf,
-  SEVERAL_TERMS,
-  UnreadableLogs,
+  TERM_SEQUENCE_REGEX,
+  LogParseError,
   type Row,
 } from './log-rows.js';
 import { serverName } from '../term-logs.js';
@@ -72,9 +72,9 @@ function withNameJoined(row: Row): Row {
  * Rejoins names such as `S 1`, which result from copying S₁ from a PDF. The number is part of the name if a colon
  * follows or if it distinguishes the rows.
  */
-export function readSplitNames(written: readonly Row[]): Reading {
+export function rejoinSplitServerNames(written: readonly Row[]): ParsedRowsWithNotes {
   const names = written.map((row) => withNameJoined(row).name);
-  const notes: LogNote[] = [];
+  const notes: LogParseNote[] = [];
   const rows = written.map((row) => {
     const joined = withNameJoined(row);
     if (joined === row || /^\d *(?:\(.*\) *)?[:=](?: +(?!\p{L})|$)/u.test(row.body)) return joined;
@@ -84,8 +84,8 @@ export function readSplitNames(written: readonly Row[]): Reading {
       if (!/[:=]/.test(row.body)) notes.push({ kind: 'first-column-as-names' });
       return joined;
     }
-    if (!areDistinct && keyOf(row.name) !== 's') return row;
-    if (names.filter((name) => name !== '').length === 1) throw new UnreadableLogs('no-name', row);
+    if (!areDistinct && normalizeServerLabel(row.name) !== 's') return row;
+    if (names.filter((name) => name !== '').length === 1) throw new LogParseError('no-name', row);
     notes.push({ kind: 'first-column-as-terms' });
     return row;
   });
@@ -93,7 +93,7 @@ export function readSplitNames(written: readonly Row[]): Reading {
 }
 
 /** Decides whether each row's first number is part of its label or a term, by comparing the rows. */
-export function readLeadingNumbers(rows: readonly Row[]): Reading {
+export function disambiguateLeadingNumbers(rows: readonly Row[]): ParsedRowsWithNotes {
   const followers = followersWithoutNumbers(rows);
   const numbered = rowsWithNumbers(rows);
   return {
@@ -109,7 +109,7 @@ export function readLeadingNumbers(rows: readonly Row[]): Reading {
 const isLoneLabel = (row: Row) => row.label !== '' && hasNoEntries(row);
 
 /** Joins each label with the entries on the line below it, if all labels are on lines of their own. */
-export function withLabelsJoined(rows: readonly Row[]): readonly Row[] {
+export function joinLabelsWithNextRow(rows: readonly Row[]): readonly Row[] {
   const isBelowLabel = (i: number) => {
     const [above, row] = [rows[i - 1], rows[i]];
     return above !== undefined && isLoneLabel(above) && row?.label === '' && above.line < row.line;
@@ -130,10 +130,10 @@ const nameOf = ({ name, label }: Row) =>
   name.replace(NUMBER_AS_NAME, 'S$1') || (FIRST_WORD.exec(label)?.[0] ?? '');
 
 export const isRoleName = (name: string): boolean =>
-  isWord('(?:[lfc]|follower|candidate|primary|master|backup|跟随者|候选人)', name);
+  matchesWholeText('(?:[lfc]|follower|candidate|primary|master|backup|跟随者|候选人)', name);
 /** True if a row's name matches its position, such as `S2` or `B` in the second row. */
 const fitsPlace = ({ name }: Row, server: number) =>
-  [`${server + 1}`, 'abcdefg'[server]].includes(keyOf(name));
+  [`${server + 1}`, 'abcdefg'[server]].includes(normalizeServerLabel(name));
 
 /**
  * True for a row without entries that is not clearly an empty log, such as `Answer:`, `leader:` or `x` (unlike `S2:`).
@@ -149,7 +149,9 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (row.text.length === 1)
     return logs.length === 1 || logs.some((log, i) => log.name.length !== 1 || fitsPlace(log, i));
   if (row.name !== '') return isFreeFormName(row.name);
-  return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
+  return (
+    server > 0 || logs.some(({ label, name }) => label === '' || normalizeServerLabel(name) === '1')
+  );
 }
 
 /** True if a row is a log although its name differs in style from the others: `L: 1` is, but `Servers: 3` is not. */
@@ -158,7 +160,7 @@ function isClearlyLog(row: Row, server: number): boolean {
   if (isRoleName(row.name)) return true;
   if (mayBeHeading) return false;
   if (fitsPlace(row, server)) return true;
-  return (server === 0 || isServerName(row.name)) && SEVERAL_TERMS.test(row.body);
+  return (server === 0 || isServerName(row.name)) && TERM_SEQUENCE_REGEX.test(row.body);
 }
 
 /** Throws if a row with a missing or repeated name could be the continuation of another log. */
@@ -171,19 +173,19 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
   const mayBeListNumber = logs.some(({ label }) => /^\d\.$/.test(label)) && names.includes('');
   if ((lastNameCountsRows || hasOneName) && !mayBeListNumber) return;
   for (const [server, row] of logs.entries()) {
-    if (row.label === '') throw new UnreadableLogs('no-name', row);
+    if (row.label === '') throw new LogParseError('no-name', row);
     if (names.indexOf(nameOf(row)) < server && !isRoleName(nameOf(row)))
-      throw new UnreadableLogs('given-twice', row, row.label);
+      throw new LogParseError('given-twice', row, row.label);
   }
 }
 
 /** True for a row like `leader: 2`, which could be a setting or a one-entry log. */
 const looksLikeSetting = ({ label, body }: Row) =>
-  isWord(LEADER_WORD, label) && /^ *\d *$/.test(body);
+  matchesWholeText(LEADER_KEYWORD_PATTERN, label) && /^ *\d *$/.test(body);
 
-export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNote[] } {
+export function readNames(logs: readonly Row[]): { names: string[]; notes: LogParseNote[] } {
   const stray = logs.find(isStrayWord);
-  if (stray) throw new UnreadableLogs('unclear-empty-log', stray);
+  if (stray) throw new LogParseError('unclear-empty-log', stray);
   const usualNames = logs.map((_, server) => serverName(server));
   const named = logs.filter(({ name }) => name !== '');
   const typical = named[Math.floor(named.length / 2)];
@@ -193,9 +195,12 @@ export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNo
   const unclear = oddRows.find(
     (row) =>
       !isClearlyLog(row, logs.indexOf(row)) ||
-      named.some(({ name }) => name !== row.name && keyOf(name) === keyOf(row.name)),
+      named.some(
+        ({ name }) =>
+          name !== row.name && normalizeServerLabel(name) === normalizeServerLabel(row.name),
+      ),
   );
-  if (unclear) throw new UnreadableLogs('not-a-log', unclear);
+  if (unclear) throw new LogParseError('not-a-log', unclear);
   checkOneLogPerRow(logs);
 
   const names = logs.map(nameOf);

@@ -2,23 +2,29 @@
 import { findCommandRows } from './log-command-rows.js';
 import { isBlank, parseTermCell } from './log-entries.js';
 import {
-  CRASHED_WORD,
-  INDEX_WORD,
+  CRASHED_KEYWORD_PATTERN,
+  INDEX_KEYWORD_PATTERN,
   isFollower,
   isServerName,
-  keyOf,
-  isWord,
-  LEADER_WORD,
-  ROLES_AFTER_ENTRIES,
-  SERVER_WORD,
-  TERM_WORD,
+  normalizeServerLabel,
+  matchesWholeText,
+  LEADER_KEYWORD_PATTERN,
+  TRAILING_ROLES_REGEX,
+  SERVER_KEYWORD_PATTERN,
+  TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
-import { isCaption, isSentence, isTitle, OTHER_STATE, STARTS_WITH_WORD } from './log-remarks.js';
+import {
+  isSubfigureLabel,
+  isSentence,
+  isTitle,
+  NON_LOG_STATE_REGEX,
+  STARTS_WITH_WORD_REGEX,
+} from './log-remarks.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
   isComment,
-  UnreadableLogs,
+  LogParseError,
   wordsOf,
   type Row,
 } from './log-rows.js';
@@ -32,7 +38,8 @@ const WORD_BEFORE_INDEXES = /^\p{L}{2,}(?= +1 +2 +3[\d ]*$)/u;
 function withIndexLabel(row: Row, below: Row | undefined): Row {
   const isAboveFirst =
     below !== undefined &&
-    (/^(?:\D*1|a|l)$/.test(keyOf(below.name)) || isWord(LEADER_WORD, below.label));
+    (/^(?:\D*1|a|l)$/.test(normalizeServerLabel(below.name)) ||
+      matchesWholeText(LEADER_KEYWORD_PATTERN, below.label));
   const isIndexRow = row.label === '' && isAboveFirst && WORD_BEFORE_INDEXES.test(row.text);
   return isIndexRow
     ? { ...row, label: 'index', body: row.text.replace(WORD_BEFORE_INDEXES, '') }
@@ -55,7 +62,7 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
   );
   for (const row of rows)
     byKind[commandRows.includes(row) ? 'title' : kindOf(row, rows, possibleLogs)].push(row);
-  const captions = byKind.log.filter(isCaption);
+  const captions = byKind.log.filter(isSubfigureLabel);
   return {
     ...byKind,
     title: [...captions, ...byKind.title],
@@ -64,7 +71,7 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
 }
 
 function withRolesSplitOff(log: Row): Row {
-  const roles = ROLES_AFTER_ENTRIES.exec(log.body);
+  const roles = TRAILING_ROLES_REGEX.exec(log.body);
   return roles ? { ...log, body: log.body.slice(0, roles.index), rolesAfter: roles[0] } : log;
 }
 
@@ -92,7 +99,7 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
   if (isHeading(row)) return 'heading';
   if (isTitle(row, possibleLogs)) return 'title';
   if (isLog(row)) return 'log';
-  throw new UnreadableLogs('not-a-log', row);
+  throw new LogParseError('not-a-log', row);
 }
 
 /**
@@ -101,29 +108,31 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
  */
 function isSetting(row: Row, rows: readonly Row[]): boolean {
   if (hasNoEntries(row)) return false;
-  if (isWord(TERM_WORD, row.label)) return !areTermRowsLogs(rows);
-  const isLeader = isWord(LEADER_WORD, row.label);
-  if (!isLeader && !isWord(CRASHED_WORD, row.label)) return false;
+  if (matchesWholeText(TERM_KEYWORD_PATTERN, row.label)) return !areTermRowsLogs(rows);
+  const isLeader = matchesWholeText(LEADER_KEYWORD_PATTERN, row.label);
+  if (!isLeader && !matchesWholeText(CRASHED_KEYWORD_PATTERN, row.label)) return false;
   const words = wordsOf(row);
   const mayBeTerms = words.every((word) => isBlank(word) || parseTermCell(word) >= 0);
   if (!mayBeTerms) return true;
   const wouldBeSeveralLeaders = isLeader && words.length > 1;
   const namedBelow = rows
     .slice(rows.indexOf(row))
-    .filter(({ name }) => name !== '' && !isWord(TERM_WORD, name));
-  const hasServer = (key: string) => rows.some(({ name }) => name !== '' && keyOf(name) === key);
+    .filter(({ name }) => name !== '' && !matchesWholeText(TERM_KEYWORD_PATTERN, name));
+  const hasServer = (key: string) =>
+    rows.some(({ name }) => name !== '' && normalizeServerLabel(name) === key);
   // Above S2 and S3, or above (a) and (b), `leader: 2` is the first log.
   const namesNoServer =
-    namedBelow.length > 1 && !(hasServer('1') && hasServer(keyOf(words[0] ?? '')));
+    namedBelow.length > 1 && !(hasServer('1') && hasServer(normalizeServerLabel(words[0] ?? '')));
   return !wouldBeSeveralLeaders && !namesNoServer && !rows.some(({ label }) => isFollower(label));
 }
 
-export const isIndexLabel = (label: string): boolean => isWord(`(?:${INDEX_WORD}|i)`, label);
+export const isIndexLabel = (label: string): boolean =>
+  matchesWholeText(`(?:${INDEX_KEYWORD_PATTERN}|i)`, label);
 export const isHeading = ({ label }: Row) =>
-  isIndexLabel(label) || isWord(`(?:${SERVER_WORD}|id|name|#)`, label);
+  isIndexLabel(label) || matchesWholeText(`(?:${SERVER_KEYWORD_PATTERN}|id|name|#)`, label);
 
 /** A log starts with a label or with its first entry. */
 function isLog({ label, name, text }: Row): boolean {
-  if (label !== '') return !OTHER_STATE.test(name);
-  return isBlank(text) || !STARTS_WITH_WORD.test(text);
+  if (label !== '') return !NON_LOG_STATE_REGEX.test(name);
+  return isBlank(text) || !STARTS_WITH_WORD_REGEX.test(text);
 }

@@ -1,6 +1,6 @@
 /* A row is a line, or one of several logs on a line. */
-import { INDEX_WORD, splitOffLabel, type LabelledText } from './log-labels.js';
-import type { LogProblem } from '../log-question.js';
+import { INDEX_KEYWORD_PATTERN, splitOffLabel, type LabelledText } from './log-labels.js';
+import type { LogInputProblem } from '../log-question.js';
 
 export interface Line {
   readonly line: number;
@@ -14,9 +14,9 @@ export interface Row extends Line, LabelledText {
 }
 
 /** Thrown when the input cannot be parsed. `parseLogs` catches it and returns the problem. */
-export class UnreadableLogs extends Error {
-  readonly problem: LogProblem;
-  constructor(kind: LogProblem['kind'], { line, text }: Line, part = text) {
+export class LogParseError extends Error {
+  readonly problem: LogInputProblem;
+  constructor(kind: LogInputProblem['kind'], { line, text }: Line, part = text) {
     super(kind);
     this.problem = { kind, line, text: part };
   }
@@ -26,7 +26,7 @@ export const wordsOf = ({ body }: Row): readonly string[] => body.match(/[^\s,()
 export const hasNoEntries = ({ body }: Row): boolean => /^[\s,]*$/.test(body);
 export const isComment = ({ text }: Line): boolean => /^\s*(?:#+|\/\/) *\p{L}{2}/u.test(text);
 
-export const SEVERAL_TERMS = /\d[ ,]+t?\d/i;
+export const TERM_SEQUENCE_REGEX = /\d[ ,]+t?\d/i;
 export const areConsecutiveNumbers = (cells: readonly string[]): boolean =>
   cells.length > 0 &&
   cells.every((cell, i) => /^\d/.test(cell) && Number(cell) === Number(cells[0]) + i);
@@ -34,7 +34,7 @@ export const areConsecutiveNumbers = (cells: readonly string[]): boolean =>
 const POSITION_WORD = '(?:log )?(?:position|slot|entry number)s?|(?:日志)?位置';
 /** Matches an index row with a trailing label: `1 2 3 log index`, as in Figure 7, or `7 8 9 <- log position`. */
 const LABEL_AFTER_INDEXES = new RegExp(
-  String.raw`^(\s*\d[\d\s,]*)(?:(?:<-+|←|--|//|#) *)?\(?(?:${INDEX_WORD}|${POSITION_WORD})\)?\s*$`,
+  String.raw`^(\s*\d[\d\s,]*)(?:(?:<-+|←|--|//|#) *)?\(?(?:${INDEX_KEYWORD_PATTERN}|${POSITION_WORD})\)?\s*$`,
   'i',
 );
 

@@ -1,8 +1,14 @@
 /* The leader, the crashed servers and the current terms, from rows of their own or from the labels of logs. */
 import { parseTermCell } from './log-entries.js';
-import { CRASHED_WORD, hasWord, LEADER_WORD, keyOf, TERM_WORD } from './log-labels.js';
-import { LOG_QUESTION_LIMITS, type LogNote, type LogQuestion } from '../log-question.js';
-import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+import {
+  CRASHED_KEYWORD_PATTERN,
+  containsKeyword,
+  LEADER_KEYWORD_PATTERN,
+  normalizeServerLabel,
+  TERM_KEYWORD_PATTERN,
+} from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote, type LogQuestion } from '../log-question.js';
+import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
   readonly logs: readonly Row[];
@@ -11,12 +17,12 @@ interface Table {
 }
 
 export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
-  const [leader, secondLeader] = serversWithRole(LEADER_WORD, table);
+  const [leader, secondLeader] = serversWithRole(LEADER_KEYWORD_PATTERN, table);
   const lastLeader = [...table.logs, ...table.settings].findLast((row) =>
-    hasInLabel(LEADER_WORD, row),
+    hasInLabel(LEADER_KEYWORD_PATTERN, row),
   );
-  if (lastLeader && secondLeader !== undefined) throw new UnreadableLogs('two-leaders', lastLeader);
-  const crashed = serversWithRole(CRASHED_WORD, table);
+  if (lastLeader && secondLeader !== undefined) throw new LogParseError('two-leaders', lastLeader);
+  const crashed = serversWithRole(CRASHED_KEYWORD_PATTERN, table);
   const terms = currentTermsOf(table, leader);
   return {
     ...(terms[0] !== undefined && { currentTerms: terms.length === 1 ? terms[0] : terms }),
@@ -26,12 +32,12 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
 }
 
 const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string => label + rolesAfter;
-const hasInLabel = (word: string, row: Row) => hasWord(word, wholeLabelOf(row));
+const hasInLabel = (word: string, row: Row) => containsKeyword(word, wholeLabelOf(row));
 
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
   // Reject a name that contains the role, such as `old leader: 1 2`, because the server may no longer have that role.
-  const unclear = logs.find(({ name }) => hasWord(role, name));
-  if (unclear) throw new UnreadableLogs('not-a-log', unclear);
+  const unclear = logs.find(({ name }) => containsKeyword(role, name));
+  if (unclear) throw new LogParseError('not-a-log', unclear);
   const listed = settings
     .filter((row) => hasInLabel(role, row))
     .flatMap((row) => namesIn(row, names).map((name) => findServer(name, row, names)));
@@ -44,7 +50,7 @@ const LIST_SEPARATOR = /[,\t]| and /;
 const ONE_NAME = /(?:\p{L}{2,} (?=\d))?\S+/gu;
 
 const indexOfName = (name: string, names: readonly string[]) =>
-  names.map(keyOf).indexOf(keyOf(name));
+  names.map(normalizeServerLabel).indexOf(normalizeServerLabel(name));
 const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
   setting.body
     .split(LIST_SEPARATOR)
@@ -59,18 +65,18 @@ function findServer(name: string, setting: Row, names: readonly string[]): numbe
   if (named >= 0) return named;
   const server = Number(/^s([1-9])$/i.exec(name)?.[1]) - 1;
   const exists = server < Math.max(names.length, LOG_QUESTION_LIMITS.minServers);
-  if (exists && !/^\d\d?$/.test(keyOf(names[server] ?? ''))) return server;
-  throw new UnreadableLogs('unknown-server', setting, name);
+  if (exists && !/^\d\d?$/.test(normalizeServerLabel(names[server] ?? ''))) return server;
+  throw new LogParseError('unknown-server', setting, name);
 }
 
-export function settingNotes({ settings, names }: Table): readonly LogNote[] {
+export function settingNotes({ settings, names }: Table): readonly LogParseNote[] {
   const listed = settings
-    .filter((row) => !hasInLabel(TERM_WORD, row))
+    .filter((row) => !hasInLabel(TERM_KEYWORD_PATTERN, row))
     .flatMap((row) => namesIn(row, names));
   return listed.some((name) => indexOfName(name, names) < 0) ? [{ kind: 'named-by-order' }] : [];
 }
 
-const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
+const TERM_IN_LABEL = new RegExp(String.raw`${TERM_KEYWORD_PATTERN}\D*(\d+)`, 'i');
 
 /**
  * Returns the given current terms: none, one for all servers, or one each. A missing term is NaN and fails validation
@@ -78,12 +84,12 @@ const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
  */
 function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
   const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
-  const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
-  if (second) throw new UnreadableLogs('given-twice', second, second.label);
+  const [setting, second] = settings.filter((row) => hasInLabel(TERM_KEYWORD_PATTERN, row));
+  if (second) throw new LogParseError('given-twice', second, second.label);
   if (setting) {
     const terms = wordsOf(setting).map(parseTermCell);
     const labelsDisagree = byServer.some((term, i) => term >= 0 && term !== (terms[i] ?? terms[0]));
-    if (labelsDisagree) throw new UnreadableLogs('given-twice', setting, setting.label);
+    if (labelsDisagree) throw new LogParseError('given-twice', setting, setting.label);
     return terms;
   }
   // If only the leader's term is given, it applies to all servers.

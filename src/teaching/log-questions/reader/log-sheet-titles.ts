@@ -1,7 +1,12 @@
 /*
  * Detects spreadsheet titles. They are padded with empty cells, so `Report,,,` looks like a server with an empty log.
  */
-import { haveSameNamingStyle, isFollower, isFreeFormName, keyOf } from './log-labels.js';
+import {
+  haveSameNamingStyle,
+  isFollower,
+  isFreeFormName,
+  normalizeServerLabel,
+} from './log-labels.js';
 import { isRoleName } from './log-names.js';
 import { isTitle } from './log-remarks.js';
 import { isEmpty, isHeading } from './log-row-kinds.js';
@@ -36,7 +41,9 @@ export function splitOffSheetTitles(rows: readonly Row[]): {
   const top = rows.slice(0, start);
   const table = rows.slice(start, rows.findLastIndex((row) => !isEmpty(row)) + 1);
   const startsTable =
-    isHeading(first) || first.label === '' || /^(?:\D*[01]|a)$/.test(keyOf(first.name));
+    isHeading(first) ||
+    first.label === '' ||
+    /^(?:\D*[01]|a)$/.test(normalizeServerLabel(first.name));
   // If servers have names like Alice and Bob, a title looks like a name, so require an empty row below the title.
   const gap = table.length > 1 && !table.some(isEmpty) ? top.findLastIndex(isEmpty) : -1;
   const titles = top.filter(

@@ -3,24 +3,24 @@
  * 1. Choose a format and split the text into rows (log-formats.ts).
  * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
  * 3. Parse the logs as one table, with their names and settings.
- * Ambiguous input either adds a `LogNote` that explains the guess, or is rejected with a `LogProblem`.
+ * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
 import { readLogs } from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
-import { readMargin } from './log-gaps.js';
+import { countLeadingLayoutCells } from './log-gaps.js';
 import { splitOffHeading } from './log-heading.js';
-import { findLogProblem, withNewServer } from './log-limits.js';
+import { findLogLimitViolation, withNewServer } from './log-limits.js';
 import { linesOf } from './log-lines.js';
-import { readLeadingNumbers, readNames, readSplitNames } from './log-names.js';
+import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
 import {
   LOG_QUESTION_LIMITS,
-  type LogNote,
+  type LogParseNote,
   type LogQuestion,
   type ParsedLogs,
 } from '../log-question.js';
-import { remarkNotes } from './log-remarks.js';
+import { notesForIgnoredRemarks } from './log-remarks.js';
 import { classifyRows } from './log-row-kinds.js';
-import { UnreadableLogs, type Row } from './log-rows.js';
+import { LogParseError, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
@@ -70,11 +70,11 @@ function readText(text: string): ParsedLogs {
     if (given === 0) return { problem: { kind: 'no-logs' } };
     // Pad with empty logs. They vote for every candidate, so they never make possible logs impossible.
     while (question.logs.length < minServers) question = withNewServer(question);
-    const completed: LogNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
-    const problem = findLogProblem(question);
+    const completed: LogParseNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
+    const problem = findLogLimitViolation(question);
     return problem ? { problem } : { question, notes: [...read.notes, ...completed] };
   } catch (error) {
-    if (error instanceof UnreadableLogs) return { problem: error.problem };
+    if (error instanceof LogParseError) return { problem: error.problem };
     throw error;
   }
 }
@@ -82,22 +82,22 @@ function readText(text: string): ParsedLogs {
 function readQuestion(text: string) {
   const split = splitIntoRows(linesOf(text));
   const sheet = splitOffSheetTitles(split.rows);
-  const joined = readSplitNames(sheet.rows);
-  const labelled = readLeadingNumbers(joined.rows);
+  const joined = rejoinSplitServerNames(sheet.rows);
+  const labelled = disambiguateLeadingNumbers(joined.rows);
   const rows = classifyRows(labelled.rows);
   const { heading, logs: logRows, notes: headingNotes } = splitOffHeading(rows);
-  const { margin, notes: marginNotes } = readMargin(logRows, heading);
+  const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const { logs, notes: logNotes } = readLogs(logRows, margin);
   const { names, notes: nameNotes } = readNames(logRows);
   const table = { logs: logRows, names, settings: rows.setting };
-  const notes: LogNote[] = [
+  const notes: LogParseNote[] = [
     ...split.notes,
     ...joined.notes,
     ...labelled.notes,
     ...[...sheet.titles, ...rows.title].map(
       (title) => ({ kind: 'line-skipped', text: title.text }) as const,
     ),
-    ...logRows.flatMap(remarkNotes),
+    ...logRows.flatMap(notesForIgnoredRemarks),
     ...headingNotes,
     ...marginNotes,
     ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),

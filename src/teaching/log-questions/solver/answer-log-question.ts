@@ -2,12 +2,12 @@
  * The solver for questions about given logs. It models a history as rounds: in each, one leader wins a term, appends
  * entries and sends prefixes of its log to followers.
  *
- * `findHistory` checks the logs' structure, and then searches backwards for rounds that produce them. If it finds some,
+ * `findRoundsProducingLogs` checks the logs' structure, and then searches backwards for rounds that produce them. If it finds some,
  * `futureLeaders` computes which servers can still lead. An entry is safe if all of those servers have it.
  */
-import { withEarlyCopies } from './early-copies.js';
+import { withEarliestReplication } from './early-copies.js';
 import { futureLeaders } from './future-rounds.js';
-import { findHistory } from './log-history.js';
+import { findRoundsProducingLogs } from './log-history.js';
 import type {
   EntryId,
   EntryVerdict,
@@ -15,12 +15,12 @@ import type {
   ImpossibleReason,
   LogAnswer,
   LogElection,
-  LogPair,
+  LogPairCheckResult,
   LogQuestion,
-  Round,
+  LeaderRound,
   VoteReason,
 } from '../log-question.js';
-import { currentTermOf, findShapeFlaw } from './log-shape.js';
+import { currentTermOf, findStructuralLogFlaw } from './log-shape.js';
 import {
   canWin,
   distinctEntries,
@@ -36,15 +36,15 @@ import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
 
 /**
  * Decides whether the logs can occur and, if so, who can be elected and which entries are safe. The question must pass
- * `findLogProblem`.
+ * `findLogLimitViolation`.
  */
 export function answerLogQuestion(question: LogQuestion): LogAnswer {
-  const history = findHistory(question);
+  const history = findRoundsProducingLogs(question);
   if ('kind' in history) return impossibleLogs(question, history);
   const leaders = futureLeaders(question.logs);
   return {
     possible: true,
-    rounds: withEarlyCopies(question, history),
+    rounds: withEarliestReplication(question, history),
     nextTerm: Math.max(history.at(-1)?.term ?? 0, ...givenTerms(question)) + 1,
     elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
     futureLeaders: leaders,
@@ -66,16 +66,16 @@ function impossibleLogs(question: LogQuestion, reason: ImpossibleReason): Imposs
  * Checks the leader's log against each other log in isolation. Only their structure matters, because the remaining
  * servers could be empty and vote for both.
  */
-function pairsOf(question: LogQuestion): readonly LogPair[] {
+function pairsOf(question: LogQuestion): readonly LogPairCheckResult[] {
   const { logs, leader = 0 } = question;
   const pairs = serversOf(logs)
     .filter((server) => server !== leader && logOf(logs, server).length > 0)
-    .map((server): LogPair => {
+    .map((server): LogPairCheckResult => {
       const servers = [leader, server] as const;
-      return { servers, reason: findShapeFlaw(question, servers) };
+      return { servers, reason: findStructuralLogFlaw(question, servers) };
     });
   const hasImpossiblePair = pairs.some(({ reason }) => reason !== null);
-  const isLeaderLogValid = findShapeFlaw(question, [leader]) === null;
+  const isLeaderLogValid = findStructuralLogFlaw(question, [leader]) === null;
   return pairs.length > 1 && hasImpossiblePair && isLeaderLogValid ? pairs : [];
 }
 
@@ -125,7 +125,7 @@ function findTermToReach(
 
 function entryVerdicts(
   question: LogQuestion,
-  rounds: readonly Round[],
+  rounds: readonly LeaderRound[],
   leaders: readonly number[],
 ): readonly EntryVerdict[] {
   const { logs, leader } = question;

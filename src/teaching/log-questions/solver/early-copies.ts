@@ -1,4 +1,4 @@
-import type { LogQuestion, Round } from '../log-question.js';
+import type { LogQuestion, LeaderRound } from '../log-question.js';
 import { currentTermOf } from './log-shape.js';
 import {
   canWin,
@@ -15,19 +15,22 @@ import {
  * Rewrites rounds so that each follower gets its entries from the first leader that has them, unless that would change
  * a later election. The search copies entries as late as possible, which looks artificial.
  */
-export function withEarlyCopies(question: LogQuestion, found: readonly Round[]): readonly Round[] {
+export function withEarliestReplication(
+  question: LogQuestion,
+  found: readonly LeaderRound[],
+): readonly LeaderRound[] {
   let rounds = found;
   let logs: TermLogs = question.logs.map(() => []);
   for (const [i, { leader }] of found.entries()) {
     for (const [follower, goal] of question.logs.entries()) {
-      const round = rounds[i] as Round;
+      const round = rounds[i] as LeaderRound;
       const after = logsAfterRound(logs, round);
       const upTo = commonPrefixLength(goal, logOf(after, leader));
       if (upTo <= commonPrefixLength(goal, logOf(after, follower))) continue;
       const earlier = { ...round, sentUpTo: round.sentUpTo.with(follower, upTo) };
       rounds = replan(question, rounds.with(i, earlier)) ?? rounds;
     }
-    logs = logsAfterRound(logs, rounds[i] as Round);
+    logs = logsAfterRound(logs, rounds[i] as LeaderRound);
   }
   return rounds;
 }
@@ -36,9 +39,12 @@ export function withEarlyCopies(question: LogQuestion, found: readonly Round[]):
  * Replays edited rounds, recomputing the voters and dropping sends that change no log. Returns null if a leader can no
  * longer win, or if the final logs differ from the question's.
  */
-function replan(question: LogQuestion, rounds: readonly Round[]): readonly Round[] | null {
+function replan(
+  question: LogQuestion,
+  rounds: readonly LeaderRound[],
+): readonly LeaderRound[] | null {
   let logs: TermLogs = question.logs.map(() => []);
-  const planned: Round[] = [];
+  const planned: LeaderRound[] = [];
   for (const { term, leader, appended, sentUpTo } of rounds) {
     const absent = serversOf(logs).filter((server) => currentTermOf(question, server) < term);
     if (!canWin(logs, leader, absent)) return null;

@@ -1,5 +1,5 @@
 /* What can still happen, if no message is in flight, no deposed leader still acts, and crashed servers return. */
-import type { EntryId, LogQuestion, PossibleLogs, Round, TermLog } from '../log-question.js';
+import type { EntryId, LogQuestion, PossibleLogs, LeaderRound, TermLog } from '../log-question.js';
 import {
   canWin,
   commonPrefixLength,
@@ -9,7 +9,7 @@ import {
   isPrefixOf,
   logOf,
   logsAfterRound,
-  newestFirst,
+  serversByMostUpToDateLog,
   planRound,
   serversOf,
   type RoundPlan,
@@ -85,9 +85,13 @@ function movesTowards(logs: TermLogs, target: number): readonly Move[] {
 }
 
 /** The rounds that make `last.leader` electable, and then `last`. Crashed servers vote only if they are needed. */
-function roundsEndingWith(question: LogQuestion, firstTerm: number, last: Move): readonly Round[] {
+function roundsEndingWith(
+  question: LogQuestion,
+  firstTerm: number,
+  last: Move,
+): readonly LeaderRound[] {
   const { crashed = [] } = question;
-  const rounds: Round[] = [];
+  const rounds: LeaderRound[] = [];
   let { logs } = question;
   for (;;) {
     const isLast = canWin(logs, last.leader);
@@ -106,7 +110,7 @@ export function roundsToElect(
   question: LogQuestion,
   answer: PossibleLogs,
   server: number,
-): readonly Round[] | null {
+): readonly LeaderRound[] | null {
   if (!answer.futureLeaders.includes(server)) return null;
   return roundsEndingWith(question, answer.nextTerm, { leader: server });
 }
@@ -116,9 +120,9 @@ function roundsToSpread(
   question: LogQuestion,
   answer: PossibleLogs,
   isSuitable: (log: TermLog) => boolean,
-): readonly Round[] | null {
+): readonly LeaderRound[] | null {
   const { logs } = question;
-  const suitable = newestFirst(logs, answer.futureLeaders).filter((server) =>
+  const suitable = serversByMostUpToDateLog(logs, answer.futureLeaders).filter((server) =>
     isSuitable(logOf(logs, server)),
   );
   const leader = suitable.find((server) => answer.elections[server]?.wins) ?? suitable[0];
@@ -128,15 +132,16 @@ function roundsToSpread(
 }
 
 /** Further rounds after which no log has the entry. Null if it is safe. */
-export const roundsToLose = (
+export const roundsToLoseEntry = (
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryId,
-): readonly Round[] | null => roundsToSpread(question, answer, (log) => !hasEntry(log, entry));
+): readonly LeaderRound[] | null =>
+  roundsToSpread(question, answer, (log) => !hasEntry(log, entry));
 
 /** Further rounds after which every log has the entry, and it is committed. Null if it will be lost. */
-export const roundsToKeep = (
+export const roundsToCommitEntry = (
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryId,
-): readonly Round[] | null => roundsToSpread(question, answer, (log) => hasEntry(log, entry));
+): readonly LeaderRound[] | null => roundsToSpread(question, answer, (log) => hasEntry(log, entry));

@@ -1,6 +1,6 @@
-import type { ImpossibleReason, LogQuestion, Round } from '../log-question.js';
-import { currentTermOf, findShapeFlaw } from './log-shape.js';
-import { createRewinder, explainImpossibleElections } from './past-rounds.js';
+import type { ImpossibleReason, LogQuestion, LeaderRound } from '../log-question.js';
+import { currentTermOf, findStructuralLogFlaw } from './log-shape.js';
+import { createBackwardRoundSearch, explainImpossibleElections } from './past-rounds.js';
 import {
   canWin,
   highestTermOf,
@@ -13,8 +13,10 @@ import {
 import { roundsWithVanishedEntry } from './vanished-entry.js';
 
 /** The rounds that lead to the question's logs and end in the lowest term that works, or why there are none. */
-export function findHistory(question: LogQuestion): readonly Round[] | ImpossibleReason {
-  const flaw = findShapeFlaw(question);
+export function findRoundsProducingLogs(
+  question: LogQuestion,
+): readonly LeaderRound[] | ImpossibleReason {
+  const flaw = findStructuralLogFlaw(question);
   if (flaw) return flaw;
 
   const { logs, leader, currentTerms } = question;
@@ -42,8 +44,8 @@ export function findHistory(question: LogQuestion): readonly Round[] | Impossibl
   );
 }
 
-function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
-  const rewind = createRewinder();
+function roundsWithLowestTerm(logs: TermLogs): readonly LeaderRound[] | null {
+  const rewind = createBackwardRoundSearch();
   const search = (term: number) =>
     rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
   // Try the upper bound first, to fail early. A history needs at most one term per server beyond the highest term in
@@ -59,13 +61,16 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
  * Finds rounds that respect each server's currentTerm. The fallback search (see vanished-entry.ts) uses only terms that
  * all servers have reached, so it can miss a history if the servers' terms differ.
  */
-function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly Round[] | null {
+function roundsWithinTerms(
+  logs: TermLogs,
+  terms: readonly number[],
+): readonly LeaderRound[] | null {
   const commonTerm = Math.min(...terms);
   return (
-    createRewinder(terms)(logs, Math.max(...terms)) ??
+    createBackwardRoundSearch(terms)(logs, Math.max(...terms)) ??
     (commonTerm < highestTermOf(logs)
       ? null
-      : roundsWithVanishedEntry(logs, commonTerm, createRewinder()))
+      : roundsWithVanishedEntry(logs, commonTerm, createBackwardRoundSearch()))
   );
 }
 
@@ -73,15 +78,15 @@ function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly R
  * Finds rounds in which `leader` wins its currentTerm. To force that win, it temporarily appends an entry from that
  * term to the leader's log alone.
  */
-function roundsWithLeader(question: LogQuestion, leader: number): readonly Round[] | null {
+function roundsWithLeader(question: LogQuestion, leader: number): readonly LeaderRound[] | null {
   const { logs } = question;
   const term = currentTermOf(question, leader);
-  if (term === 0 || findShapeFlaw(question)) return null;
+  if (term === 0 || findStructuralLogFlaw(question)) return null;
   const rounds = roundsWithinTerms(
     logs.with(leader, [...logOf(logs, leader), term]),
     serversOf(logs).map((server) => currentTermOf(question, server)),
   );
-  const withoutAddedEntry = (round: Round) =>
+  const withoutAddedEntry = (round: LeaderRound) =>
     round.term === term ? { ...round, appended: round.appended - 1 } : round;
   return rounds?.map(withoutAddedEntry) ?? null;
 }

@@ -60,7 +60,7 @@ function entryUnknownToLeader(question: LogQuestion, server: number): Impossible
 /**
  * Returns the first structural flaw in these logs (one found without counting votes), or null. Valid logs form a tree.
  */
-export function findShapeFlaw(
+export function findStructuralLogFlaw(
   question: LogQuestion,
   servers: readonly number[] = serversOf(question.logs),
 ): ImpossibleReason | null {

@@ -5,7 +5,7 @@
  * copying entries as late as possible never costs a vote. That leaves one choice: whether a term that is in no log had
  * a leader that only copied old entries.
  */
-import type { ImpossibleReason, Round } from '../log-question.js';
+import type { ImpossibleReason, LeaderRound } from '../log-question.js';
 import {
   canWin,
   compareLogs,
@@ -15,7 +15,7 @@ import {
   isPrefixOf,
   lastTermOf,
   logOf,
-  newestFirst,
+  serversByMostUpToDateLog,
   planRound,
   serversOf,
   type TermLogs,
@@ -50,16 +50,18 @@ function undoRound(
 }
 
 /** Returns rounds up to `term` that lead from empty logs to these and overwrite nothing, or null. */
-export type Rewinder = (logs: TermLogs, term: number) => readonly Round[] | null;
+export type BackwardRoundSearch = (logs: TermLogs, term: number) => readonly LeaderRound[] | null;
 
 /**
  * Creates a backward search that caches its failures between calls. A server takes no part in rounds above its
  * currentTerm.
  */
-export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
+export function createBackwardRoundSearch(
+  currentTerms: readonly number[] = [],
+): BackwardRoundSearch {
   const failures = new Set<string>();
 
-  const rewind: Rewinder = (logs, lastTerm) => {
+  const rewind: BackwardRoundSearch = (logs, lastTerm) => {
     const term = Math.min(lastTerm, lastUsefulTerm(logs));
     if (term === 0) return [];
     const absent = serversOf(logs).filter((server) => (currentTerms[server] ?? term) < term);
@@ -72,7 +74,9 @@ export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
     const withoutLeader = hasEntries ? null : rewind(logs, term - 1);
     if (withoutLeader) return withoutLeader;
 
-    const leaders = hasEntries ? newestFirst(logs).slice(0, 1) : electableServers(logs, absent);
+    const leaders = hasEntries
+      ? serversByMostUpToDateLog(logs).slice(0, 1)
+      : electableServers(logs, absent);
     for (const leader of leaders) {
       const before = undoRound(logs, term, leader, absent);
       const growth = (server: number) => logOf(logs, server).length - logOf(before, server).length;
@@ -98,9 +102,9 @@ export function explainImpossibleElections(
 ): ImpossibleReason {
   let logs = finalLogs;
   for (let term = lastTerm; term > 0; term--) {
-    const [leader = 0] = newestFirst(logs);
+    const [leader = 0] = serversByMostUpToDateLog(logs);
     if (lastTermOf(logOf(logs, leader)) < term) {
-      for (const server of newestFirst(logs))
+      for (const server of serversByMostUpToDateLog(logs))
         if (canWin(logs, server)) logs = undoRound(logs, term, server);
       continue;
     }

@@ -9,8 +9,8 @@
  * This needs at least six servers, and seven allow only one carrier. That argument is informal, so the soak test checks
  * it against a brute-force search.
  */
-import type { Round, TermLog } from '../log-question.js';
-import type { Rewinder } from './past-rounds.js';
+import type { LeaderRound, TermLog } from '../log-question.js';
+import type { BackwardRoundSearch } from './past-rounds.js';
 import {
   compareLogs,
   electableServers,
@@ -50,8 +50,8 @@ function possibleCarriers(logs: TermLogs, branch: TermLog): number[] {
 export function roundsWithVanishedEntry(
   logs: TermLogs,
   lastTerm: number,
-  rewind: Rewinder,
-): readonly Round[] | null {
+  rewind: BackwardRoundSearch,
+): readonly LeaderRound[] | null {
   if (logs.length < MIN_SERVERS_FOR_VANISHED_ENTRY) return null;
   const branch = oldestBranchOf(logs);
   const unusedTerms = Array.from({ length: lastTerm }, (_, term) => term).filter(
@@ -79,7 +79,7 @@ function createFinisher(goal: TermLogs, lastTerm: number, carrier: number) {
   // By Log Matching, the last index and term identify a log.
   const keyOf = (log: TermLog) => log.length * (lastTerm + 1) + lastTermOf(log);
 
-  return function finish(carried: TermLog, term: number): readonly Round[] | null {
+  return function finish(carried: TermLog, term: number): readonly LeaderRound[] | null {
     if (term > lastTerm) return compareLogs(carried, logOf(goal, carrier)) === 0 ? [] : null;
     if (failures[term]?.has(keyOf(carried))) return null;
 

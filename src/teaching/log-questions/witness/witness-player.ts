@@ -2,7 +2,7 @@ import { placeholderCommandFor } from '../../../core/history/placeholder-command
 import type { RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../../core/simulation/world.js';
-import type { LogQuestion, Round, TermLog } from '../log-question.js';
+import type { LogQuestion, LeaderRound, TermLog } from '../log-question.js';
 import { currentTermOf } from '../solver/log-shape.js';
 import { ScriptRecorder } from './script-recorder.js';
 import {
@@ -22,24 +22,24 @@ const PAUSE = ROUND_TRIP + 10;
 const ELECTION_TIMEOUT = 60_000;
 
 /** The last millisecond before some followers delete entries that conflict with the leader's. */
-export interface Overwrite {
+export interface MomentBeforeLogOverwrite {
   readonly at: number;
   readonly followers: readonly number[];
 }
 
 /** A round as the engine played it. Its voters are all servers that voted for its leader. */
-export interface PlayedRound extends Round {
+export interface PlayedRound extends LeaderRound {
   /** The times in ms at which its votes have arrived, and at which it is complete. */
   readonly wonAt: number;
   readonly at: number;
-  readonly overwrites: readonly Overwrite[];
+  readonly overwrites: readonly MomentBeforeLogOverwrite[];
   readonly logsBefore: TermLogs;
   /** The servers that its leader cannot reach at the end. */
   readonly cutOff: readonly number[];
 }
 
 /** Plays rounds in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
-export class WitnessPlayer {
+export class LeaderRoundSimulator {
   readonly script: ScriptRecorder;
   readonly #question: LogQuestion;
   readonly #servers: readonly number[];
@@ -59,7 +59,7 @@ export class WitnessPlayer {
   }
 
   /** Plays the rounds that produce the question's logs, then sets up its current terms and crashed servers. */
-  playPast(rounds: readonly Round[]): PlayedRound[] {
+  playPast(rounds: readonly LeaderRound[]): PlayedRound[] {
     const played = rounds.map((round) =>
       this.#playRound(
         round,
@@ -74,7 +74,7 @@ export class WitnessPlayer {
   }
 
   /** Plays further rounds, restarting any crashed server that a round needs. */
-  playFuture(rounds: readonly Round[]): PlayedRound[] {
+  playFuture(rounds: readonly LeaderRound[]): PlayedRound[] {
     return rounds.map((round) => {
       const needed = this.#servers.filter(
         (server) => round.voters.includes(server) || round.sentUpTo[server] !== 0,
@@ -111,7 +111,7 @@ export class WitnessPlayer {
   }
 
   /** Plays one round. Only `listeners` are connected to the candidate during the election. */
-  #playRound(round: Round, listeners: readonly number[]): PlayedRound {
+  #playRound(round: LeaderRound, listeners: readonly number[]): PlayedRound {
     const { term, leader } = round;
     const logsBefore = this.logs;
     const previous = findLeader(this.script.world);
@@ -137,8 +137,8 @@ export class WitnessPlayer {
   }
 
   /** Appends the leader's entries one by one, and disconnects each follower once it has reached its `sentUpTo`. */
-  #replicate(round: Round): Overwrite[] {
-    const overwrites: Overwrite[] = [];
+  #replicate(round: LeaderRound): MomentBeforeLogOverwrite[] {
+    const overwrites: MomentBeforeLogOverwrite[] = [];
     const { term, leader, appended, sentUpTo } = round;
     const start = this.node(leader).log.length;
     for (let length = start; length <= start + appended; length++) {
@@ -157,8 +157,8 @@ export class WitnessPlayer {
    * Runs the simulation until each follower has the leader's entries up to `length` or its own `sentUpTo`, whichever is
    * lower.
    */
-  #catchUp({ leader, sentUpTo }: Round, length: number): Overwrite[] {
-    const overwrites: Overwrite[] = [];
+  #catchUp({ leader, sentUpTo }: LeaderRound, length: number): MomentBeforeLogOverwrite[] {
+    const overwrites: MomentBeforeLogOverwrite[] = [];
     const log = this.#termsOf(leader);
     const upTo = (server: number) => Math.min(sentUpTo[server] ?? 0, length);
     const matching = (server: number) => commonPrefixLength(this.#termsOf(server), log);

@@ -4,7 +4,7 @@ import type { RunClaim } from '../../scenarios/claim.js';
 import type { ScenarioDocument } from '../../scenarios/scenario-document.js';
 import { MAX_STOPS, type ScenarioStop } from '../../scenarios/scenario-stops.js';
 import type { HighlightTarget } from '../../scenarios/highlight-target.js';
-import type { EntryId, LogQuestion, Round, TermLog } from '../log-question.js';
+import type { EntryId, LogQuestion, LeaderRound, TermLog } from '../log-question.js';
 import {
   commonPrefixLength,
   hasEntry,
@@ -15,16 +15,16 @@ import {
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
-import { WitnessPlayer, type PlayedRound } from './witness-player.js';
+import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
 
 /** What a scenario that continues from the question's logs should demonstrate. */
-export type WitnessGoal =
+export type LogDemoGoal =
   | { readonly kind: 'elect'; readonly server: number }
   | { readonly kind: 'lose' | 'keep'; readonly entry: EntryId };
 
-export interface WitnessFuture {
-  readonly goal: WitnessGoal;
-  readonly rounds: readonly Round[];
+export interface LogDemoGoalAndRounds {
+  readonly goal: LogDemoGoal;
+  readonly rounds: readonly LeaderRound[];
 }
 
 interface StopText {
@@ -34,7 +34,7 @@ interface StopText {
 }
 
 /** The text of a generated scenario in one language. */
-export interface WitnessWords {
+export interface LogDemoWords {
   readonly titles: {
     readonly occur: string;
     readonly elect: (server: string) => string;
@@ -69,7 +69,7 @@ export interface WitnessWords {
   readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
 }
 
-export interface WitnessLanguage extends WitnessWords {
+export interface LogDemoWordsWithRoundText extends LogDemoWords {
   readonly round: (round: PlayedRound) => Omit<StopText, 'name'>;
 }
 
@@ -81,19 +81,25 @@ export interface WitnessLanguage extends WitnessWords {
  * leader has sent its entries. If the goal is to lose an entry, it also stops before that entry is overwritten.
  */
 export function scenarioFromRounds(
-  languages: Readonly<Record<string, WitnessLanguage>>,
+  languages: Readonly<Record<string, LogDemoWordsWithRoundText>>,
   question: LogQuestion,
-  rounds: readonly Round[],
-  future?: WitnessFuture,
+  rounds: readonly LeaderRound[],
+  future?: LogDemoGoalAndRounds,
 ): ScenarioDocument {
-  const write = (text: (words: WitnessLanguage) => string) =>
+  const write = (text: (words: LogDemoWordsWithRoundText) => string) =>
     Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
-  const endOf = (at: number, text: (words: WitnessLanguage) => Omit<StopText, 'name'>) => ({
+  const endOf = (
+    at: number,
+    text: (words: LogDemoWordsWithRoundText) => Omit<StopText, 'name'>,
+  ) => ({
     at,
     title: write((words) => text(words).title),
     why: write((words) => text(words).why),
   });
-  const stopOf = (at: number, text: (words: WitnessLanguage) => StopText): ScenarioStop => ({
+  const stopOf = (
+    at: number,
+    text: (words: LogDemoWordsWithRoundText) => StopText,
+  ): ScenarioStop => ({
     name: write((words) => text(words).name),
     ...endOf(at, text),
   });
@@ -110,11 +116,11 @@ export function scenarioFromRounds(
       ...highlightTargetOf(lostEntry, logs),
     }));
 
-  const player = new WitnessPlayer(question);
+  const player = new LeaderRoundSimulator(question);
   const past = player.playPast(rounds);
   const reachedAt = player.pause();
-  const describeLogs = (words: WitnessLanguage) => words.logs(rounds.length);
-  const describeOpening = (words: WitnessLanguage) => {
+  const describeLogs = (words: LogDemoWordsWithRoundText) => words.logs(rounds.length);
+  const describeOpening = (words: LogDemoWordsWithRoundText) => {
     const text = describeLogs(words);
     return { ...text, why: words.join(text.why, words.timers) };
   };
@@ -143,12 +149,12 @@ export function scenarioFromRounds(
 }
 
 /** Appends a sentence about the partition that is visible at the end of a round, if there is one. */
-function withCut(words: WitnessWords, { leader, cutOff }: PlayedRound, text: string): string {
+function withCut(words: LogDemoWords, { leader, cutOff }: PlayedRound, text: string): string {
   if (cutOff.length === 0) return text;
   return words.join(text, words.cutOff(serverName(leader), cutOff.map(serverName))).trim();
 }
 
-function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): string {
+function titleOf({ titles }: LogDemoWords, goal: LogDemoGoal | undefined): string {
   if (goal === undefined) return titles.occur;
   return goal.kind === 'elect'
     ? titles.elect(serverName(goal.server))
@@ -168,7 +174,7 @@ function highlightTargetOf(
 interface RoundMoment {
   readonly at: number;
   readonly logs: TermLogs;
-  readonly text: (words: WitnessLanguage) => StopText;
+  readonly text: (words: LogDemoWordsWithRoundText) => StopText;
 }
 
 /**
@@ -217,7 +223,7 @@ function firstOverwriteOf(round: PlayedRound, entry: EntryId): readonly RoundMom
   const leaderLog = logOf(logsAfterRound(logs, round), leader);
   const common = commonPrefixLength(leaderLog, logOf(logs, losers[0] ?? 0));
   const conflict = { index: common + 1, term: leaderLog[common] ?? 0 };
-  const text = (words: WitnessLanguage) =>
+  const text = (words: LogDemoWordsWithRoundText) =>
     words.beforeOverwrite(entry, followers, serverName(leader), conflict);
   return [{ at: overwrite.at, logs, text }];
 }
@@ -244,7 +250,7 @@ function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMome
   };
 }
 
-function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture) {
+function describeOutcome(words: LogDemoWords, { goal, rounds }: LogDemoGoalAndRounds) {
   if (goal.kind === 'elect')
     return words.elected(serverName(goal.server), rounds.at(-1)?.term ?? 0);
   return goal.kind === 'lose' ? words.lost(goal.entry) : words.kept(goal.entry);
@@ -259,10 +265,10 @@ const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
  */
 export function freePlayFromRounds(
   question: LogQuestion,
-  rounds: readonly Round[],
+  rounds: readonly LeaderRound[],
   setup: Pick<Origin, 'settings' | 'capabilities'> = {},
 ): ScenarioDocument {
-  const player = new WitnessPlayer(question);
+  const player = new LeaderRoundSimulator(question);
   player.playPast(rounds);
   const disks = serversOf(question.logs).map((server): InitialDisk => {
     const { currentTerm, votedFor, log } = player.node(server);

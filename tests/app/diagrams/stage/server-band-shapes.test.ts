@@ -2,8 +2,8 @@ import { cross, pairs, polygonContains, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Point } from '../../../../src/app/diagrams/stage/geometry.js';
 import {
-  bandShapeOf,
-  type BandShape,
+  serverGroupOutlineOf,
+  type ServerGroupOutline,
 } from '../../../../src/app/diagrams/stage/server-band-shapes.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { distanceToSegment } from '../../../support/distance-to-segment.js';
@@ -17,7 +17,7 @@ function covers(polygon: readonly Point[], neck: number, point: Point): boolean 
   );
 }
 
-function isInOnePiece({ servers, polygons, neck }: BandShape): boolean {
+function isInOnePiece({ servers, polygons, neck }: ServerGroupOutline): boolean {
   const pieces = polygons.map((polygon) => servers.filter((spot) => covers(polygon, neck, spot)));
   const reached = new Set(servers.slice(0, 1));
   for (const spot of reached)
@@ -36,7 +36,11 @@ describe.each([
       const side = ids.filter((_, i) => (bits >> i) % 2 === 1);
       const others = geometry.spots.filter(({ id }) => !side.includes(id));
       const below = isLowest ? [] : [others.map(({ id }) => id)];
-      return { name: `${side.join()} of ${count}`, others, ...bandShapeOf(side, below, geometry) };
+      return {
+        name: `${side.join()} of ${count}`,
+        others,
+        ...serverGroupOutlineOf(side, below, geometry),
+      };
     });
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  LATEST_GENERATOR,
+  LATEST_GENERATOR_VERSION,
   SERVER_COUNTS,
 } from '../../../../src/teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../../../../src/teaching/log-questions/exercises/exercise-generator.js';
@@ -116,7 +116,7 @@ describe.each(SERVER_COUNTS)(
         servers,
         tasksPerKind: 3,
         id: 'si11',
-        generator: LATEST_GENERATOR,
+        generator: LATEST_GENERATOR_VERSION,
       } as const;
       return Array.from({ length: 60 }, (_, i) => generateExercise(assignment, `Student ${i}`))
         .flat()

@@ -2,14 +2,14 @@ import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import { answerLogQuestion } from '../../../../src/teaching/log-questions/solver/answer-log-question.js';
 import {
   roundsToElect,
-  roundsToKeep,
-  roundsToLose,
+  roundsToCommitEntry,
+  roundsToLoseEntry,
 } from '../../../../src/teaching/log-questions/solver/future-rounds.js';
 import type {
   EntryId,
   LogQuestion,
   PossibleLogs,
-  Round,
+  LeaderRound,
 } from '../../../../src/teaching/log-questions/log-question.js';
 import {
   afterAppendEntries,
@@ -30,7 +30,11 @@ import {
 const holds = (log: string, { index, term }: EntryId) => toTerms(log)[index - 1] === term;
 
 /** Plays rounds by the brute force's rules, and throws if one is not allowed. */
-export function replayRounds(start: readonly string[], rounds: readonly Round[], afterTerm = 0) {
+export function replayRounds(
+  start: readonly string[],
+  rounds: readonly LeaderRound[],
+  afterTerm = 0,
+) {
   let logs = start;
   for (const [i, { term, leader, voters, appended, sentUpTo }] of rounds.entries()) {
     const before = logs;
@@ -73,9 +77,9 @@ export function checkPastRounds(
 
 export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): void {
   const logs = question.logs.map(toText);
-  const play = (rounds: readonly Round[]) => replayRounds(logs, rounds, answer.nextTerm - 1);
+  const play = (rounds: readonly LeaderRound[]) => replayRounds(logs, rounds, answer.nextTerm - 1);
   for (const entry of answer.entries) {
-    const [losing, keeping] = [roundsToLose, roundsToKeep].map((find) =>
+    const [losing, keeping] = [roundsToLoseEntry, roundsToCommitEntry].map((find) =>
       find(question, answer, entry),
     );
     strictEqual(losing === null, entry.safety === 'safe');

@@ -52,7 +52,7 @@ export function clientBubbleTexts(
 }
 
 /** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */
-export function clientRemarks(
+export function clientStatusTextOptions(
   client: TrackedClientRequest,
   words: ClientStatusWords,
 ): readonly string[] {

@@ -1,18 +1,18 @@
 import { max } from 'd3';
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
-import { useCatalogWords } from '../../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { useHighlight, useHighlightAnimation } from '../../../ui/use-highlight.js';
 import {
   clientBubbleTexts,
   clientLetter,
   clientDisplayStatus,
-  clientRemarks,
+  clientStatusTextOptions,
   type ClientDisplayStatus,
 } from './client-labels.js';
 import {
-  middleOf,
+  boxCenterOf,
   type Box,
   type StageGeometry,
   type Point,
@@ -66,7 +66,7 @@ const bubbleWidthEm = (text: string, hasSign: boolean) =>
  * all fit, the last slot shows how many more are waiting. If only one figure fits, that figure shows the count.
  */
 export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
-  const words = useCatalogWords(clientStatusWords);
+  const words = useLocalizedCatalog(clientStatusWords);
   const [first] = clients;
   const isJustAnswered =
     useHighlight()?.latest.after.event.facts.some(
@@ -107,12 +107,12 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const queue = clients.slice(0, Math.max(1, waiting > slots ? slots - 1 : slots));
   const others = waiting - queue.length;
   const isCountOnFigure = others > 0 && slots <= 1;
-  const away = middleOf(room).x > spot.x ? 1 : -1;
+  const away = boxCenterOf(room).x > spot.x ? 1 : -1;
   // The bubble takes the corner that is nearest to the server.
   const [width, height] = [bubbleEm * em, BUBBLE_HEIGHT_EM * em];
   const bubble = {
     x: room.x + (away === 1 ? 0 : room.width - width),
-    y: room.y + (middleOf(room).y < spot.y ? room.height - height : 0),
+    y: room.y + (boxCenterOf(room).y < spot.y ? room.height - height : 0),
     width,
     height,
   };
@@ -122,7 +122,9 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
     near + away * (bubbleEm + BUBBLE_GAP_EM + (slot + 0.5) * FIGURE_PITCH_EM) * em;
   const remark =
     room.height >= HEIGHT_WITH_REMARK_EM * em &&
-    clientRemarks(first, words).find((text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width);
+    clientStatusTextOptions(first, words).find(
+      (text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width,
+    );
   return (
     <g className={`client ${status}`} ref={motion} aria-hidden="true">
       {status !== 'gone' && <ClientConnection box={bubble} spot={spot} geometry={geometry} />}

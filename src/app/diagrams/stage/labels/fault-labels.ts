@@ -3,18 +3,24 @@ import { linkName, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatClockRate } from '../../../../i18n/format-clock-rate.js';
 import { formatMsRange } from '../../../../i18n/format-ms.js';
-import { asCard, noteVariantOf, plainLine, strongLine, type NoteLabel } from './note-forms.js';
+import {
+  withCardPadding,
+  measureNoteLayout,
+  plainLine,
+  strongLine,
+  type MultilineStageLabel,
+} from './note-forms.js';
 
 /** The labels of fast or slow clocks, and of links with their own latency or loss. */
-export function faultLabels(world: World, words: Words): readonly NoteLabel[] {
+export function faultLabels(world: World, words: Words): readonly MultilineStageLabel[] {
   const ids = world.servers.map(({ id }) => id);
-  const clocks = Object.entries(world.oddities.clocks).map(([id, rate]): NoteLabel => {
-    const form = noteVariantOf([strongLine(formatClockRate(rate))]);
+  const clocks = Object.entries(world.oddities.clocks).map(([id, rate]): MultilineStageLabel => {
+    const form = measureNoteLayout([strongLine(formatClockRate(rate))]);
     return {
       kind: 'clock',
       owner: { at: 'ring', ids: [id] },
       // Omit the card's vertical padding, because a taller card would cover the term in a small disc.
-      forms: [{ ...asCard(form), height: form.height }],
+      forms: [{ ...withCardPadding(form), height: form.height }],
       className: 'clock-rate',
       description: words.stage.clockAt(formatClockRate(rate)),
     };
@@ -25,7 +31,7 @@ export function faultLabels(world: World, words: Words): readonly NoteLabel[] {
   ];
 }
 
-function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel | null {
+function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): MultilineStageLabel | null {
   const [there, back] = [qualityTexts(world, a, b, words), qualityTexts(world, b, a, words)];
   if (there.length + back.length === 0) return null;
   const isSymmetric = there.join() === back.join();
@@ -47,7 +53,9 @@ function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel 
   return {
     kind: 'link',
     owner: { at: isCut ? 'cut-link' : 'link', ids: [a, b] },
-    forms: [widest, labelled.flat(), narrowest].map((lines) => noteVariantOf(lines.map(plainLine))),
+    forms: [widest, labelled.flat(), narrowest].map((lines) =>
+      measureNoteLayout(lines.map(plainLine)),
+    ),
     className: 'link-quality',
     description: widest.join(' · '),
   };

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../core/raft/node.js';
 import {
   boxesCollide,
   distanceToBox,
-  middleOf,
+  boxCenterOf,
   type Box,
   type LabelBox,
   type Point,
@@ -21,7 +21,7 @@ import { nodePairs } from '../network-links.js';
 /**
  * What a label belongs to. It is placed beside one of these servers, on a server's ring, or on the link between two.
  */
-export interface LabelOwner {
+export interface LabelAnchor {
   readonly at: 'server' | 'ring' | 'link' | 'cut-link';
   readonly ids: readonly NodeId[];
 }
@@ -52,11 +52,11 @@ const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.06 }, 0.8];
 const LEAD_EM = { min: 0.4, ample: 2 } as const;
 const WORD_EM: Size = { width: 5, height: 1.2 };
 /** The size of the rays that are drawn above a server's ring when its timer expires. */
-export const RAYS_EM = { width: 1.6, height: 0.8 } as const;
+export const TIMEOUT_RAYS_SIZE_EM = { width: 1.6, height: 0.8 } as const;
 
 /** The places where a label clearly belongs to its owner, the cheapest first. They ignore other labels. */
-export function labelCandidatesFor(
-  owner: LabelOwner,
+export function candidateLabelPositions(
+  owner: LabelAnchor,
   size: LabelSize,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
@@ -67,7 +67,7 @@ export function labelCandidatesFor(
 }
 
 function besideServers(
-  { ids }: LabelOwner,
+  { ids }: LabelAnchor,
   size: LabelSize,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
@@ -77,8 +77,8 @@ function besideServers(
   const candidates: LabelCandidate[] = [];
   for (const spot of spots.filter(({ id }) => ids.includes(id))) {
     const rays = boxAround(
-      { x: spot.x, y: spot.y - outerRadius - (RAYS_EM.height * em) / 2 },
-      RAYS_EM,
+      { x: spot.x, y: spot.y - outerRadius - (TIMEOUT_RAYS_SIZE_EM.height * em) / 2 },
+      TIMEOUT_RAYS_SIZE_EM,
       em,
     );
     const leadOf = (box: Box) => (distanceToNearest(others, box) - distanceToBox(box, spot)) / em;
@@ -103,7 +103,7 @@ function costBeside(
   leadOf: (box: Box) => number,
   { centre, outerRadius, em }: StageGeometry,
 ): number {
-  const middle = middleOf(box);
+  const middle = boxCenterOf(box);
   const [dx, dy] = [(middle.x - spot.x) / em, (middle.y - spot.y) / em + STEP_EM.y];
   const gap = (distanceToBox(box, spot) - outerRadius) / em;
   // The last term breaks ties in favour of the right-hand side.
@@ -174,7 +174,7 @@ function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: B
     },
   }));
   return (box) => {
-    const { x, y } = middleOf(box);
+    const { x, y } = boxCenterOf(box);
     const touchesLink = links.some(({ start, along, bounds }) => {
       const distance = Math.abs((x - start.x) * along.y - (y - start.y) * along.x);
       const extent = (box.width * Math.abs(along.y) + box.height * Math.abs(along.x)) / 2;
@@ -188,7 +188,7 @@ function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: B
 const RING_DEGREES = [180, 0];
 
 function onRing(
-  { ids }: LabelOwner,
+  { ids }: LabelAnchor,
   size: Size,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
@@ -215,7 +215,7 @@ const SHORT_LINK_EM = 7;
 const AMONG_MESSAGES_COST = 6;
 
 function onLink(
-  { at, ids }: LabelOwner,
+  { at, ids }: LabelAnchor,
   size: Size,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {

@@ -9,9 +9,9 @@
 import { sum } from 'd3';
 import { boxesCollide, type Box, type LabelBox, type StageGeometry } from '../geometry.js';
 import {
-  labelCandidatesFor,
+  candidateLabelPositions,
   type LabelCandidate,
-  type LabelOwner,
+  type LabelAnchor,
   type LabelSize,
 } from './label-candidates.js';
 
@@ -41,7 +41,7 @@ const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 
 export interface LabelToPlace {
   readonly kind: keyof typeof LABEL_KINDS;
-  readonly owner: LabelOwner;
+  readonly owner: LabelAnchor;
   /**
    * The sizes of the label's variants, from long to short. They must not change while the label is shown, or it would
    * move.
@@ -131,7 +131,7 @@ function cheapestPlace(
   for (const [formIndex, form] of label.forms.entries()) {
     const formCost = formIndex * shorter + (form === label.forms.at(-1) ? shortest : 0);
     if (formCost >= lowestCost) break;
-    for (const candidate of labelCandidatesFor(label.owner, form, geometry)) {
+    for (const candidate of candidateLabelPositions(label.owner, form, geometry)) {
       if (formCost + candidate.cost >= lowestCost) break;
       const cost =
         formCost +

@@ -18,15 +18,15 @@ export interface NoteTextLine {
 export type NoteLine = NoteTextLine | { readonly ballots: readonly TallyBallot[] };
 
 /** One way to lay out a note beside the ring of servers. All lengths here are in em. */
-export interface NoteVariant extends Size {
+export interface NoteLayout extends Size {
   readonly lines: readonly NoteLine[];
   /** True if the note is drawn on a background. */
   readonly isCard?: boolean;
 }
 
 /** A label that consists of lines. */
-export interface NoteLabel extends LabelToPlace {
-  readonly forms: readonly NoteVariant[];
+export interface MultilineStageLabel extends LabelToPlace {
+  readonly forms: readonly NoteLayout[];
   readonly className: string;
   /** The text for screen readers. It is omitted if the stage's screen reader lists already say the same. */
   readonly description?: string;
@@ -34,7 +34,7 @@ export interface NoteLabel extends LabelToPlace {
   readonly newestVoter?: NodeId | null;
 }
 
-export const BALLOT_EM = { pitch: 1.85, width: 1.75, rowHeight: 1.65 } as const;
+export const BALLOT_SIZE_EM = { pitch: 1.85, width: 1.75, rowHeight: 1.65 } as const;
 const LINE_HEIGHT_EM = 1.15;
 const FONTS = { plain: 'sans', strong: 'bold', verdict: 'serif' } as const;
 /** The space between the text of a card and its edge. */
@@ -45,14 +45,14 @@ export const strongLine = (text: string): NoteTextLine => ({ text, style: 'stron
 export const verdictLine = (text: string): NoteTextLine => ({ text, style: 'verdict' });
 
 export const lineHeightOf = (line: NoteLine): number =>
-  'ballots' in line ? BALLOT_EM.rowHeight : LINE_HEIGHT_EM;
+  'ballots' in line ? BALLOT_SIZE_EM.rowHeight : LINE_HEIGHT_EM;
 
 /** Replaces each digit with the widest one, so that a note's measured size does not change with its count. */
 const withWidestDigits = (text: string): string => text.replaceAll(/\d/g, '4');
 
 export const lineWidthOf = (line: NoteLine): number =>
   'ballots' in line
-    ? (line.ballots.length - 1) * BALLOT_EM.pitch + BALLOT_EM.width
+    ? (line.ballots.length - 1) * BALLOT_SIZE_EM.pitch + BALLOT_SIZE_EM.width
     : textWidth(
         withWidestDigits(line.text),
         line.style === 'verdict' ? 1 : SMALL_TEXT_EM,
@@ -62,10 +62,10 @@ export const lineWidthOf = (line: NoteLine): number =>
 /**
  * Measures a note's lines. The width also fits the `later` lines, so that the note does not move when its text changes.
  */
-export function noteVariantOf(
+export function measureNoteLayout(
   lines: readonly NoteLine[],
   later: readonly NoteLine[] = [],
-): NoteVariant {
+): NoteLayout {
   return {
     lines,
     width: max([...lines, ...later], lineWidthOf) ?? 0,
@@ -73,7 +73,7 @@ export function noteVariantOf(
   };
 }
 
-export const asCard = (form: NoteVariant): NoteVariant => ({
+export const withCardPadding = (form: NoteLayout): NoteLayout => ({
   ...form,
   isCard: true,
   width: form.width + 2 * CARD_PADDING_EM.x,

@@ -15,12 +15,12 @@ import { CLIENT_SIZES_EM, SMALL_CLIENT_SIZES_EM } from '../clients/client-queues
 import { faultLabels } from './fault-labels.js';
 import { MAX_LABELLED_SERVERS, type StageGeometry } from '../geometry.js';
 import type { LabelToPlace } from './label-placement.js';
-import { asCard, type NoteLabel } from './note-forms.js';
+import { withCardPadding, type MultilineStageLabel } from './note-forms.js';
 import type { ServerGroup } from '../server-groups.js';
-import { tallyVariants } from './tally-variants.js';
+import { voteTallyLayouts } from './tally-variants.js';
 
 /** The state from which the stage's labels are derived. */
-export interface StageScene {
+export interface StageLabelInputs {
   readonly world: World;
   readonly highlight: Highlight | null;
   readonly groups: readonly ServerGroup[];
@@ -31,11 +31,13 @@ export interface StageScene {
   readonly hasCaptionNotes: boolean;
 }
 
-export type StageLabel = NoteLabel | (LabelToPlace & { readonly kind: 'caption' | 'client' });
+export type StageLabel =
+  | MultilineStageLabel
+  | (LabelToPlace & { readonly kind: 'caption' | 'client' });
 
 /** Lists the labels of a scene, as input for `placeLabels`. */
 export function stageLabelsOf(
-  scene: StageScene,
+  scene: StageLabelInputs,
   geometry: StageGeometry,
   words: Words,
 ): readonly StageLabel[] {
@@ -58,7 +60,7 @@ export function stageLabelsOf(
 
 function captionLabel(
   id: NodeId,
-  { world, highlight, selected, hasCaptionNotes }: StageScene,
+  { world, highlight, selected, hasCaptionNotes }: StageLabelInputs,
   { spots, captionSize }: StageGeometry,
 ): StageLabel {
   const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
@@ -77,13 +79,16 @@ function captionLabel(
   };
 }
 
-function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup[]): NoteLabel {
+function groupLabel(
+  { ids, tone, forms }: ServerGroup,
+  all: readonly ServerGroup[],
+): MultilineStageLabel {
   // Prefer servers that are only in this group, because a note beside a shared server could describe either group.
   const own = ids.filter((id) => all.filter((group) => group.ids.includes(id)).length === 1);
   return {
     kind: 'group',
     owner: { at: 'server', ids: own.length > 0 ? own : ids },
-    forms: [...forms.map(asCard), ...forms.slice(-1)],
+    forms: [...forms.map(withCardPadding), ...forms.slice(-1)],
     className: `group-note ${tone}`,
   };
 }
@@ -93,12 +98,12 @@ function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup
  * because the server may still become a candidate.
  */
 function tallyLabels(
-  { world, highlight, tallies }: StageScene,
+  { world, highlight, tallies }: StageLabelInputs,
   words: Words,
-): readonly NoteLabel[] {
+): readonly MultilineStageLabel[] {
   const hasPreVote = world.capabilities.includes('pre-vote');
   const forms = tallies.map((tally) =>
-    tallyVariants(tally, rulesOf(world, tally.node), hasPreVote, words),
+    voteTallyLayouts(tally, rulesOf(world, tally.node), hasPreVote, words),
   );
   return world.servers.map(({ id, node }) => {
     const index = tallies.findIndex((tally) => tally.node === id);

@@ -5,10 +5,10 @@ import { useHighlightAnimation } from '../../../ui/use-highlight.js';
 import type { PlacedLabel } from './label-placement.js';
 import { textPositionInBox } from '../caption-layout.js';
 import {
-  BALLOT_EM,
+  BALLOT_SIZE_EM,
   lineHeightOf,
   lineWidthOf,
-  type NoteLabel,
+  type MultilineStageLabel,
   type TallyBallot,
 } from './note-forms.js';
 
@@ -22,7 +22,7 @@ export function StageNote({
   note,
   em,
 }: {
-  readonly note: PlacedLabel<NoteLabel>;
+  readonly note: PlacedLabel<MultilineStageLabel>;
   readonly em: number;
 }) {
   const { className, description, newestVoter = null } = note;
@@ -73,9 +73,9 @@ function BallotRow({
   readonly newestVoter: NodeId | null;
   readonly em: number;
 }) {
-  const scale = (BALLOT_EM.width * em) / BALLOT_ICON_WIDTH_PX;
+  const scale = (BALLOT_SIZE_EM.width * em) / BALLOT_ICON_WIDTH_PX;
   return ballots
-    .map((ballot, i) => ({ ...ballot, x: i * BALLOT_EM.pitch * em }))
+    .map((ballot, i) => ({ ...ballot, x: i * BALLOT_SIZE_EM.pitch * em }))
     .map(({ voter, state, x }) => (
       <g key={x} className="ballot-place" transform={`translate(${x},0) scale(${scale})`}>
         {voter === newestVoter ? (

@@ -5,11 +5,11 @@ import type { Words } from '../../../../i18n/en/words.js';
 import type { TallyAnnotation } from '../../../../teaching/annotations/annotation-types.js';
 import { MAX_LABELLED_SERVERS } from '../geometry.js';
 import {
-  noteVariantOf,
+  measureNoteLayout,
   plainLine,
   strongLine,
   verdictLine,
-  type NoteVariant,
+  type NoteLayout,
   type NoteLine,
   type TallyBallot,
 } from './note-forms.js';
@@ -47,12 +47,12 @@ export function formatTallyLine(tally: TallyAnnotation, rules: Rules, words: Wor
  * Returns the layouts of a vote tally, from largest (ballots and a line of text) to smallest (only the count). Each
  * layout keeps its size until the election ends.
  */
-export function tallyVariants(
+export function voteTallyLayouts(
   tally: TallyAnnotation,
   rules: Rules,
   hasPreVote: boolean,
   words: Words,
-): readonly NoteVariant[] {
+): readonly NoteLayout[] {
   const { voters } = tally;
   const inOneLine = (one: TallyAnnotation): readonly NoteLine[] => [
     {
@@ -71,7 +71,7 @@ export function tallyVariants(
     (result, isPreVote) => ({ ...tally, result, isPreVote }),
   );
   const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
-    noteVariantOf([...linesOf(tally), ...ballots], later.flatMap(linesOf));
+    measureNoteLayout([...linesOf(tally), ...ballots], later.flatMap(linesOf));
   const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
   const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
   const hasBallots = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
@@ -79,7 +79,7 @@ export function tallyVariants(
     ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
     ...layouts.map((layout) => formOf(layout, [])),
     formOf((one) => describeTally(one, rules, words).counts.map(strongLine), []),
-    noteVariantOf(
+    measureNoteLayout(
       voters.map((set) => strongLine(`${tallyVoterSet(set, tally.granted).count}/${set.length}`)),
     ),
   ];

@@ -6,19 +6,19 @@ import {
   visibleTallies,
 } from '../../../../teaching/annotations/server-annotations.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import { followsStops } from '../../../store/playback/scenario-stops.js';
+import { isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
 import { useWords } from '../../../ui/app-context.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
 import { layOutCaption } from '../caption-layout.js';
 import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
 import { placeLabels, type PlacedLabel } from './label-placement.js';
-import type { NoteLabel } from './note-forms.js';
-import { stageLabelsOf, type StageLabel, type StageScene } from './stage-labels.js';
+import type { MultilineStageLabel } from './note-forms.js';
+import { stageLabelsOf, type StageLabel, type StageLabelInputs } from './stage-labels.js';
 import { findTimersOutlastingScenario } from '../timer-display.js';
 import { useVisibleClients } from '../clients/use-visible-clients.js';
 
 interface StageLabels {
-  readonly notes: readonly PlacedLabel<NoteLabel>[];
+  readonly notes: readonly PlacedLabel<MultilineStageLabel>[];
   readonly clients: readonly TrackedClientRequest[];
   readonly clientBoxes: LabelBoxes;
   readonly captions: LabelBoxes;
@@ -30,7 +30,7 @@ interface StageLabels {
 
 /** Places the stage's labels, and groups them by the component that draws them. */
 export function useStageLabels(
-  scene: Omit<StageScene, 'tallies' | 'serversWithClients'>,
+  scene: Omit<StageLabelInputs, 'tallies' | 'serversWithClients'>,
   nodeView: NodePerspective | null,
   geometry: StageGeometry,
 ): StageLabels {
@@ -76,7 +76,7 @@ export function useStageLabels(
 
 function omittedCountdowns(state: AppState): readonly NodeId[] {
   const end = state.runDescription?.outline?.stops.at(-1)?.at;
-  return end !== undefined && followsStops(state)
+  return end !== undefined && isFollowingScenarioStops(state)
     ? findTimersOutlastingScenario(state.moment.world, end)
     : [];
 }

@@ -15,7 +15,7 @@ interface PlaceCosts {
 }
 
 /** Finds the place for a box that has the lowest cost, on the stage and at most `reach` px away along each axis. */
-export function findCheapestPlace(
+export function findLowestCostBoxPosition(
   start: MovableBox,
   reach: number,
   { em, width, height }: StageGeometry,

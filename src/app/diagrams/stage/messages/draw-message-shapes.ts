@@ -1,23 +1,23 @@
 import type { BaseType, Selection } from 'd3';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
-import { skipUnchanged } from '../../../ui/frame-loop.js';
+import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';
 import { termColorClass, termStripes } from '../../../ui/formatting.js';
 import { stripesPathData } from '../../../ui/stripes.js';
 import {
-  ARROW_PX,
+  ARROWHEAD_OFFSETS_PX,
   COUNT_BADGE_PX,
   centerToBorderDistance,
   type MessageShapeSize,
 } from './message-shape-geometry.js';
 import { roundToTenth } from './message-lanes.js';
 import {
-  GLYPH_EM_PX,
+  GLYPH_BASE_TEXT_SIZE_PX,
   SNAPSHOT_SPINE_PX,
   glyphTextWidth,
-  isAboutVote,
+  isVoteOrPreVoteExchange,
   isHeartbeat,
-  type CarriedEntry,
+  type MessageGlyphLogEntry,
   type MessageGlyph,
 } from './message-glyphs.js';
 
@@ -28,13 +28,13 @@ const SIGN_PATHS = { tick: 'M-6,0.5L-2,5L6.5,-5', cross: 'M-5,-5L5,5M5,-5L-5,5' 
 const SIGN_DESIGN_PX = 13;
 /** The cross at the end of a lost message. */
 const LOST_CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
-const ARROW_PATH = `M${ARROW_PX.gap},-4.5L${ARROW_PX.tip},0L${ARROW_PX.gap},4.5Z`;
+const ARROW_PATH = `M${ARROWHEAD_OFFSETS_PX.gap},-4.5L${ARROWHEAD_OFFSETS_PX.tip},0L${ARROWHEAD_OFFSETS_PX.gap},4.5Z`;
 
 /**
  * Returns the term that determines a message's colour. It is 0 for a client's command, and the sender's current term
  * for a pre-vote request.
  */
-export function messageTerm(exchange: Exchange): number {
+export function termForMessageColor(exchange: Exchange): number {
   if (exchange.path === '/request') return 0;
   const body = exchange.reply?.body;
   return exchange.phase === 'reply' && body != null && 'term' in body
@@ -56,7 +56,7 @@ export function drawMessageWithArrow(
   const scaled = group
     .append('g')
     .attr('class', 'glyph')
-    .attr('transform', `scale(${em / GLYPH_EM_PX})`);
+    .attr('transform', `scale(${em / GLYPH_BASE_TEXT_SIZE_PX})`);
   const arrow = scaled.append('path').attr('class', 'arrow').attr('d', ARROW_PATH);
   drawMessageShape(scaled, exchange, glyph);
   const cross =
@@ -64,7 +64,7 @@ export function drawMessageWithArrow(
       ? null
       : scaled.append('path').attr('class', 'lost-cross').attr('d', LOST_CROSS_PATH);
   if (count > 1) drawCount(scaled, count, glyph.size);
-  const rotateArrow = skipUnchanged((angle: number) => {
+  const rotateArrow = skipUnchangedWrites((angle: number) => {
     const border = roundToTenth(centerToBorderDistance(glyph.size, angle));
     arrow.attr('transform', `rotate(${angle}) translate(${border})`);
     cross?.attr('transform', `rotate(${angle}) translate(${border + 6}) rotate(${-angle})`);
@@ -76,10 +76,10 @@ export function drawMessageWithArrow(
 /** The CSS classes for a message's direction and for the colour of its term. */
 export function messageClassNames(exchange: Exchange): string {
   const heartbeat = isHeartbeat(exchange) ? 'heartbeat' : '';
-  const vote = isAboutVote(exchange) ? 'vote' : '';
+  const vote = isVoteOrPreVoteExchange(exchange) ? 'vote' : '';
   const tentative = exchange.path === '/pre_vote' ? 'tentative' : '';
   const lost = exchange.lost ? 'lost' : '';
-  return `message ${exchange.phase} ${termColorClass(messageTerm(exchange))} ${heartbeat}${vote} ${tentative} ${lost}`;
+  return `message ${exchange.phase} ${termColorClass(termForMessageColor(exchange))} ${heartbeat}${vote} ${tentative} ${lost}`;
 }
 
 /** Number of markers so far, for unique names. */
@@ -183,7 +183,7 @@ function drawCount(
 
 function drawEntry(
   group: SvgGroupSelection,
-  { text, term, isCommitted, x, size }: CarriedEntry,
+  { text, term, isCommitted, x, size }: MessageGlyphLogEntry,
   y: number,
 ): void {
   const entry = group

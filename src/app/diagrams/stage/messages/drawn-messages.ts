@@ -4,15 +4,15 @@ import type { StageGeometry } from '../geometry.js';
 import { mergeAlikeMessages } from './message-merging.js';
 import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
 import {
-  createPartLookup,
-  findStepCause,
+  createMessageRoleLookup,
+  findStepTriggerMessage,
   isSameMessage,
-  type SteppedEvent,
+  type WorldsAroundStep,
 } from './step-messages.js';
 
 /** The parts of the page's state that decide which messages are drawn. */
 export interface MessageFilter {
-  readonly step: SteppedEvent | null;
+  readonly step: WorldsAroundStep | null;
   readonly ofHighlight: readonly MessageId[];
   readonly selected: number | null;
   /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
@@ -25,13 +25,13 @@ export function listDrawnMessages(
   world: World,
   { step, ofHighlight, selected, minFlightMs }: MessageFilter,
 ): readonly StageMessage[] {
-  const cause = step && findStepCause(step);
+  const cause = step && findStepTriggerMessage(step);
   const current = withLostMessages(world.exchanges, ofHighlight);
   const exchanges =
     cause === null
       ? current
       : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
-  const partOf = createPartLookup(step);
+  const partOf = createMessageRoleLookup(step);
   const messages = stageMessagesOf(geometry, exchanges)
     .filter(({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs)
     .map((message) => ({ ...message, part: partOf(message.exchange) }));

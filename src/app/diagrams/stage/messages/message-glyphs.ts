@@ -8,7 +8,7 @@ import { hasPositiveReply } from './message-labels.js';
 import type { MessageShapeSize } from './message-shape-geometry.js';
 
 /** An entry in a message. `x` is its middle. */
-export interface CarriedEntry {
+export interface MessageGlyphLogEntry {
   readonly text: string;
   readonly term: number;
   readonly isCommitted: boolean;
@@ -16,21 +16,25 @@ export interface CarriedEntry {
   readonly size: MessageShapeSize;
 }
 
-/** The picture of a message. Lengths are in px, for a text size of `GLYPH_EM_PX`. */
+/** The picture of a message. Lengths are in px, for a text size of `GLYPH_BASE_TEXT_SIZE_PX`. */
 export type MessageGlyph = { readonly size: MessageShapeSize } & (
   | { readonly kind: 'dot' | 'question' | 'tick' | 'cross' | 'crown' }
   | { readonly kind: 'command'; readonly text: string }
   | { readonly kind: 'snapshot'; readonly text: string; readonly term: number }
   /** A row of the first entries. `more` counts the omitted entries, such as `+3`. */
-  | { readonly kind: 'row'; readonly entries: readonly CarriedEntry[]; readonly more: string }
+  | {
+      readonly kind: 'row';
+      readonly entries: readonly MessageGlyphLogEntry[];
+      readonly more: string;
+    }
   /**
    * Two stacked entries: the message's first entry on top of its last. The top entry's text is the total number of
    * entries.
    */
-  | { readonly kind: 'stack'; readonly entries: readonly CarriedEntry[] }
+  | { readonly kind: 'stack'; readonly entries: readonly MessageGlyphLogEntry[] }
 );
 
-export const GLYPH_EM_PX = 14;
+export const GLYPH_BASE_TEXT_SIZE_PX = 14;
 const GLYPH_FONT_PX = 12.5;
 export const SNAPSHOT_SPINE_PX = 8;
 /** The offset between the entries of a stack. */
@@ -48,12 +52,12 @@ export function isHeartbeat(exchange: Exchange): boolean {
 }
 
 /** Returns true for a vote or pre-vote exchange. These messages are drawn as squares. */
-export const isAboutVote = ({ request }: Exchange): boolean => 'candidateId' in request;
+export const isVoteOrPreVoteExchange = ({ request }: Exchange): boolean => 'candidateId' in request;
 
 /** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its only entry would not fit. */
 export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
   const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
-  const signSize = sizeOf(half, half, isAboutVote(exchange) ? 4 : half);
+  const signSize = sizeOf(half, half, isVoteOrPreVoteExchange(exchange) ? 4 : half);
   if (exchange.phase === 'reply') {
     if (!hasPositiveReply(exchange)) return { kind: 'cross', size: signSize };
     return isHeartbeat(exchange) ? dot(5) : { kind: 'tick', size: signSize };
@@ -123,7 +127,7 @@ function carriedEntry(
   { entries, prevLogIndex, leaderCommit }: AppendEntries,
   i: number,
   text: string,
-): CarriedEntry {
+): MessageGlyphLogEntry {
   return {
     text,
     term: entries[i]?.term ?? 0,

@@ -25,7 +25,7 @@ const MAX_CANDIDATES = 4;
  * The stage labels one moving message at a time. This lists the candidates, best first: the highlighted messages, or
  * else the most notable. Later candidates are used if there is no room beside the first.
  */
-export function labelCandidates(
+export function rankMessagesToLabel(
   messages: readonly StageMessage[],
   world: World,
   ofHighlight: readonly MessageId[],

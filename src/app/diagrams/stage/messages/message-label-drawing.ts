@@ -1,14 +1,14 @@
 import { select } from 'd3';
-import { skipUnchanged } from '../../../ui/frame-loop.js';
+import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { appendSvgMarker } from './draw-message-shapes.js';
-import { LABEL_LINE_HEIGHT_EM, type PlacedTravellingLabel } from './message-label-placement.js';
+import { LABEL_LINE_HEIGHT_EM, type PlacedMovingMessageLabel } from './message-label-placement.js';
 import { formatSvgPoints } from './message-lanes.js';
 import type { MovableBox } from './message-separation.js';
 import type { StageMessage } from './messages-in-flight.js';
 
 export interface DrawnLabel {
   readonly parent: SVGGElement;
-  readonly move: (placed: PlacedTravellingLabel) => void;
+  readonly move: (placed: PlacedMovingMessageLabel) => void;
   readonly remove: () => void;
 }
 
@@ -47,8 +47,8 @@ export function drawLabel(
       .text(line);
   }
   const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
-  const setPoints = skipUnchanged((points: string) => anchor.attr('points', points));
-  const setOpacity = skipUnchanged((opacity: string) => group.attr('opacity', opacity));
+  const setPoints = skipUnchangedWrites((points: string) => anchor.attr('points', points));
+  const setOpacity = skipUnchangedWrites((opacity: string) => group.attr('opacity', opacity));
   return {
     parent,
     move({ box, opacity }) {

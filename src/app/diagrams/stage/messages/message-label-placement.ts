@@ -2,7 +2,7 @@ import { greatest, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
 import { unitVector } from './message-lanes.js';
-import { placeMessages, progressAt, type PlacedStageMessage } from './message-placement.js';
+import { placeMessages, flightProgressAt, type PlacedStageMessage } from './message-placement.js';
 import {
   SEPARATION_EM,
   gapBetween,
@@ -15,14 +15,14 @@ import {
 import type { StageMessage } from './messages-in-flight.js';
 
 /** A text that travels with a message. */
-export interface TravellingLabel {
+export interface MovingMessageLabel {
   readonly message: StageMessage;
   readonly text: string;
   /** The unit vector from the message to its label. It does not depend on the time. */
   readonly side: Point;
 }
 
-export interface PlacedTravellingLabel {
+export interface PlacedMovingMessageLabel {
   readonly box: MovableBox;
   /** From 0 to 1. A label fades out as it runs out of room. */
   readonly opacity: number;
@@ -60,13 +60,13 @@ const COST_PER_EM = 0.08;
  * Visibility is checked in the layout `still` while paused, and otherwise at the time when the message was sent.
  */
 export function chooseLabel(
-  candidates: readonly Omit<TravellingLabel, 'side'>[],
+  candidates: readonly Omit<MovingMessageLabel, 'side'>[],
   messages: readonly StageMessage[],
   obstacles: StageObstacles,
   still: readonly PlacedStageMessage[] | null,
-): TravellingLabel | null {
+): MovingMessageLabel | null {
   const pictureAt = (time: number, some: readonly StageMessage[]) =>
-    placeMessages(some, (message) => progressAt(message, time), obstacles);
+    placeMessages(some, (message) => flightProgressAt(message, time), obstacles);
   for (const { message, text } of candidates) {
     const { sentAt, arrivesAt } = message;
     const older = messages.filter((other) => other.sentAt <= sentAt);
@@ -81,7 +81,7 @@ export function chooseLabel(
     // stays the same in flight.
     const company = older.filter((other) => other.arrivesAt >= arrivesAt);
     const samples = SAMPLES.map((part) => pictureAt(sentAt + part * (arrivesAt - sentAt), company));
-    const roomOf = (label: TravellingLabel) =>
+    const roomOf = (label: MovingMessageLabel) =>
       sum(samples, (sample) => {
         const { opacity, pushedEm } = placeLabel(label, sample, obstacles);
         return opacity * (1 - COST_PER_EM * pushedEm);
@@ -99,10 +99,10 @@ function sideOf({ lane }: StageMessage, turn: number): Point {
 
 /** Places a label beside its message, and pushes it clear of everything else. `pushedEm` is how far it was pushed. */
 export function placeLabel(
-  { message, text, side }: TravellingLabel,
+  { message, text, side }: MovingMessageLabel,
   placed: readonly PlacedStageMessage[],
   obstacles: StageObstacles,
-): PlacedTravellingLabel & { readonly pushedEm: number } {
+): PlacedMovingMessageLabel & { readonly pushedEm: number } {
   const { em, outerRadius } = obstacles.geometry;
   const own = (placed.find((one) => one.message === message) as PlacedStageMessage).box;
   const gap = SEPARATION_EM * em;

@@ -8,20 +8,20 @@ import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
-import { labelCandidates, type MessageLabelScope } from './message-label-choice.js';
+import { rankMessagesToLabel, type MessageLabelScope } from './message-label-choice.js';
 import { drawLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
   chooseLabel,
   placeLabel,
-  type PlacedTravellingLabel,
-  type TravellingLabel,
+  type PlacedMovingMessageLabel,
+  type MovingMessageLabel,
 } from './message-label-placement.js';
 import { messageLabelOf } from './message-labels.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import {
   placeMessages,
-  progressAt,
-  progressInQueue,
+  flightProgressAt,
+  queuedMessageLaneFraction,
   type PlacedStageMessage,
 } from './message-placement.js';
 import { drawCauseHighlight, drawStepLabel } from './step-drawing.js';
@@ -36,7 +36,7 @@ interface DrawnMessage {
 }
 
 /** Everything besides the playhead that the picture depends on. */
-export interface MessageView extends MessageFilter {
+export interface MessageLayerState extends MessageFilter {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
   /** True if messages on the same lane are spaced out in a queue. That is needed while time does not advance. */
@@ -49,7 +49,7 @@ export interface MessageView extends MessageFilter {
 export interface MessageLayerOptions {
   readonly geometry: StageGeometry;
   readonly words: Words;
-  readonly view: (playhead: Playhead) => MessageView;
+  readonly view: (playhead: Playhead) => MessageLayerState;
   /** True if the viewing node cannot know of this sender's messages. */
   readonly isUnknown: (from: string) => boolean;
   readonly onPress: (exchange: Exchange) => void;
@@ -70,15 +70,15 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   // Trails lie under all glyphs, so none crosses a sign or an entry.
   const trails = elementOfD3Selection(select(root).append('g').attr('aria-hidden', true));
   let last:
-    | { readonly world: World; readonly view: MessageView; readonly time: number }
+    | { readonly world: World; readonly view: MessageLayerState; readonly time: number }
     | undefined;
   let drawn: readonly DrawnMessage[] = [];
   let placed: readonly PlacedStageMessage[] = [];
-  let placedLabel: PlacedTravellingLabel | null = null;
-  let label: (TravellingLabel & DrawnLabel) | null = null;
+  let placedLabel: PlacedMovingMessageLabel | null = null;
+  let label: (MovingMessageLabel & DrawnLabel) | null = null;
   let stepErasers: readonly (() => void)[] = [];
 
-  function syncMessages(world: World, view: MessageView): void {
+  function syncMessages(world: World, view: MessageLayerState): void {
     const { minFlightMs, selected } = view;
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
     drawn = listDrawnMessages(geometry, world, view).map((flight) => {
@@ -112,9 +112,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofHighlight, labelReach, namesRpcs }: MessageView,
+    { ofHighlight, labelReach, namesRpcs }: MessageLayerState,
   ): readonly MessageText[] {
-    return labelCandidates(messages, world, ofHighlight, labelReach).map(({ message }) => ({
+    return rankMessagesToLabel(messages, world, ofHighlight, labelReach).map(({ message }) => ({
       message,
       text: formatMessageLabel(message.exchange, world, words, namesRpcs),
     }));
@@ -123,7 +123,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   /**
    * Highlights and labels the message that caused the current step. Also labels one message that was sent in the step.
    */
-  function syncStep(world: World, view: MessageView): void {
+  function syncStep(world: World, view: MessageLayerState): void {
     for (const erase of stepErasers) erase();
     stepErasers = [];
     const { step, texts, namesRpcs } = view;
@@ -148,7 +148,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   }
 
   /** Chooses the label that travels with a message. A step has its own labels instead. */
-  function syncLabel(world: World, view: MessageView): void {
+  function syncLabel(world: World, view: MessageLayerState): void {
     const { texts, minFlightMs } = view;
     const messages = drawn.map(({ flight }) => flight);
     const eligible = messages.filter(({ from, part }) => part === null && !isUnknown(from.id));
@@ -177,7 +177,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     if (hasChanged || time !== last?.time) {
       const messages = drawn.map(({ flight }) => flight);
       const progressOf = (message: StageMessage) =>
-        view.linesUp ? progressInQueue(message, messages) : progressAt(message, time);
+        view.linesUp
+          ? queuedMessageLaneFraction(message, messages)
+          : flightProgressAt(message, time);
       placed = placeMessages(messages, progressOf, obstacles);
       for (const [i, one] of placed.entries())
         drawn[i]?.move(one, placed, isPaused || one.message.exchange.id === view.selected);
@@ -195,8 +197,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   };
 }
 
-function isSameView(a: MessageView, b: MessageView): boolean {
-  return (Object.keys(a) as (keyof MessageView)[]).every((key) => a[key] === b[key]);
+function isSameView(a: MessageLayerState, b: MessageLayerState): boolean {
+  return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) => a[key] === b[key]);
 }
 
 /** Draws a message on top of those that overlap it. A focused element is not moved, because it would lose the focus. */

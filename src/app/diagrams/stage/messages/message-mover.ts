@@ -1,4 +1,4 @@
-import { skipUnchanged } from '../../../ui/frame-loop.js';
+import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Point } from '../geometry.js';
 import {
@@ -39,10 +39,10 @@ export function createMessageMover(
   const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
 
   let haloAt: Point = { x: Infinity, y: Infinity };
-  const setHalo = skipUnchanged((points: string) => halo.attr('points', points));
-  const setTrail = skipUnchanged((points: string) => trail.attr('points', points));
-  const setAnchor = skipUnchanged((points: string) => anchor.attr('points', points));
-  const setGone = skipUnchanged((isGone: boolean) => {
+  const setHalo = skipUnchangedWrites((points: string) => halo.attr('points', points));
+  const setTrail = skipUnchangedWrites((points: string) => trail.attr('points', points));
+  const setAnchor = skipUnchangedWrites((points: string) => anchor.attr('points', points));
+  const setGone = skipUnchangedWrites((isGone: boolean) => {
     group.classed('gone', isGone);
     trail.classed('pale', isGone || exchange.reply?.failure != null);
   });

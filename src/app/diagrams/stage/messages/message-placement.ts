@@ -8,8 +8,8 @@
  */
 import { sum } from 'd3';
 import type { Point } from '../geometry.js';
-import { findCheapestPlace } from './cheapest-place.js';
-import { GLYPH_EM_PX } from './message-glyphs.js';
+import { findLowestCostBoxPosition } from './cheapest-place.js';
+import { GLYPH_BASE_TEXT_SIZE_PX } from './message-glyphs.js';
 import { laneLength, pointOnLane, unitVector, LANE_OFFSET_EM } from './message-lanes.js';
 import {
   SEPARATION_EM,
@@ -21,7 +21,11 @@ import {
   type MovableBox,
   type StageObstacles,
 } from './message-separation.js';
-import { ARROW_PX, COUNT_BADGE_PX, messageBoundingBox } from './message-shape-geometry.js';
+import {
+  ARROWHEAD_OFFSETS_PX,
+  COUNT_BADGE_PX,
+  messageBoundingBox,
+} from './message-shape-geometry.js';
 import type { StageMessage } from './messages-in-flight.js';
 
 /** A message's position on the stage at one point in time. */
@@ -76,10 +80,10 @@ export function placeMessages(
     const progress = progressOf(message);
     const { along, isGone } = positionOnCourse(message, progress, em);
     const onLane = pointOnLane(message.lane, along);
-    const scale = em / GLYPH_EM_PX;
+    const scale = em / GLYPH_BASE_TEXT_SIZE_PX;
     const badge = message.count > 1 ? COUNT_BADGE_PX.overhang * scale : 0;
     const start = movableBoxOf(
-      messageBoundingBox(message.size, onLane, ARROW_PX.tip * scale, badge),
+      messageBoundingBox(message.size, onLane, ARROWHEAD_OFFSETS_PX.tip * scale, badge),
     );
     const weight = MIN_WEIGHT + Math.min(progress, 1 - progress);
     const { x, y } = unitVector(message.lane.from, message.lane.to);
@@ -143,7 +147,7 @@ function nearestFreePlace(
     const onObstacles = OVERLAP_COST.solid * overlapOf(gapToObstacles(place, obstacles, disc));
     return onMessages + onObstacles;
   };
-  return findCheapestPlace(box, FREE_PLACE_REACH_EM * em, obstacles.geometry, {
+  return findLowestCostBoxPosition(box, FREE_PLACE_REACH_EM * em, obstacles.geometry, {
     ofDistance,
     ofFaults,
   }).box;
@@ -235,7 +239,10 @@ function positionOnCourse(
 }
 
 /** The fraction of its flight that a message has covered. A held message has reached the end. */
-export function progressAt({ exchange, sentAt, arrivesAt }: StageMessage, time: number): number {
+export function flightProgressAt(
+  { exchange, sentAt, arrivesAt }: StageMessage,
+  time: number,
+): number {
   if (exchange.held || arrivesAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (time - sentAt) / (arrivesAt - sentAt)));
 }
@@ -244,7 +251,7 @@ export function progressAt({ exchange, sentAt, arrivesAt }: StageMessage, time: 
  * Returns a message's position as a fraction of its lane, when the lane's messages are evenly spaced in a queue. The
  * first to arrive is in front. Returns 1 for a lost message.
  */
-export function progressInQueue(
+export function queuedMessageLaneFraction(
   { exchange, from, to, key }: StageMessage,
   messages: readonly StageMessage[],
 ): number {

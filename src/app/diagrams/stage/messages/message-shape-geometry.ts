@@ -10,7 +10,7 @@ export interface MessageShapeSize {
 }
 
 /** The distances from a glyph to the base and the tip of its arrowhead, in the glyph's px. */
-export const ARROW_PX = { gap: 3, tip: 10 };
+export const ARROWHEAD_OFFSETS_PX = { gap: 3, tip: 10 };
 
 /** The radius and overhang of the count badge on a glyph's upper right corner, in the glyph's px. */
 export const COUNT_BADGE_PX = { radius: 7, overhang: 6 };

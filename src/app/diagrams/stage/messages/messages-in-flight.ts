@@ -1,7 +1,7 @@
 import { isInFlight, type Exchange } from '../../../../core/simulation/exchange.js';
 import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from '../geometry.js';
-import { GLYPH_EM_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
+import { GLYPH_BASE_TEXT_SIZE_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
 import { laneBetween, laneLength, type MessageLane } from './message-lanes.js';
 import {
   scaleShapeSize,
@@ -37,13 +37,13 @@ const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
  * Chooses a message's glyph to fit its lane. The server discs' radius also limits it, because small discs mean a
  * crowded stage.
  */
-export function glyphOnLane(
+export function chooseGlyphToFitLane(
   exchange: Exchange,
   lane: MessageLane,
   { disc, em }: StageGeometry,
 ): MessageGlyph {
   const room = Math.min(GLYPH_ROOM.ofLane * laneLength(lane), GLYPH_ROOM.inRadii * disc);
-  return messageGlyphOf(exchange, (room * GLYPH_EM_PX) / em);
+  return messageGlyphOf(exchange, (room * GLYPH_BASE_TEXT_SIZE_PX) / em);
 }
 
 /**
@@ -97,8 +97,8 @@ function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessag
   const [from, to] = isReply ? ends.toReversed() : ends;
   if (from === undefined || to === undefined) return null;
   const lane = cachedLane(geometry, from, to);
-  const glyph = glyphOnLane(exchange, lane, geometry);
-  const size = scaleShapeSize(geometry.em / GLYPH_EM_PX, glyph.size);
+  const glyph = chooseGlyphToFitLane(exchange, lane, geometry);
+  const size = scaleShapeSize(geometry.em / GLYPH_BASE_TEXT_SIZE_PX, glyph.size);
   return {
     key: `${id}${phase}${exchange.lost ? '!' : ''}`,
     exchange,

@@ -27,7 +27,7 @@ interface RecentMessages {
  * Remembers where messages were recently drawn during playback, because a message has moved on by the time the user
  * clicks it.
  */
-export function createRecentMessages(raftarium: Raftarium): RecentMessages {
+export function createMessagePositionHistory(raftarium: Raftarium): RecentMessages {
   let frames: readonly Frame[] = [];
   let source = raftarium.runSource();
   let branchId = raftarium.store.getState().branch.id;

@@ -1,7 +1,7 @@
 import { least, range, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
-import { findCheapestPlace } from './cheapest-place.js';
+import { findLowestCostBoxPosition } from './cheapest-place.js';
 import { LABEL_LINE_HEIGHT_EM } from './message-label-placement.js';
 import { laneLength, pointOnTrail } from './message-lanes.js';
 import type { PlacedStageMessage } from './message-placement.js';
@@ -93,7 +93,7 @@ function findBestPlace(
   const forms = lineBreaksOf(text).map((lines) => {
     const start = labelBoxOn(own, lines, em);
     const reach = SEARCH_REACH * em + start.halfWidth;
-    const { box, cost } = findCheapestPlace(start, reach, obstacles.geometry, {
+    const { box, cost } = findLowestCostBoxPosition(start, reach, obstacles.geometry, {
       ofDistance,
       ofFaults,
     });

@@ -14,8 +14,8 @@ import {
   findSentExchanges,
 } from '../../../../teaching/explain/find-exchange-of-event.js';
 import {
-  isNamedTarget,
-  type WorldChange,
+  isTargetReferencedByText,
+  type WorldsAroundEvent,
 } from '../../../../teaching/annotations/annotation-types.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
@@ -24,28 +24,34 @@ import { senderAndReceiver } from './message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
 
 /** The worlds before and after the event that the user has stepped to. */
-export type SteppedEvent = Pick<WorldChange, 'before' | 'after'>;
+export type WorldsAroundStep = Pick<WorldsAroundEvent, 'before' | 'after'>;
 
 /**
  * Returns the highlighted event at which playback is paused, or null. It is always null while the user delivers
  * messages by hand, because the stage must then show only messages that can still be delivered.
  */
-export function findSteppedEvent(state: AppState, { moment, time }: Playhead): SteppedEvent | null {
+export function findWorldsAroundStep(
+  state: AppState,
+  { moment, time }: Playhead,
+): WorldsAroundStep | null {
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
   const isAtEvent = event.after.events === moment.world.events && event.after.time === time;
-  return isAtEvent && !isNamedTarget(event.fact) ? event : null;
+  return isAtEvent && !isTargetReferencedByText(event.fact) ? event : null;
 }
 
 /** The message between two servers that caused a step. */
-export interface StepCause {
+export interface StepTriggerMessage {
   readonly exchange: Exchange;
   /** Why the call failed, or null if it did not. After a failure, `exchange` is the request that got no reply. */
   readonly failure: 'refused' | 'reset' | 'noReply' | null;
 }
 
 /** Finds the message that caused a step. Returns null if a timer, a client or a fault caused it. */
-export function findStepCause({ before, after }: SteppedEvent): StepCause | null {
+export function findStepTriggerMessage({
+  before,
+  after,
+}: WorldsAroundStep): StepTriggerMessage | null {
   const exchange = findExchangeOfEvent(before, after);
   if (exchange === null || exchange.from === CLIENT_SENDER_ID) return null;
   const failure = failureOf(exchange, after.time);
@@ -54,7 +60,7 @@ export function findStepCause({ before, after }: SteppedEvent): StepCause | null
   return { exchange: { ...exchange, phase: 'request', lost }, failure };
 }
 
-function failureOf(exchange: Exchange, time: number): StepCause['failure'] {
+function failureOf(exchange: Exchange, time: number): StepTriggerMessage['failure'] {
   if (arrivalTimeOf(exchange) > time) return 'noReply';
   if (!isConnectionError(exchange)) return null;
   if (exchange.lost !== null) return 'noReply';
@@ -68,11 +74,11 @@ export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
  * Returns a function that classifies a message as a step's cause, its effect, or unrelated. That function returns null
  * if the step involves no message.
  */
-export function createPartLookup(
-  step: SteppedEvent | null,
+export function createMessageRoleLookup(
+  step: WorldsAroundStep | null,
 ): (message: Exchange) => MessageRoleInStep | null {
   if (step === null) return () => null;
-  const cause = findStepCause(step);
+  const cause = findStepTriggerMessage(step);
   const sent = findSentExchanges(step.before, step.after).filter(
     (exchange) =>
       isInFlight(exchange) && exchange.from !== CLIENT_SENDER_ID && !isConnectionError(exchange),
@@ -98,8 +104,8 @@ export function formatMessageLabel(
 }
 
 /** Returns the label of the message that caused a step, or an empty string if there is no such message. */
-export function formatCauseLabel(step: SteppedEvent, words: Words, namesRpcs: boolean): string {
-  const cause = findStepCause(step);
+export function formatCauseLabel(step: WorldsAroundStep, words: Words, namesRpcs: boolean): string {
+  const cause = findStepTriggerMessage(step);
   if (cause === null) return '';
   const { exchange, failure } = cause;
   // Use the world before the step, because a heartbeat's label names what is new to its receiver.

@@ -10,7 +10,7 @@ import type { AppState } from '../../../store/state/app-state.js';
 import {
   useApp,
   useWorldIgnoringTimers,
-  useCatalogWords,
+  useLocalizedCatalog,
   useWords,
 } from '../../../ui/app-context.js';
 import { placeholderServersForDraft } from '../../members/draft-plan.js';
@@ -38,7 +38,7 @@ function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | n
 /** The cluster diagram with the decorations and the sets of voters that capabilities add. */
 export function CapabilityStage() {
   const { raftarium } = useApp();
-  const capabilityWords = useCatalogWords(capabilityLabelWords);
+  const capabilityWords = useLocalizedCatalog(capabilityLabelWords);
   const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
   const selection = useMemberSelection();

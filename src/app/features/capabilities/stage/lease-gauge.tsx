@@ -3,11 +3,11 @@ import { leaderQuorumContact } from '../../../../teaching/explain/members/leader
 import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { findServer } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
-import { useApp, useCatalogWords } from '../../../ui/app-context.js';
-import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from '../../../ui/frame-loop.js';
+import { useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { TEXT_UPDATE_INTERVAL_MS, skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';
 import type { CaptionLayout } from '../../../diagrams/stage/caption-layout.js';
-import { WrappedStatus } from '../../../diagrams/stage/node-disc.js';
+import { MultilineNodeStatus } from '../../../diagrams/stage/node-disc.js';
 import type { Point } from '../../../diagrams/stage/geometry.js';
 import { formatSvgPoints, roundToTenth } from '../../../diagrams/stage/messages/message-lanes.js';
 
@@ -48,7 +48,7 @@ export function LeaderCrownGauge({
   const { frames } = useApp();
   const filling = useRef<SVGPolygonElement>(null);
   useEffect(() => {
-    const drawLevel = skipUnchanged((level: number) =>
+    const drawLevel = skipUnchangedWrites((level: number) =>
       filling.current?.setAttribute('points', formatSvgPoints(crownBelow(level))),
     );
     return frames.add((playhead) => {
@@ -76,13 +76,13 @@ export function LeaseCountdownText({
   readonly id: string;
   readonly lines: CaptionLayout;
 }) {
-  const words = useCatalogWords(capabilityLabelWords);
+  const words = useLocalizedCatalog(capabilityLabelWords);
   const { raftarium } = useApp();
   const text = () =>
     words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0));
   return (
     <tspan className="lease">
-      <WrappedStatus text={text} lines={lines} />
+      <MultilineNodeStatus text={text} lines={lines} />
     </tspan>
   );
 }

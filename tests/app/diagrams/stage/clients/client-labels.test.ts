@@ -6,7 +6,7 @@ import type {
 import { enClientStatus as words } from '../../../../../src/i18n/en/client-status.js';
 import {
   clientBubbleTexts,
-  clientRemarks,
+  clientStatusTextOptions,
   clientLetter,
   clientDisplayStatus,
   describeClientStatus,
@@ -28,7 +28,7 @@ const displayAfter = (answer: TrackedClientResult['answer']) => {
 };
 
 const remarksOf = (change: Partial<TrackedClientRequest>) =>
-  clientRemarks({ ...waitingClient, ...change }, words);
+  clientStatusTextOptions({ ...waitingClient, ...change }, words);
 
 describe('A client’s label', () => {
   it('has a remark only for a retry, a session or a failure', () => {

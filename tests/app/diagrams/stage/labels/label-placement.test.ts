@@ -5,7 +5,7 @@ import { layOutCaption } from '../../../../../src/app/diagrams/stage/caption-lay
 import {
   boxesCollide,
   distanceToBox,
-  middleOf,
+  boxCenterOf,
   type Box,
   type StageGeometry,
 } from '../../../../../src/app/diagrams/stage/geometry.js';
@@ -103,7 +103,7 @@ function findBrokenRules(labels: readonly Label[], geometry: StageGeometry): rea
   });
   return labels.flatMap((label) => {
     const { box, kind, owner } = label;
-    const middle = { ...middleOf(box), width: 0, height: 0 };
+    const middle = { ...boxCenterOf(box), width: 0, height: 0 };
     const nearest =
       kind === 'link'
         ? least(links, (link) => link.distanceTo(middle))!.ids

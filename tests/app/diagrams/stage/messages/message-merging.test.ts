@@ -1,7 +1,7 @@
 import { min, pairs, range, rollup, sum } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { messageTerm } from '../../../../../src/app/diagrams/stage/messages/draw-message-shapes.js';
+import { termForMessageColor } from '../../../../../src/app/diagrams/stage/messages/draw-message-shapes.js';
 import {
   linkCurveBetween,
   pointOnLane,
@@ -9,7 +9,7 @@ import {
 import { mergeAlikeMessages } from '../../../../../src/app/diagrams/stage/messages/message-merging.js';
 import {
   placeMessages,
-  progressAt,
+  flightProgressAt,
 } from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
 import {
   stageMessagesOf,
@@ -46,7 +46,7 @@ const countsOf = (messages: readonly StageMessage[]) =>
     messages,
     (alike) => sum(alike, ({ count }) => count),
     ({ from, to, glyph, exchange }) =>
-      [from.id, to.id, glyph.kind, exchange.phase, messageTerm(exchange)].join(),
+      [from.id, to.id, glyph.kind, exchange.phase, termForMessageColor(exchange)].join(),
   );
 
 const firstArrivals = (messages: readonly StageMessage[]) =>
@@ -80,7 +80,7 @@ describe('In random runs on slow networks', () => {
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages, geometry, time } = trafficOf(...parameters);
         const merged = mergeAlikeMessages(messages, null);
-        const placed = placeMessages(merged, (one) => progressAt(one, time), {
+        const placed = placeMessages(merged, (one) => flightProgressAt(one, time), {
           geometry,
           texts: [],
         });

@@ -1,6 +1,6 @@
 import { cross, max, pairs, range } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { labelCandidates } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
+import { rankMessagesToLabel } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
 import {
   chooseLabel,
   placeLabel,
@@ -8,7 +8,7 @@ import {
 import { mergeAlikeMessages } from '../../../../../src/app/diagrams/stage/messages/message-merging.js';
 import {
   placeMessages,
-  progressAt,
+  flightProgressAt,
 } from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
 import {
   gapBetween,
@@ -67,7 +67,7 @@ function obstaclesOf(world: World, stage: Stage) {
 
 function pictureAt(world: World, time: number, obstacles: ReturnType<typeof obstaclesOf>) {
   const messages = mergeAlikeMessages(stageMessagesOf(obstacles.geometry, world.exchanges), null);
-  return placeMessages(messages, (message) => progressAt(message, time), obstacles);
+  return placeMessages(messages, (message) => flightProgressAt(message, time), obstacles);
 }
 
 describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
@@ -124,10 +124,12 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
     const withMessages = namesWhere(({ placed }) => placed.length > 0);
     const labelled = namesWhere(({ world, placed, obstacles }) => {
       const messages = placed.map(({ message }) => message);
-      const candidates = labelCandidates(messages, world, [], 'all').map(({ message, phrase }) => ({
-        message,
-        text: formatPhrase(enMessageLabels, phrase),
-      }));
+      const candidates = rankMessagesToLabel(messages, world, [], 'all').map(
+        ({ message, phrase }) => ({
+          message,
+          text: formatPhrase(enMessageLabels, phrase),
+        }),
+      );
       const label = chooseLabel(candidates, messages, obstacles, placed);
       return label !== null && placeLabel(label, placed, obstacles).opacity === 1;
     });
