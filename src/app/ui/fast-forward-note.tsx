@@ -1,4 +1,4 @@
-import { FastForwardPlan } from 'lucide-react';
+import { FastForward } from 'lucide-react';
 import { betweenStopsWords } from '../../i18n/catalogs/between-stops.js';
 import { useAppState, useLocalizedCatalog } from './app-context.js';
 import './fast-forward-note.css';
@@ -9,7 +9,7 @@ export function FastForwardNote() {
   if (!useAppState((state) => state.isFastForwarding)) return null;
   return (
     <span className="fast-forward">
-      <FastForwardPlan size="1em" fill="currentColor" aria-hidden="true" /> {words.fastForward}
+      <FastForward size="1em" fill="currentColor" aria-hidden="true" /> {words.fastForward}
     </span>
   );
 }
