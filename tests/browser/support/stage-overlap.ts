@@ -119,7 +119,10 @@ export function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonl
     };
     solid.forEach((a, i) => {
       for (const b of solid.slice(i + 1)) check(a, b);
-      for (const b of messages) check(b, a);
+      // On a full stage, the opaque label of a step's cause may cover the faded messages that have no part in the step.
+      const isOpaque = a.group?.querySelector('.label-frame') != null;
+      for (const b of messages)
+        if (!isOpaque || b.group?.getAttribute('data-part') !== 'unrelated') check(b, a);
     });
     return [...found];
   });
