@@ -5,21 +5,18 @@ import type { MovableBox } from './message-separation.js';
 /** The spacing of the grid on which places are tried, in em. */
 const GRID_EM = 0.3;
 
-interface PlaceCosts {
-  readonly ofDistance: (place: MovableBox) => number;
-  /**
-   * The cost of flaws such as overlaps. It is slow to compute and never negative, so it is skipped if the distance
-   * already costs too much.
-   */
-  readonly ofFaults: (place: MovableBox) => number;
-}
+/** One part of a position's cost. Only the first part may be negative. */
+export type PositionCost = (place: MovableBox) => number;
 
-/** Finds the place for a box that has the lowest cost, on the stage and at most `reach` px away along each axis. */
+/**
+ * Finds the place for a box that has the lowest total cost, on the stage and at most `reach` px away along each axis. A
+ * place is dropped as soon as it costs too much, so the costs that are quick to compute should come first.
+ */
 export function findLowestCostBoxPosition(
   start: MovableBox,
   reach: number,
   { em, width, height }: StageGeometry,
-  costs: PlaceCosts,
+  costs: readonly PositionCost[],
 ): { readonly box: MovableBox; readonly cost: number } {
   const { halfWidth, halfHeight } = start;
   const offsets = range(0, reach, GRID_EM * em).flatMap((offset) => [offset, -offset]);
@@ -30,9 +27,11 @@ export function findLowestCostBoxPosition(
   for (const y of coordinates(start.y, halfHeight, height)) {
     for (const x of columns) {
       const box = { x, y, halfWidth, halfHeight };
-      const distanceCost = costs.ofDistance(box);
-      if (distanceCost >= best.cost) continue;
-      const cost = distanceCost + costs.ofFaults(box);
+      let cost = 0;
+      for (const costOf of costs) {
+        cost += costOf(box);
+        if (cost >= best.cost) break;
+      }
       if (cost < best.cost) best = { box, cost };
     }
   }

@@ -147,10 +147,10 @@ function nearestFreePlace(
     const onObstacles = OVERLAP_COST.solid * overlapOf(gapToObstacles(place, obstacles, disc));
     return onMessages + onObstacles;
   };
-  return findLowestCostBoxPosition(box, FREE_PLACE_REACH_EM * em, obstacles.geometry, {
+  return findLowestCostBoxPosition(box, FREE_PLACE_REACH_EM * em, obstacles.geometry, [
     ofDistance,
     ofFaults,
-  }).box;
+  ]).box;
 }
 
 function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): void {

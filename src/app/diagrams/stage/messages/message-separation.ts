@@ -84,10 +84,10 @@ export function gapToObstacles(
   { geometry: { spots }, texts }: StageObstacles,
   radius: number,
 ): number {
-  return Math.min(
-    ...texts.map((text) => gapBetween(box, movableBoxOf(text))),
-    ...spots.map((spot) => distanceToPoint(box, spot) - radius),
-  );
+  let gap = Infinity;
+  for (const text of texts) gap = Math.min(gap, gapBetween(box, movableBoxOf(text)));
+  for (const spot of spots) gap = Math.min(gap, distanceToPoint(box, spot) - radius);
+  return gap;
 }
 
 export function movableBoxOf({ x, y, width, height }: Box): MovableBox {

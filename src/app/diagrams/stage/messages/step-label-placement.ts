@@ -1,7 +1,7 @@
 import { least, range, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
-import { findLowestCostBoxPosition } from './cheapest-place.js';
+import { findLowestCostBoxPosition, type PositionCost } from './cheapest-place.js';
 import { LABEL_LINE_HEIGHT_EM } from './message-label-placement.js';
 import { laneLength, pointOnTrail } from './message-lanes.js';
 import type { PlacedStageMessage } from './message-placement.js';
@@ -81,26 +81,25 @@ function findBestPlace(
     others.reduce((gap, other) => Math.min(gap, gapBetween(box, other) / em), Infinity);
   const clearanceOf = (box: MovableBox): number =>
     Math.min(gapToObstacles(box, obstacles, outerRadius) / em, gapTo(ofStep, box));
-  const ofDistance = (box: MovableBox): number =>
-    gapTo([own.box], box) +
-    (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em;
-  const ofFaults = (box: MovableBox): number =>
-    COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)) +
-    COST.coveringUnrelated * Math.max(0, SEPARATION_EM - gapTo(unrelated, box)) +
-    COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)) +
-    COST.nearerToOther * Math.max(0, gapTo([own.box], box) + SEPARATION_EM - gapTo(rivals, box));
+  const distanceOf = (box: MovableBox): number => gapBetween(box, own.box) / em;
+  const costs: readonly PositionCost[] = [
+    (box) =>
+      distanceOf(box) +
+      (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em,
+    (box) => COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)),
+    (box) => COST.coveringUnrelated * Math.max(0, SEPARATION_EM - gapTo(unrelated, box)),
+    (box) => COST.nearerToOther * Math.max(0, distanceOf(box) + SEPARATION_EM - gapTo(rivals, box)),
+    (box) => COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)),
+  ];
 
   const forms = lineBreaksOf(text).map((lines) => {
     const start = labelBoxOn(own, lines, em);
-    const reach = SEARCH_REACH * em + start.halfWidth;
-    const { box, cost } = findLowestCostBoxPosition(start, reach, obstacles.geometry, {
-      ofDistance,
-      ofFaults,
-    });
+    const reach = (message.part === 'cause' ? SEARCH_REACH : MAX_EFFECT_GAP) * em + start.halfWidth;
+    const { box, cost } = findLowestCostBoxPosition(start, reach, obstacles.geometry, costs);
     return { lines, box, cost: cost + SECOND_LINE_COST * (lines.length - 1) };
   });
   const { lines, box } = forms.reduce((best, form) => (form.cost < best.cost ? form : best));
-  const gap = gapTo([own.box], box);
+  const gap = distanceOf(box);
   const isAdjacent = gap <= MAX_UNJOINED_GAP;
   const connector = isAdjacent
     ? null
