@@ -14,7 +14,7 @@ const TAP_TIMEOUT_MS = 30_000;
 const POLLING = { polling: 250, timeout: 120_000 };
 
 /** The times from a tap to the next paint, in ms. */
-type TapTimes = Readonly<Record<'send' | 'step', readonly number[]>>;
+type TapTimes = Readonly<Record<'send' | 'step' | 'step_result', readonly number[]>>;
 
 /**
  * Measures five servers on a slow phone: the time from a tap to the next paint, for the first Send and for a step,
@@ -49,6 +49,7 @@ export async function measurePhone(
   return [
     ...tapFigures('send'),
     ...tapFigures('step'),
+    ...tapFigures('step_result'),
     { name: 'phone.long_frames', value: countLongFrames('page'), unit: '', atMost: inRelease },
     { name: 'phone.release.long_frames', value: inRelease, unit: '' },
   ];
@@ -74,11 +75,17 @@ async function timeTaps(page: Page): Promise<TapTimes> {
   const tapStep = await prepareTap(page, 'One event forward');
   await slowDown(page);
   const send = [await tapSend()];
-  const step: number[] = [];
-  await withImmediateSteps(page, async () => {
-    while (step.length < STEPS) step.push(await tapStep());
-  });
-  return { send, step };
+  async function timeSteps(): Promise<readonly number[]> {
+    const times: number[] = [];
+    while (times.length < STEPS) {
+      times.push(await tapStep());
+      await page.waitForTimeout(SETTLE_MS);
+    }
+    return times;
+  }
+  // `step` is the time until an animated step starts to move, and `step_result` is the time to draw its result.
+  const results = await withImmediateSteps(page, timeSteps);
+  return { send, step: await timeSteps(), step_result: results };
 }
 
 /** Plays a write and an election, and returns the durations of the slow frames. */
