@@ -50,7 +50,7 @@ export type FactRoleInEpisode =
   | 'action'
   /** An action is refused, or given up. */
   | 'refusal'
-  /** A leader takes a request, or stops taking them. */
+  /** An intermediate event: a leader accepts a client's request, starts a handover, or steps down. */
   | 'progress'
   /** A win, a commit or a served read. */
   | 'result';

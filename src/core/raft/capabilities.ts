@@ -95,7 +95,7 @@ export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>
   sessions: { needs: [], rules: { hasSessions: () => true } },
   /** A new server gets entries before it counts in majorities (D§4.2.1). */
   learners: { needs: [], rules: { hasLearners: () => true } },
-  /** During a change of voters, every decision needs a majority of the old ones and one of the new ones (§6). */
+  /** During a change of voters, every decision needs two majorities: of the old voters, and of the new voters (§6). */
   'joint-consensus': {
     needs: ['no-op'],
     excludes: 'single-server',

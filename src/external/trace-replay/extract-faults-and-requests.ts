@@ -58,7 +58,7 @@ function commandsBetween(before: World, { event: { facts } }: World): readonly S
   });
 }
 
-/** The command that takes the same snapshot, or starts the same change of members. */
+/** Returns the commands that repeat a recorded snapshot or membership change in the simulation. */
 export function adminCommandsForFact(
   fact: Extract<Fact, { kind: 'snapshot-taken' | 'configured' }>,
   world: World,

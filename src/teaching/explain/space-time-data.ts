@@ -16,7 +16,10 @@ export interface MessageFlight {
   readonly sentAt: number;
   /** The time when it arrives, or would have arrived. */
   readonly arrivesAt: number;
-  /** The time when it disappeared: on arrival, or earlier if its caller had crashed. */
+  /**
+   * The time at which the message's arrow ends. That is its arrival, or earlier if the server that made the call
+   * crashed.
+   */
   readonly endsAt: number;
   readonly lost: boolean;
 }

@@ -17,7 +17,7 @@ export interface Playhead {
   readonly readingMs?: number;
 }
 
-/** Returns the playhead for a paused run, with its highlight animation and reading delay finished. */
+/** Returns the playhead for a paused run, which waits neither for an animation nor for the user to read a headline. */
 export const pausedPlayhead = (playhead: Playhead): Playhead =>
   (playhead.highlightProgress ?? playhead.readingMs) === undefined
     ? playhead

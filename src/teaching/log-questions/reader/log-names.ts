@@ -58,7 +58,7 @@ function withListNumbersAsNames(rows: readonly Row[]): readonly Row[] {
   );
 }
 
-/** Returns the row with `S 1` read as `S1`, or the same row if it starts otherwise. */
+/** Removes the space from a name such as `S 1` at the start of a row. Other rows are returned unchanged. */
 function withNameJoined(row: Row): Row {
   if (row.label.length !== 1 || !/^[|\s]*[a-z] +\d/i.test(row.text)) return row;
   const text = row.text.replace(/(?<=[a-z]) +/i, '');
