@@ -148,13 +148,12 @@ function takesExactly(
 
 const needsCopies = ofEntry((sentence, { index }) => {
   const leader = conclusionOf(sentence);
-  const counted = idsIn(sentence.world).filter(
-    (id) => (leader.leadership?.matchIndex[id] ?? 0) >= index,
-  );
+  const voters = configurationIn(leader).voters.flat();
+  const counted = voters.filter((id) => (leader.leadership?.matchIndex[id] ?? 0) >= index);
   return takesExactly(
     sentence,
     [leader.id, ...counted],
-    loyalTo(sentence, leader),
+    loyalTo(sentence, leader).filter((id) => voters.includes(id)),
     ({ commitIndex }) => commitIndex >= index,
   );
 });
