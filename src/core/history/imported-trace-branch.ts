@@ -17,7 +17,7 @@ export interface ImportedTraceBranch {
   readonly first: Moment;
   /** The next moment; null after the last. */
   readonly after: (moment: Moment) => Moment | null;
-  /** The time of the last moment, in ms. */
+  /** The time at which the recording ends, in ms. */
   readonly end: number;
   /**
    * Converts a recorded moment into one from which the simulation can continue. Unknown timers start at `at`, in ms.

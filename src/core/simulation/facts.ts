@@ -76,7 +76,10 @@ export type WorldFact =
       readonly node: NodeId;
       readonly entries: number;
       readonly snapshot?: number;
-      /** Set in a recorded run. `commitIndex` is null unless the state right after the start was recorded. */
+      /**
+       * Present only if the restart comes from a recording. `commitIndex` is the server's commit index immediately
+       * after the restart, or null if the recording does not include that value.
+       */
       readonly recorded?: { readonly commitIndex: number | null };
     })
   | (CommandFactFields & { readonly kind: 'wiped'; readonly node: NodeId })

@@ -57,8 +57,8 @@ export class ClockAligner {
   }
 
   /**
-   * Sets a clock forward, so that the process's time `at` is no earlier than the page's time `notBefore`. Returns true
-   * if it moved.
+   * Sets a clock forward, so that the process's time `at` is no earlier than the page's time `notBefore`. The offset is
+   * capped at `maxOffset + MAX_SKEW_MS`, so the clock may fall short of that target. Returns true if the clock moved.
    */
   setForward(boot: string, at: number, notBefore: number): boolean {
     const clock = this.#clockOf(boot);

@@ -13,8 +13,9 @@ export type ProcessToRunTimeConverter = (at: number) => number;
 const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
 
 /**
- * Applies a reported state to the process's previous state from the same boot. Returns null if the log update does not
- * fit the known log.
+ * Builds a `RaftServer` from the state that a real process reported. The report describes the log as an update to the
+ * previous log, so `before` must be the process's previous state, with no restart in between. Returns null if the
+ * update cannot be applied to that log.
  */
 export function serverFromReportedState(
   before: RaftServer,

@@ -18,7 +18,10 @@ import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSituationHeadlines } from './headlines/situations.js';
 
-/** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
+/**
+ * The English headline templates, merged into one catalog. Keys must be unique across the merged objects, because a
+ * duplicate would overwrite the earlier template.
+ */
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enEventHeadlines,

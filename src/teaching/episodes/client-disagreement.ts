@@ -96,8 +96,9 @@ function recentAttempts({ clientFacts, world }: Moment): readonly WriteAttempt[]
 }
 
 /**
- * Finds the failed attempt that a request is a retry of. That attempt must have failed recently, or be the latest
- * write.
+ * Returns the earlier write that a new request retries, or undefined if the request is not a retry. A request counts as
+ * a retry if the client's last attempt at the same command failed. If other writes were sent after that attempt, the
+ * failure must also be at most `RETRY_WINDOW_MS` old.
  */
 function findRetried(
   attempts: readonly WriteAttempt[],

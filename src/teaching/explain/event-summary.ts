@@ -48,8 +48,8 @@ export interface StoredEntries {
   readonly from: number;
   readonly to: number;
   /**
-   * The follower's commitIndex before and after the event. It is null if commitIndex did not advance, or if a bug was
-   * involved.
+   * How the follower's commitIndex advanced in this event: `from` is the old value and `to` is the new one. Null if it
+   * did not advance, or if the follower broke a Raft rule in accepting or committing the entries.
    */
   readonly learned: { readonly from: number; readonly to: number } | null;
   /** True if the follower lacked committed entries and now has them all. */

@@ -61,7 +61,7 @@ export interface LessonStep {
   /** The last visible part of the page. Later parts are still hidden. */
   readonly shows?: PagePart;
   readonly say?: LocalizedText;
-  /** What is highlighted until the step plays. Default: the last event. */
+  /** What to highlight at the start of the step, before its action plays. Defaults to the most recent event. */
   readonly about?: HighlightTarget;
   /** Logs shown instead of the run's. */
   readonly figure?: readonly LogFigureRow[];

@@ -34,7 +34,7 @@ export interface NodeDecoration {
   /** Stands in for the text of its countdown. */
   readonly note?: string | ((lines: CaptionLayout) => ReactNode) | undefined;
   readonly ariaDetails?: string;
-  /** Replaces the crown, in the same units. */
+  /** SVG content to draw instead of the leader's usual crown. It uses the coordinate system of `CROWN_PATH`. */
   readonly crown?: ReactNode;
   readonly selected?: boolean;
 }

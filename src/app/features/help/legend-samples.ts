@@ -203,5 +203,8 @@ export const SAMPLE_CAPABILITY_MESSAGES = {
   numbered: { ...command, request: { ...command.request, client: 'A', sequence: 2 } },
 } as const;
 
-/** A learner or an outsider, which has no timer. */
+/**
+ * The sample server that the legend draws for both a learner and a server outside the cluster. It has no election
+ * timer, because these servers do not start elections.
+ */
 export const SAMPLE_NON_VOTER = sampleServer('S4', {});

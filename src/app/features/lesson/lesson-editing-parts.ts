@@ -46,9 +46,9 @@ export function stepsWithStartMoments(part: LessonPart): readonly EditorStep[] {
 }
 
 /**
- * Groups steps into lesson parts that all play the run of `base`. A new part begins at each step that would otherwise
- * not begin at its requested `start`. Returns null if a requested start is impossible, for example because it is after
- * the step's action.
+ * Splits a list of steps into lesson parts, which all use the run of `base`. Within a part, each step continues from
+ * the previous step, so a step whose `start` is elsewhere begins a new part. Returns null if a step cannot begin at its
+ * `start`, for example because that moment is after the step's action.
  */
 export function groupStepsIntoLessonParts(
   base: LessonPart,

@@ -17,8 +17,8 @@ interface Props {
 }
 
 /**
- * The controls for taking a snapshot or enabling snapshots. They are not offered for recordings or etcd, whose servers
- * decide when to take snapshots.
+ * The controls for taking a snapshot or enabling snapshots. They are hidden for recordings, and for real servers that
+ * have snapshots disabled or run behind a proxy, as etcd does.
  */
 export function SnapshotControls({ world, initialId }: Props) {
   const words = useLocalizedCatalog(stateMachineWords);

@@ -16,8 +16,9 @@ const hidesVerdicts = (state: AppState): boolean =>
   partsHiddenByLesson(state).includes('commit');
 
 /**
- * Returns the verdicts to show in the logs. During playback, the compared values are omitted, and there are no verdicts
- * if the animations are too short for reading.
+ * Returns the verdicts (short descriptions of what each server decided) to display beside the logs. While the run is
+ * playing and not at a scenario stop, there is less time to read, so each verdict omits the values that the server
+ * compared. If playback also shortens the animations or does not pause for them, no verdicts are returned.
  */
 export function visibleVerdicts(state: AppState): readonly Verdict[] {
   const highlight = visibleHighlight(state);

@@ -37,8 +37,8 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
 }
 
 /**
- * Serializes a suspended run with the position in it. Returns null for a recording, which can only be read from its own
- * files.
+ * Serializes a suspended run, including its current branch, playhead and speed. Returns null for a recorded run,
+ * because a recording can only be loaded from its original files.
  */
 export function suspendedRunDocument({
   position,

@@ -323,7 +323,7 @@ export interface AppState extends RunState {
   readonly isFastForwarding: boolean;
   /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
   readonly struckOutEntries: readonly DeletionAnnotation[];
-  /** The current branch, including its events after `moment`. */
+  /** The branch of the run that is being viewed. It also covers any events that lie ahead of the playhead. */
   readonly branch: Branch;
   /** All branches, as of the last change to their list or names. */
   readonly branches: readonly Branch[];

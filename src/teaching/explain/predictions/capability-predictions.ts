@@ -85,7 +85,9 @@ function snapshotDecision(world: World, { commitIndex }: RaftNode) {
 }
 
 /**
- * Returns whether a session's command is executed or skipped. Only the leader is asked about, since all servers agree.
+ * Builds the decision for the user to predict when a leader commits a command from a client session: the leader either
+ * executes the command or skips it as a duplicate. Returns null for other events. Followers get no such question,
+ * because they reach the same decision as the leader.
  */
 function sessionDecision(world: World, { log }: RaftNode) {
   const commit = findFact(world, 'committed');

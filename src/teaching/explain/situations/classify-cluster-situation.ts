@@ -135,6 +135,7 @@ function electionSituation(world: World, needed: number): ClusterSituation {
       ? { ...split, without }
       : { kind: 'campaign', ...election };
   }
-  // If a candidate got a majority, it won and has since crashed, so report a missing leader instead of a split vote.
+  // If a server has a majority of the votes, the vote was not split. That server has since crashed or stepped down, so
+  // report a missing leader.
   return votes.some((id) => votesFor(id) >= needed) ? { kind: 'no-leader' } : split;
 }

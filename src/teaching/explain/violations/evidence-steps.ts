@@ -25,7 +25,10 @@ export type EvidenceStep =
       readonly votes: number;
       readonly voters: number;
       readonly nodes: number;
-      /** The fact with the leader's own vote count. It is set only if the members can change. */
+      /**
+       * The original `became-leader` fact, which records how the leader counted its votes. Present only in clusters
+       * whose membership can change.
+       */
       readonly fact?: FactOfKind<'became-leader'>;
     }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }

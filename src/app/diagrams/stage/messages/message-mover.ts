@@ -23,8 +23,9 @@ export type MessageMover = (
 ) => void;
 
 /**
- * Draws a message and returns a function that moves it. The glyph is the marker of an invisible line, because moving a
- * group would make the browser check all layers of the page again.
+ * Draws a message and returns a function that updates its position. For performance, the message's icon is an SVG
+ * `<marker>` attached to an invisible polyline, and it is moved by changing the polyline's points. Moving an SVG group
+ * instead would make the browser recheck all of the page's rendering layers.
  */
 export function createMessageMover(
   group: SvgGroupSelection,
