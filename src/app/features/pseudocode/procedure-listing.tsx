@@ -85,11 +85,11 @@ function MarkedLine({
 } & Pick<PseudocodeWords, 'ran' | 'otherwise'>) {
   if (marker === null) return <code lang="en">{text}</code>;
   return (
-    <marker className={marker.asWritten ? undefined : 'otherwise'}>
+    <mark className={marker.asWritten ? undefined : 'otherwise'}>
       {marker.asWritten && <span className="in-words">{ran}: </span>}
       <code lang="en">{text}</code>
       {!marker.asWritten && <span className="not-so">{otherwise}</span>}
       {marker.values !== '' && <code className="values">{marker.values}</code>}
-    </marker>
+    </mark>
   );
 }
