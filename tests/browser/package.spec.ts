@@ -90,7 +90,7 @@ test('The package has a subcommand for every program among the npm scripts', () 
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object };
   // These work on the project itself.
   const developmentScripts =
-    /^(?:start|dev|build|postbuild|posttest|preview|prepare|typecheck|lint|test.*|soak|bench|compare-views)$/;
+    /^(?:start|dev|build|postbuild|posttest|preview|prepare|typecheck|lint|test.*|soak|bench|compare-views|screenshots)$/;
   const programs = Object.keys(scripts).filter((name) => !developmentScripts.test(name));
   expect(programs).toContain('judge');
   for (const program of programs) {

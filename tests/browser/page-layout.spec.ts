@@ -185,8 +185,9 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
     const sentence = await liveRegion.innerText();
     announcements.add(sentence);
   }
-  // The other three steps are the scenario's start and stops, which are announced without a time.
-  expect([...announcements].filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(13);
+  // The first step can share an announcement with the seek. Two later steps are stops, which have no time.
+  const later = [...announcements].slice(1);
+  expect(later.filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(13);
   expect([...announcements].join(' ')).toMatch(
     situationPattern('split', { term: 1, needed: 3, nodes: 4 }),
   );

@@ -276,7 +276,7 @@ test('A user who leaves their run for a scenario can return to it as they left i
   await page.reload();
   await back.click();
   expect(await app.time()).toBe(200);
-  expect(await page.evaluate('raftarium.world().seed')).toBe(seed);
+  expect(await app.seed()).toBe(seed);
   await expect(page.locator('.node.down')).toHaveCount(1);
   await expect(back).toHaveCount(0);
 });
