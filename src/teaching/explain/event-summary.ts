@@ -47,11 +47,6 @@ export interface StoredEntries {
   readonly node: NodeId;
   readonly from: number;
   readonly to: number;
-  /**
-   * How the follower's commitIndex advanced in this event: `from` is the old value and `to` is the new one. Null if it
-   * did not advance, or if the follower broke a Raft rule in accepting or committing the entries.
-   */
-  readonly learned: { readonly from: number; readonly to: number } | null;
   /** True if the follower lacked committed entries and now has them all. */
   readonly isCatchUp: boolean;
   /** The leader has committed entries that this message did not bring. */
@@ -68,5 +63,5 @@ export function findStoredEntries(facts: readonly Fact[]): StoredEntries | null 
   const learned = isCorrect && commit !== undefined && commit.from < commit.to ? commit : null;
   const isStillBehind = learned !== null && learned.to < learned.leaderCommit;
   const isCatchUp = learned !== null && learned.to >= from && !isStillBehind;
-  return { node, from, to: from + stored - 1, learned, isCatchUp, isStillBehind };
+  return { node, from, to: from + stored - 1, isCatchUp, isStillBehind };
 }
