@@ -1,18 +1,9 @@
-import { knownLeaderOf, msSinceRecentLeader } from './follower-contact.js';
+import { msSinceRecentLeader, recentlyHeardNodes } from './follower-contact.js';
 import type { RequestVote } from './messages.js';
-import type { NodeId, RaftNode } from './node.js';
-import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
+import { hasQuorum, voterSetsOf } from './quorum.js';
+import { reportCandidateIgnored, reportQuorumLost } from './reports/check-quorum.js';
 import type { StepContext } from './step-context.js';
 import { adoptNewerTerm, clearLeaderState } from './term-and-role-changes.js';
-
-/** Returns the leader and all followers whose latest contact passes a test. */
-export function recentlyHeardNodes(
-  node: RaftNode,
-  isRecent: (at: number) => boolean,
-): readonly NodeId[] {
-  const heardAt = node.leadership?.beyond?.heardAt ?? {};
-  return [node.id, ...followersOf(node).filter((peer) => isRecent(heardAt[peer] ?? -Infinity))];
-}
 
 /** Makes the leader step down if no majority has replied within an election timeout (D§6.2). */
 export function stepDownWithoutQuorum(ctx: StepContext): void {
@@ -24,17 +15,7 @@ export function stepDownWithoutQuorum(ctx: StepContext): void {
   if (capabilityState.since > since) return;
   const reachable = recentlyHeardNodes(node, (heardAt) => heardAt > since);
   if (hasQuorum(voterSetsOf(node, rules), reachable, rules)) return;
-  const { count, size, joint } = tallyQuorum(node, reachable);
-  ctx.emit({
-    kind: 'stepped-down',
-    rule: 'check-quorum',
-    node: node.id,
-    term: node.currentTerm,
-    heard: count,
-    clusterSize: size,
-    ...joint,
-    within: maxTimeout,
-  });
+  reportQuorumLost(ctx, reachable, maxTimeout);
   stepDown(ctx);
 }
 
@@ -49,10 +30,8 @@ export function stepDown(ctx: StepContext): void {
  * Rejects a RequestVote if the node has recently heard from a leader, so that a returning node cannot depose that
  * leader (D§4.2.3). Returns true if it rejected the request.
  */
-export function tryIgnoreCandidate(
-  ctx: StepContext,
-  { term, candidateId, transfer }: RequestVote,
-): boolean {
+export function tryIgnoreCandidate(ctx: StepContext, request: RequestVote): boolean {
+  const { term, transfer } = request;
   const { node, rules } = ctx;
   // A node that has learned of the term in another way must not vote either, or it would break its leader's lease.
   const isUndecided = node.leaderId === null && node.votedFor === null;
@@ -60,17 +39,7 @@ export function tryIgnoreCandidate(
   if (!rules.ignoresCandidates() || transfer === true || !couldVote) return false;
   const ago = msSinceRecentLeader(ctx);
   if (ago === null) return false;
-  ctx.emit({
-    kind: 'vote-refused',
-    rule: 'check-quorum',
-    reason: 'has-leader',
-    node: node.id,
-    candidate: candidateId,
-    term,
-    leader: knownLeaderOf(node),
-    ago,
-    ...(rules.adoptsIgnoredTerm() && term > node.currentTerm && { despite: 'adopts-term' }),
-  });
+  reportCandidateIgnored(ctx, request, ago);
   // [bug hook] Correct Raft keeps its own term.
   if (rules.adoptsIgnoredTerm()) adoptNewerTerm(ctx, term);
   ctx.reply = { term: ctx.node.currentTerm, voteGranted: false };

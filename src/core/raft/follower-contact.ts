@@ -1,4 +1,6 @@
-import type { LeaderCapabilityState, NodeId, RaftNode } from './node.js';
+import type { LeaderCapabilityState, NodeId, PendingRead, RaftNode } from './node.js';
+import { followersOf } from './quorum.js';
+import { FIGURE_2_RULES, type Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
 /** Returns the extra state that capabilities need in a new leader, or null if none of them needs it. */
@@ -35,6 +37,24 @@ export function updateFollowerLastContact(
   updateLeaderCapabilityState(ctx, {
     heardAt: { ...capabilityState.heardAt, [follower]: contactAt },
   });
+}
+
+/** Returns the leader and all followers whose latest contact passes a test. */
+export function recentlyHeardNodes(
+  node: RaftNode,
+  isRecent: (at: number) => boolean,
+): readonly NodeId[] {
+  const heardAt = node.leadership?.beyond?.heardAt ?? {};
+  return [node.id, ...followersOf(node).filter((peer) => isRecent(heardAt[peer] ?? -Infinity))];
+}
+
+/** Returns the leader and the followers that have confirmed a read (D§6.4). */
+export function nodesConfirmingRead(
+  node: RaftNode,
+  read: PendingRead,
+  rules: Rules = FIGURE_2_RULES,
+): readonly NodeId[] {
+  return recentlyHeardNodes(node, (heardAt) => rules.confirmsRead(heardAt, read.askedAt));
 }
 
 /**

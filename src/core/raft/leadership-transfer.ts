@@ -1,24 +1,21 @@
 import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { NodeId } from './node.js';
 import { sendEntries } from './send-entries.js';
-import { canLead, otherVotersOf } from './quorum.js';
+import { otherVotersOf } from './quorum.js';
+import {
+  reportTimeoutNowSent,
+  reportTransferAborted,
+  reportTransferStarted,
+} from './reports/leadership-transfer.js';
 import type { StepContext } from './step-context.js';
 
 /** Starts a leadership transfer: the leader stops accepting commands and brings its successor up to date (D§3.10). */
 export function startTransfer(ctx: StepContext, to: NodeId): void {
   const { node, time } = ctx;
-  const { leadership } = node;
-  if (leadership?.beyond == null || !otherVotersOf(node).includes(to)) return;
+  if (node.leadership?.beyond == null || !otherVotersOf(node).includes(to)) return;
   const until = time.now + time.electionTimeout;
   updateLeaderCapabilityState(ctx, { transfer: { to, since: time.now, until, isTold: false } });
-  ctx.emit({
-    kind: 'transfer-started',
-    rule: 'transfer',
-    node: node.id,
-    to,
-    term: node.currentTerm,
-    missing: node.log.length - (leadership.matchIndex[to] ?? 0),
-  });
+  reportTransferStarted(ctx, to);
   sendEntries(ctx, [to]);
 }
 
@@ -31,14 +28,7 @@ export function continueTransfer(ctx: StepContext): void {
   if (!rules.isCaughtUp(node.leadership?.matchIndex[to] ?? 0, node.log.length)) return;
   updateLeaderCapabilityState(ctx, { transfer: { ...transfer, isTold: true }, hasYielded: true });
   ctx.send({ to, path: '/timeout_now', body: { term: node.currentTerm, leaderId: node.id } });
-  ctx.emit({
-    kind: 'timeout-now-sent',
-    rule: 'transfer',
-    node: node.id,
-    to,
-    term: node.currentTerm,
-    ...(node.leadership?.matchIndex[to] !== node.log.length && { despite: 'behind' }),
-  });
+  reportTimeoutNowSent(ctx, to);
 }
 
 /**
@@ -53,12 +43,5 @@ export function abortOverdueTransfer(ctx: StepContext): void {
   const waited = time.now - since;
   if (!rules.givesUpTransfer(waited, until - since)) return;
   updateLeaderCapabilityState(ctx, { transfer: null });
-  ctx.emit({
-    kind: 'transfer-given-up',
-    rule: 'transfer',
-    node: node.id,
-    to,
-    waited,
-    ...(!canLead(node, rules) && { stepsDown: true }),
-  });
+  reportTransferAborted(ctx, to, waited);
 }

@@ -21,6 +21,15 @@ import {
   type RaftNode,
 } from './node.js';
 import { canLead, followersOf } from './quorum.js';
+import {
+  reportCatchUpFailed,
+  reportCatchUpStarted,
+  reportCaughtUp,
+  reportChangeRefused,
+  reportConfigurationAppended,
+  reportIfConfigurationChanged,
+  reportLeaderRemoved,
+} from './reports/membership-change.js';
 import type { Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
@@ -79,15 +88,12 @@ export function startMembershipChange(
   const { node, rules, time } = ctx;
   const { members, catchUp = true } = input;
   const reason = whyCannotChangeMembers(node, members, rules);
-  if (reason !== null) {
-    ctx.emit({ kind: 'configuration-refused', rule: 'members', node: node.id, reason });
-    return;
-  }
+  if (reason !== null) return reportChangeRefused(ctx, reason);
   const configuration = configurationOf(node);
   const learners = without(members.voters, newestVoterSet(configuration));
   const needsCatchUp = learners.length > 0 && catchUp && rules.hasLearners();
   if (!needsCatchUp) return appendMembersChange(ctx, members);
-  ctx.emit({ kind: 'catch-up-started', rule: 'learners', node: node.id, learners });
+  reportCatchUpStarted(ctx, learners);
   const newLearners = without(learners, configuration.learners);
   if (newLearners.length > 0) {
     const allLearners = [...configuration.learners, ...newLearners];
@@ -136,19 +142,8 @@ function appendConfiguration(ctx: StepContext, target: Configuration): void {
   // New voters get a whole election timeout to reply before CheckQuorum misses them.
   updateLeaderCapabilityState(ctx, { since: ctx.time.now });
   replicateNewEntry(ctx, 'members');
-  emitConfigured(ctx, before, 'appended');
+  reportConfigurationAppended(ctx, before);
   advanceCommitIndex(ctx);
-}
-
-function emitConfigured(
-  ctx: StepContext,
-  before: Configuration,
-  how: 'appended' | 'received' | 'fell-back',
-): void {
-  const { node } = ctx;
-  const [index, configuration] = [node.log.configured?.index ?? 0, configurationOf(node)];
-  const common = { rule: 'members', node: node.id } as const;
-  ctx.emit({ kind: 'configured', ...common, how, index, configuration, before });
 }
 
 /**
@@ -168,7 +163,7 @@ export function continueMembershipChange(ctx: StepContext): void {
   }
   const { node, rules } = ctx;
   if (canLead(node, rules) || transfer?.isTold === false) return;
-  ctx.emit({ kind: 'stepped-down', rule: 'members', node: node.id, term: node.currentTerm });
+  reportLeaderRemoved(ctx);
   stepDown(ctx);
 }
 
@@ -198,13 +193,11 @@ function continueCatchUp(ctx: StepContext): void {
     return;
   }
   ctx.editNode().leadership = { ...leadership, beyond };
-  const common = { rule: 'learners', node: node.id, rounds: round } as const;
   if (isCaughtUp) {
-    ctx.emit({ kind: 'caught-up', ...common, learners });
+    reportCaughtUp(ctx, learners, round);
     appendMembersChange(ctx, members);
-  } else if (isRoundOver)
-    ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'too-slow', learners });
-  else ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'silent', learners: silent });
+  } else if (isRoundOver) reportCatchUpFailed(ctx, 'too-slow', learners, round);
+  else reportCatchUpFailed(ctx, 'silent', silent, round);
 }
 
 /**
@@ -214,16 +207,7 @@ function continueCatchUp(ctx: StepContext): void {
 export function adoptLoggedConfiguration(ctx: StepContext, oldNode: RaftNode): void {
   const { node, rules } = ctx;
   if (hasFixedMembers(oldNode) && hasFixedMembers(node)) return;
-  const [before, configuration] = [configurationOf(oldNode), configurationOf(node)];
-  const hasChanged =
-    node.log.configured !== oldNode.log.configured &&
-    formatConfiguration(configuration) !== formatConfiguration(before);
-  if (hasChanged) {
-    const isRollback =
-      formatConfiguration(configurationOf(oldNode, node.log.configured?.index ?? 0)) ===
-      formatConfiguration(configuration);
-    emitConfigured(ctx, before, isRollback ? 'fell-back' : 'received');
-  }
+  reportIfConfigurationChanged(ctx, oldNode);
   const hasTimer = node.electionTimer !== null;
   if (hasTimer === canLead(node, rules)) return;
   const follower = ctx.editNode();

@@ -1,10 +1,11 @@
-import { recentlyHeardNodes } from './check-quorum.js';
-import { updateLeaderCapabilityState } from './follower-contact.js';
+import { nodesConfirmingRead, updateLeaderCapabilityState } from './follower-contact.js';
+import { remainingLeaseMs } from './lease.js';
 import type { RaftInput } from './messages.js';
-import { termAt, type PendingRead, type RaftNode } from './node.js';
+import { termAt, type PendingRead } from './node.js';
+import { hasQuorum, voterSetsOf } from './quorum.js';
+import { reportCommandRejected } from './reports/leader.js';
+import { reportReadByLease, reportReadConfirmed, reportReadQueued } from './reports/reads.js';
 import { sendHeartbeats } from './send-entries.js';
-import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
-import { FIGURE_2_RULES, type Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
 type ReadInput = Extract<RaftInput, { kind: 'read' }>;
@@ -14,42 +15,19 @@ type ReadInput = Extract<RaftInput, { kind: 'read' }>;
  * confirmed that it still led after the read arrived.
  */
 export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput): void {
-  const { node, time } = ctx;
-  const capabilityState = node.leadership?.beyond;
-  if (capabilityState == null) {
-    const { id, leaderId: leader } = node;
-    ctx.emit({ kind: 'not-leader', rule: 'client-to-leader', node: id, leader, command });
-    return;
-  }
+  const capabilityState = ctx.node.leadership?.beyond;
+  if (capabilityState == null) return reportCommandRejected(ctx, command);
   const readIndex = readIndexOf(ctx);
-  const common = { node: node.id, command } as const;
-  const left = by === 'lease' && readIndex !== null ? remainingLeaseMs(ctx) : 0;
-  if (readIndex !== null && left > 0) {
-    const fact = {
-      kind: 'read-by-lease',
-      rule: 'lease-reads',
-      ...common,
-      readIndex,
-      left,
-    } as const;
-    if (isBeforeFirstCommit(ctx, readIndex)) ctx.emit({ ...fact, despite: 'no-commit-in-term' });
-    else if (remainingLeaseMs(ctx, FIGURE_2_RULES) !== 0) ctx.emit(fact);
-    else ctx.emit({ ...fact, despite: capabilityState.hasYielded ? 'has-yielded' : 'expired' });
-    ctx.resolveRead({ call, command, readIndex });
-    return;
+
+  // [capability: lease-reads] While the lease lasts, the leader need not ask anyone (D§6.4.1).
+  if (by === 'lease' && readIndex !== null && remainingLeaseMs(ctx) > 0) {
+    reportReadByLease(ctx, command, readIndex);
+    return ctx.resolveRead({ call, command, readIndex });
   }
-  updateLeaderCapabilityState(ctx, {
-    reads: [...capabilityState.reads, { call, command, askedAt: time.now, readIndex }],
-  });
-  if (readIndex === null) {
-    const { currentTerm: term } = node;
-    ctx.emit({ kind: 'read-waits', rule: 'read-index', ...common, term });
-  } else {
-    const asked = followersOf(node).length;
-    const fact = { kind: 'read-taken', rule: 'read-index', ...common, readIndex, asked } as const;
-    const noLease = hasGivenUpLease(ctx.node, ctx.rules) ? 'has-yielded' : 'expired';
-    ctx.emit(by === 'lease' ? { ...fact, noLease } : fact);
-  }
+
+  const read = { call, command, askedAt: ctx.time.now, readIndex };
+  updateLeaderCapabilityState(ctx, { reads: [...capabilityState.reads, read] });
+  reportReadQueued(ctx, read, by);
   sendHeartbeats(ctx);
 }
 
@@ -62,34 +40,6 @@ function readIndexOf({ node, rules }: StepContext): number | null {
   return rules.knowsCommitted(termAt(log, commitIndex), currentTerm) ? commitIndex : null;
 }
 
-/** Detects a readIndex from before the leader's first commit, which only a buggy rule takes. */
-const isBeforeFirstCommit = ({ node: { log, currentTerm } }: StepContext, readIndex: number) =>
-  termAt(log, Math.max(readIndex, log.start)) !== currentTerm;
-
-/**
- * Checks whether the leader has given up its lease by sending TimeoutNow. That message can arrive at any time in the
- * term, and the election that it starts does not wait for a lease to end.
- */
-export const hasGivenUpLease = ({ leadership }: RaftNode, rules: Rules): boolean =>
-  leadership?.beyond?.hasYielded === true && !rules.keepsLeaseInTransfer();
-
-/** Returns the time in ms until the leader's lease ends. No other node can be elected before then (D§6.4.1). */
-function remainingLeaseMs(ctx: StepContext, rules = ctx.rules): number {
-  const { node, time } = ctx;
-  const capabilityState = node.leadership?.beyond;
-  if (capabilityState == null || hasGivenUpLease(node, rules)) return 0;
-  const [minTimeout] = ctx.electionTimeouts();
-  const lease = rules.leaseDuration(minTimeout);
-  const contactTimes = [time.now, ...Object.values(capabilityState.heardAt)].toSorted(
-    (a, b) => b - a,
-  );
-  const quorumContactAt = contactTimes.find((contactAt) => {
-    const reachable = recentlyHeardNodes(node, (heardAt) => heardAt >= contactAt);
-    return hasQuorum(voterSetsOf(node, rules), reachable, rules);
-  });
-  return quorumContactAt === undefined ? 0 : Math.max(0, quorumContactAt + lease - time.now);
-}
-
 /** Resolves the reads that a majority has confirmed. The others keep waiting. */
 export function resolveConfirmedReads(ctx: StepContext): void {
   const { node, rules } = ctx;
@@ -97,30 +47,14 @@ export function resolveConfirmedReads(ctx: StepContext): void {
   if (pending.length === 0) return;
   const waiting: PendingRead[] = [];
   for (const read of pending) {
-    const { call, command, askedAt } = read;
     const readIndex = read.readIndex ?? readIndexOf(ctx);
-    const reachable = recentlyHeardNodes(node, (heardAt) => rules.confirmsRead(heardAt, askedAt));
-    if (readIndex === null || !hasQuorum(voterSetsOf(node, rules), reachable, rules)) {
+    const confirming = nodesConfirmingRead(node, read, rules);
+    if (readIndex === null || !hasQuorum(voterSetsOf(node, rules), confirming, rules)) {
       waiting.push({ ...read, readIndex });
       continue;
     }
-    ctx.resolveRead({ call, command, readIndex });
-    const confirmed = recentlyHeardNodes(node, (heardAt) =>
-      FIGURE_2_RULES.confirmsRead(heardAt, askedAt),
-    );
-    const { count, size, joint } = tallyQuorum(node, confirmed);
-    ctx.emit({
-      kind: 'read-confirmed',
-      rule: 'read-index',
-      node: node.id,
-      command,
-      readIndex,
-      heard: count,
-      clusterSize: size,
-      ...joint,
-      ...(isBeforeFirstCommit(ctx, readIndex) && { despite: 'no-commit-in-term' }),
-      ...(!hasQuorum(voterSetsOf(node), confirmed) && { despite: 'too-few' }),
-    });
+    ctx.resolveRead({ call: read.call, command: read.command, readIndex });
+    reportReadConfirmed(ctx, read, readIndex);
   }
   updateLeaderCapabilityState(ctx, { reads: waiting });
 }

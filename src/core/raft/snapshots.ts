@@ -2,6 +2,14 @@ import { updateFollowerLastContact } from './follower-contact.js';
 import { Log } from './log.js';
 import type { AppendEntries, InstallSnapshot, RaftInput, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
+import {
+  reportSnapshotAcknowledged,
+  reportSnapshotIgnored,
+  reportSnapshotInstalled,
+  reportSnapshotRefused,
+  reportSnapshotSent,
+  reportSnapshotTaken,
+} from './reports/snapshots.js';
 import { advanceFollowerProgress, sendEntries } from './send-entries.js';
 import type { StepContext } from './step-context.js';
 import {
@@ -16,13 +24,12 @@ export function compactLog(
   ctx: StepContext,
   { index, data }: Extract<RaftInput, { kind: 'compact' }>,
 ): void {
-  const { id, log, lastApplied } = ctx.node;
+  const { log, lastApplied } = ctx.node;
   if (!log.has(index) || index > lastApplied) return;
   const lastIncluded = { lastIncludedIndex: index, lastIncludedTerm: termAt(log, index) };
   const lastConfig = log.truncate(index).configured?.configuration ?? null;
+  reportSnapshotTaken(ctx, index);
   ctx.editNode().log = log.withSnapshot({ ...lastIncluded, lastConfig, data });
-  const entries = index - log.start;
-  ctx.emit({ kind: 'snapshot-taken', rule: 'snapshots', node: id, ...lastIncluded, entries });
 }
 
 /**
@@ -48,59 +55,48 @@ export function sendSnapshotIfNeeded(
   const { now } = ctx.time;
   const sent = { upTo: log.start, since: now, at: now, isSnapshot: true } as const;
   ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [follower]: sent } };
-  const body = { term, leaderId: id, ...log.snapshot };
-  ctx.send({ to: follower, path: '/install_snapshot', body });
-  ctx.emit({
-    kind: 'snapshot-sent',
-    rule: 'snapshots',
-    node: id,
-    follower,
-    nextIndex,
-    lastIncludedIndex: body.lastIncludedIndex,
-    lastIncludedTerm: body.lastIncludedTerm,
+  ctx.send({
+    to: follower,
+    path: '/install_snapshot',
+    body: { term, leaderId: id, ...log.snapshot },
   });
+  reportSnapshotSent(ctx, follower, nextIndex, log.snapshot);
 }
 
-/** Handles an InstallSnapshot RPC (Figure 13). */
+/** Handles an InstallSnapshot RPC (Figure 13). Rules 2 to 4 collect chunks, and our snapshots come in one piece. */
 export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): void {
-  const { term, leaderId: leader, ...snapshot } = request;
-  const { lastIncludedIndex, lastIncludedTerm } = snapshot;
+  const { term, lastIncludedIndex, lastIncludedTerm, lastConfig, data } = request;
   const { rules } = ctx;
+
+  // All servers 2: adopt a higher term before looking at the request.
   adoptNewerTerm(ctx, term);
-  const { id, currentTerm, commitIndex } = ctx.node;
-  const common = { rule: 'snapshots', node: id, leader, term, lastIncludedIndex } as const;
-  ctx.reply = { term: currentTerm };
-  if (rules.isStale(term, currentTerm)) {
-    ctx.emit({ kind: 'snapshot-refused', ...common, currentTerm });
-    return;
-  }
+  ctx.reply = { term: ctx.node.currentTerm };
+
+  // InstallSnapshot 1: reply at once to a request from an earlier term.
+  if (rules.isStale(term, ctx.node.currentTerm)) return reportSnapshotRefused(ctx, request);
+
+  // Followers 2 and Candidates 3: the sender leads the current term, so follow it and reset the election timer.
   acceptLeader(ctx, request);
   const node = ctx.editNode();
   node.electionTimer &&= ctx.newElectionTimer();
-  if (rules.isOldSnapshot(lastIncludedIndex, commitIndex)) {
-    ctx.emit({ kind: 'snapshot-ignored', ...common, commitIndex });
-    return;
-  }
+
+  // InstallSnapshot 5: save the snapshot, unless the node has already committed everything that it covers.
+  if (rules.isOldSnapshot(lastIncludedIndex, node.commitIndex))
+    return reportSnapshotIgnored(ctx, request);
+  const snapshot = { lastIncludedIndex, lastIncludedTerm, lastConfig, data };
+
+  // InstallSnapshot 6: if the log has the snapshot's last entry, keep the entries after it.
+  // InstallSnapshot 7: otherwise, discard the whole log.
   const { log } = node;
   const hasLastEntry =
     log.has(lastIncludedIndex) && termAt(log, lastIncludedIndex) === lastIncludedTerm;
   const keepsTail = lastIncludedIndex >= log.start && rules.keepsAfterSnapshot(hasLastEntry);
+  reportSnapshotInstalled(ctx, request, keepsTail, hasLastEntry);
   node.log = keepsTail ? log.withSnapshot(snapshot) : Log.of([], snapshot);
+
+  // InstallSnapshot 8: after this step, the server resets its state machine to the snapshot's state.
   node.commitIndex = lastIncludedIndex;
   node.lastApplied = lastIncludedIndex;
-  const kept = node.log.length - lastIncludedIndex;
-  const discarded = log.length - log.start - kept;
-  const fact = {
-    kind: 'snapshot-installed',
-    ...common,
-    lastIncludedTerm,
-    kept,
-    discarded,
-  } as const;
-  const isTailCorrect = keepsTail === hasLastEntry || log.length <= lastIncludedIndex;
-  if (lastIncludedIndex <= commitIndex) ctx.emit({ ...fact, despite: 'old' });
-  else if (isTailCorrect) ctx.emit(fact);
-  else ctx.emit({ ...fact, despite: keepsTail ? 'tail-kept' : 'tail-deleted' });
 }
 
 /** Handles a reply to InstallSnapshot. The follower now has everything that the snapshot covers. */
@@ -112,13 +108,12 @@ export function receiveSnapshotReply(
   if (adoptNewerReplyTerm(ctx, body.term, path)) return;
   if (!checkReplyIsCurrent(ctx, follower, path, request.term)) return;
   updateFollowerLastContact(ctx, follower, sentAt);
-  const { id, leadership } = ctx.node;
+  const { leadership } = ctx.node;
   const before = leadership?.matchIndex[follower];
   if (leadership === null || before === undefined) return;
   const matchIndex = Math.max(before, request.lastIncludedIndex);
   const nextIndex = Math.max(leadership.nextIndex[follower] ?? 1, request.lastIncludedIndex + 1);
-  const common = { rule: 'snapshots', node: id, follower } as const;
-  ctx.emit({ kind: 'snapshot-acknowledged', ...common, matchIndex, before });
+  reportSnapshotAcknowledged(ctx, follower, before, matchIndex);
   advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
   sendEntries(ctx, [follower]);
   sendSnapshotIfNeeded(ctx, follower, sentAt);

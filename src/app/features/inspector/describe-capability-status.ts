@@ -4,7 +4,7 @@ import {
 } from '../../../teaching/explain/members/leader-quorum-contact.js';
 import type { NodeInspectorWords } from '../../../i18n/en/node-inspector.js';
 import { isPreCandidate, type PendingRead, type RaftNode } from '../../../core/raft/node.js';
-import { hasGivenUpLease } from '../../../core/raft/reads.js';
+import { hasGivenUpLease } from '../../../core/raft/lease.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
 

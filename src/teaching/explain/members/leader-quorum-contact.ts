@@ -1,7 +1,7 @@
-import { recentlyHeardNodes } from '../../../core/raft/check-quorum.js';
+import { recentlyHeardNodes } from '../../../core/raft/follower-contact.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
-import { hasGivenUpLease } from '../../../core/raft/reads.js';
+import { hasGivenUpLease } from '../../../core/raft/lease.js';
 import { rulesOf, stepClockAndTimeoutsFor, type World } from '../../../core/simulation/world.js';
 
 /** A period in ms, and how much of it remains. */

@@ -1,5 +1,5 @@
 import { newestVoterSet } from '../../../core/raft/configuration.js';
-import { recentlyHeardNodes } from '../../../core/raft/check-quorum.js';
+import { recentlyHeardNodes } from '../../../core/raft/follower-contact.js';
 import { isChangingMembers } from '../../../core/raft/membership-change.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../../core/raft/quorum.js';
