@@ -1,3 +1,4 @@
+import { Dice } from './dice.js';
 import type { ModelCluster } from './model-cluster.js';
 import { riskScoreOf } from './risk-score.js';
 import { hashModelState } from './state-hash.js';
@@ -32,31 +33,31 @@ export class RandomSearcher {
   readonly #visited = new Set<number>();
   /** Saved starting points for later runs, indexed by risk score. */
   readonly #pathsByRisk: readonly SearchPath[][] = [[], [], [], []];
-  #rngState: number;
+  readonly #dice: Dice;
 
   constructor(cluster: ModelCluster, canBeLate: DelayFilter | null, seed: number) {
     this.cluster = cluster;
     this.#canBeLate = canBeLate;
-    this.#rngState = seed;
+    this.#dice = new Dice(seed);
   }
 
   /** Plays the next run. Returns its moves if it ends in a violation. */
   next(): readonly ModelMove[] | null {
     let risk = 3;
-    while (risk > 0 && (this.#pathsByRisk[risk]?.length === 0 || this.#random() < 0.35)) risk--;
+    while (risk > 0 && (this.#pathsByRisk[risk]?.length === 0 || this.#dice.chance(0.35))) risk--;
     const candidates = this.#pathsByRisk[risk] ?? [];
-    let path = this.#pick(candidates) ?? { state: initialModelState(this.cluster), moves: [] };
+    let path = this.#dice.pick(candidates) ?? { state: initialModelState(this.cluster), moves: [] };
     const bias = {
       actionWeights: {
-        request: 0.2 + this.#random(),
+        request: this.#dice.between(0.2, 1.2),
         beat: 0.4,
-        restart: this.#random() < 0.3 ? 0.2 : 0.02,
+        restart: this.#dice.chance(0.3) ? 0.2 : 0.02,
         late: 0,
       },
-      reachProbability: 0.4 + 0.35 * this.#random(),
-      faultProbability: 0.5 * this.#random(),
+      reachProbability: this.#dice.between(0.4, 0.75),
+      faultProbability: this.#dice.between(0, 0.5),
     };
-    const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#randomInt(5);
+    const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#dice.below(5);
     while (path.moves.length < Math.min(steps, MAX_STEPS)) {
       const { state, moves } = path;
       const move = this.#pickMove(state, bias);
@@ -89,8 +90,8 @@ export class RandomSearcher {
     const late = this.#pickLateArrival(state, bias);
     if (late !== null) return late;
     const move = this.#pickAction(state, bias);
-    if (this.#canBeLate === null || this.#random() >= bias.faultProbability) return move;
-    return this.#pick(listFaultyVariants(state, move, this.#canBeLate)) ?? move;
+    if (this.#canBeLate === null || !this.#dice.chance(bias.faultProbability)) return move;
+    return this.#dice.pick(listFaultyVariants(state, move, this.#canBeLate)) ?? move;
   }
 
   /**
@@ -105,20 +106,21 @@ export class RandomSearcher {
     const withoutEffect = this.cluster.world.capabilities.length === 0 ? 0.03 : 0.2;
     const hasEffect = editAffectsMove(state, alone, applyMove(state, alone));
     const probability = hasEffect ? 0.7 : withoutEffect;
-    return this.#random() < probability ? { ...alone, group: this.#pickGroup(node, bias) } : null;
+    return this.#dice.chance(probability) ? { ...alone, group: this.#pickGroup(node, bias) } : null;
   }
 
   #pickAction(state: ModelState, bias: RunBias): ModelMove {
     const leaders = state.servers.flatMap(({ node }, i) => (node.leadership === null ? [] : [i]));
     const node =
-      (this.#random() < 0.5 ? this.#pick(leaders) : undefined) ??
-      this.#randomInt(state.servers.length);
+      (this.#dice.chance(0.5) ? this.#dice.pick(leaders) : undefined) ??
+      this.#dice.below(state.servers.length);
     const actions = listPossibleActions(state, node);
     const kinds = [...new Set(actions.map(({ what }) => what))];
     const weights = kinds.map((what) => bias.actionWeights[what] ?? 0.6);
-    let drawn = this.#random() * weights.reduce((sum, weight) => sum + weight);
-    const kind = kinds[weights.findIndex((weight) => (drawn -= weight) <= 0)];
-    const action = this.#pick(actions.filter(({ what }) => what === kind)) ?? { what: 'restart' };
+    const kind = this.#dice.pickWeighted(kinds, weights);
+    const action = this.#dice.pick(actions.filter(({ what }) => what === kind)) ?? {
+      what: 'restart',
+    };
     return {
       action,
       node,
@@ -130,24 +132,8 @@ export class RandomSearcher {
   #pickGroup(node: number, { reachProbability }: RunBias): number {
     let group = 1 << node;
     for (let i = 0; i < this.cluster.world.servers.length; i++)
-      if (this.#random() < reachProbability) group |= 1 << i;
+      if (this.#dice.chance(reachProbability)) group |= 1 << i;
     return group;
-  }
-
-  #pick<T>(items: readonly T[]): T | undefined {
-    return items[this.#randomInt(items.length)];
-  }
-
-  #randomInt(count: number): number {
-    return Math.floor(this.#random() * count);
-  }
-
-  /** The next random number, from 0 (included) to 1 (excluded): Mulberry32. */
-  #random(): number {
-    this.#rngState = (this.#rngState + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(this.#rngState ^ (this.#rngState >>> 15), 1 | this.#rngState);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 }
 
