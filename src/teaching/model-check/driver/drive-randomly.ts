@@ -23,6 +23,7 @@ interface MoveOdds {
 
 const MOVE_ODDS: readonly MoveOdds[] = [
   { move: moves.startElection, share: 1, weight: 2.5 },
+  { move: moves.startRivalElections, share: 0.4, weight: 1 },
   { move: moves.write, share: 1, weight: 2.5 },
   { move: moves.fireHeartbeat, share: 1, weight: 1 },
   { move: moves.deliverLate, share: 0.8, weight: 2.5 },
@@ -33,7 +34,8 @@ const MOVE_ODDS: readonly MoveOdds[] = [
   { move: moves.cutOrHeal, share: 0.2, weight: 1 },
   { move: moves.letTimePass, share: 0.2, weight: 1 },
   { move: moves.read, share: 0.15, weight: 1 },
-  { move: moves.read, share: 0.9, weight: 3, needs: ['read-index'] },
+  { move: moves.read, share: 0.9, weight: 2, needs: ['read-index'] },
+  { move: moves.writeAndReadBack, share: 0.8, weight: 3, needs: ['read-index'] },
   { move: moves.addOrRetry, share: 0.15, weight: 1 },
   { move: moves.addOrRetry, share: 0.9, weight: 3, needs: ['sessions'] },
   { move: moves.handOver, share: 0.8, weight: 1, needs: ['transfer'] },
@@ -48,9 +50,11 @@ const MOVE_ODDS: readonly MoveOdds[] = [
 
 /** Without forced elections, a leader is replaced only if a fault hides it while time passes. */
 const ODDS_WITHOUT_FORCED_ELECTIONS: readonly MoveOdds[] = [
-  ...MOVE_ODDS.filter(({ move }) => move !== moves.startElection),
-  { move: moves.letTimePass, share: 1, weight: 5 },
-  { move: moves.cutOrHeal, share: 0.8, weight: 1.5 },
+  ...MOVE_ODDS.filter(
+    ({ move }) => move !== moves.startElection && move !== moves.startRivalElections,
+  ),
+  { move: moves.letTimePass, share: 1, weight: 3 },
+  { move: moves.outwaitLeader, share: 0.8, weight: 2 },
 ];
 
 const MIN_MOVES = 10;
@@ -74,7 +78,7 @@ export function driveRandomly<Finding>(
     .filter(({ needs }) => needs?.some((name) => capabilities.includes(name)) ?? true)
     .filter(({ share }) => dice.chance(share));
   const weights = odds.map(({ weight }) => weight * dice.between(0.4, 1.6));
-  const findNewLeader = forcesElections ? moves.startElection : moves.letTimePass;
+  const findNewLeader = forcesElections ? moves.startElection : moves.awaitNewLeader;
 
   const length = dice.between(MIN_MOVES, MAX_MOVES);
   for (let i = 0; i < length && run.finding === null; i++) {

@@ -3,7 +3,7 @@ import { newestVoterSet } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import type { ClientRequest } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import { findLeader } from '../../../core/simulation/world.js';
+import { findAllLeaders, findLeader } from '../../../core/simulation/world.js';
 import type { RandomUser } from './random-user.js';
 
 export type UserMove = (user: RandomUser) => void;
@@ -28,6 +28,23 @@ export function startElection(user: RandomUser): void {
   user.doAndDeliver(side, { do: 'time-out', node: id });
 }
 
+/** Fires two election timers, and only then delivers the requests of one candidate after the other. */
+export function startRivalElections(user: RandomUser): void {
+  const { run } = user;
+  const firstNewId = run.world.nextExchangeId;
+  const { id: first, node } = user.pickServer(({ node }) => node.electionTimer !== null);
+  const { id: second } = user.pickServer(
+    (other) => other.id !== first && other.node.currentTerm === node.currentTerm,
+  );
+  run.do({ do: 'time-out', node: first });
+  actAt(user, second, { do: 'time-out', node: second });
+  if (user.dice.chance(0.5)) reboot(user);
+  const requests = run.messages.filter(({ id, from }) => id >= firstNewId && from === first);
+  const side = user.pickSideOf(first);
+  for (const { id: exchange, to } of requests)
+    if (side.includes(to)) user.doAndDeliver(side, { do: 'deliver', exchange });
+}
+
 /** Fires the heartbeat timer of a leader or a candidate, sometimes often enough for a longer timeout to pass. */
 export function fireHeartbeat(user: RandomUser): void {
   const { id } = user.pickLeader();
@@ -37,6 +54,12 @@ export function fireHeartbeat(user: RandomUser): void {
 
 export function letTimePass({ run, dice }: RandomUser): void {
   run.wait(dice.pick([1, 5, 20, 60, 110, 160, 320]));
+}
+
+/** Lets time pass until a leader is elected or steps down, but for at most a few election timeouts. */
+export function awaitNewLeader({ run }: RandomUser): void {
+  const leader = findLeader(run.world)?.id;
+  for (let ms = 0; ms < 600 && findLeader(run.world)?.id === leader; ms += 20) run.wait(20);
 }
 
 // Clients
@@ -57,6 +80,15 @@ export function read(user: RandomUser): void {
   const request = { command: 'GET x' };
   const mode = user.dice.pick(['index', 'index', 'log', 'local'] as const);
   sendRequests(user, user.dice.chance(0.25) ? { ...request, read: mode } : request);
+}
+
+/** Writes at the newest leader, and then checks the value at every server that believes that it leads. */
+export function writeAndReadBack(user: RandomUser): void {
+  const newest = findLeader(user.run.world)?.id;
+  if (newest === undefined) return;
+  actAt(user, newest, { do: 'request', to: newest, command: `SET x = ${user.newValue()}` });
+  for (const { id: to } of findAllLeaders(user.run.world))
+    actAt(user, to, { do: 'request', to, command: 'GET x' });
 }
 
 /** Sends a request that must not be executed twice, or retries a recent one. */
@@ -122,6 +154,12 @@ export function cutOrHeal(user: RandomUser): void {
   else if (dice.chance(0.3))
     run.do({ do: 'cut', from: user.pickServer().id, to: user.pickServer().id });
   else run.do({ do: 'partition', groups: [ids.filter((id) => id === from || dice.chance(0.25))] });
+}
+
+/** Cuts the leader off, and waits until the others have replaced it. */
+export function outwaitLeader(user: RandomUser): void {
+  user.run.do({ do: 'partition', groups: [user.isolateLeader()] });
+  awaitNewLeader(user);
 }
 
 // Capabilities
