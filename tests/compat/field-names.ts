@@ -1,6 +1,6 @@
 /** Paths of objects whose keys are data, such as node ids or a client's keys, and not field names. */
 const DICTIONARY =
-  /\.(nextIndex|matchIndex|sent|heardAt|rememberedMatch|machine|sessions|edits|links|clocks|mistakes)$/;
+  /\.(nextIndex|matchIndex|sent|heardAt|heardRound|rememberedMatch|machine|sessions|edits|links|clocks|mistakes)$/;
 
 /** Collects the field names of values, to pin a published shape without pinning its data. */
 export class FieldNames {

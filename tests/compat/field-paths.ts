@@ -3,6 +3,7 @@ const MAPS = new Set([
   'addresses',
   'edits',
   'heardAt',
+  'heardRound',
   'machine',
   'matchIndex',
   'nextIndex',

@@ -94,8 +94,8 @@ export const CAPABILITY_EDITABLE_LINES = {
   'confirms-read': readIndexLine(
     'a follower confirms the read if',
     'boolean',
-    'heardAt ≥ askedAt',
-    { heardAt: 'number', askedAt: 'number' },
+    'heardRound ≥ readRound',
+    { heardRound: 'number', readRound: 'number', heardAt: 'number', askedAt: 'number' },
   ),
 
   lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),

@@ -52,8 +52,11 @@ export interface CapabilityRules {
   readsByIndex(): boolean;
   /** Checks whether a leader knows everything that is committed. */
   knowsCommitted(termAtCommitIndex: number, currentTerm: number): boolean;
-  /** Checks whether a follower has followed the leader since a read arrived. */
-  confirmsRead(heardAt: number, readArrivedAt: number): boolean;
+  /**
+   * Checks whether a follower has replied to a request that was sent after a read arrived. The two times are passed for
+   * edited rules. They cannot decide this, because a request and a read can fall within one millisecond.
+   */
+  confirmsRead(heardRound: number, readRound: number, heardAt: number, askedAt: number): boolean;
   /** Decides if a leader answers reads at once while it has a lease. */
   readsByLease(): boolean;
   /** Returns how long a lease lasts. Clocks can drift, so a lease is shorter than any election timeout. */
@@ -142,7 +145,7 @@ export const DEFAULT_CAPABILITY_RULES: CapabilityRules = {
 
   readsByIndex: () => false,
   knowsCommitted: (termAtCommitIndex, currentTerm) => termAtCommitIndex === currentTerm,
-  confirmsRead: (heardAt, readArrivedAt) => heardAt >= readArrivedAt,
+  confirmsRead: (heardRound, readRound) => heardRound >= readRound,
   readsByLease: () => false,
   leaseDuration: (minElectionTimeout) => LEASE_FRACTION * minElectionTimeout,
   keepsLeaseInTransfer: () => false,

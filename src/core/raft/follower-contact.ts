@@ -1,3 +1,4 @@
+import type { ReadRoundField, ReplyInput } from './messages.js';
 import type { LeaderCapabilityState, NodeId, PendingRead, RaftNode } from './node.js';
 import { followersOf } from './quorum.js';
 import { FIGURE_2_RULES, type Rules } from './rules.js';
@@ -9,7 +10,15 @@ export function initialLeaderCapabilityState(ctx: StepContext): LeaderCapability
   const isNeeded =
     rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners();
   if (!isNeeded) return null;
-  return { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
+  return {
+    since: time.now,
+    heardAt: {},
+    transfer: null,
+    hasYielded: false,
+    readRound: 0,
+    heardRound: {},
+    reads: [],
+  };
 }
 
 /** Updates the leader's capability state. Does nothing if the node has no such state. */
@@ -27,16 +36,29 @@ export function updateLeaderCapabilityState(
  */
 export function updateFollowerLastContact(
   ctx: StepContext,
-  follower: NodeId,
-  sentAt: number,
+  { from: follower, request, sentAt }: ReplyInput<'/append_entries' | '/install_snapshot'>,
 ): void {
   const capabilityState = ctx.node.leadership?.beyond;
   if (capabilityState == null) return;
+  const { heardAt, heardRound, reads } = capabilityState;
+
+  // [bug hook] `contactAt` is `sentAt` in correct Raft. With another time, the reply counts for the round of that time.
   const contactAt = ctx.rules.contactAt(sentAt, ctx.time.now);
-  if (contactAt <= (capabilityState.heardAt[follower] ?? -Infinity)) return;
-  updateLeaderCapabilityState(ctx, {
-    heardAt: { ...capabilityState.heardAt, [follower]: contactAt },
-  });
+  const round =
+    contactAt === sentAt
+      ? request.readRound
+      : reads.findLast(({ askedAt }) => askedAt <= contactAt)?.round;
+
+  if (contactAt > (heardAt[follower] ?? -Infinity))
+    updateLeaderCapabilityState(ctx, { heardAt: { ...heardAt, [follower]: contactAt } });
+  if (round !== undefined && round > (heardRound[follower] ?? 0))
+    updateLeaderCapabilityState(ctx, { heardRound: { ...heardRound, [follower]: round } });
+}
+
+/** Returns the field that marks a request as sent after all reads that are waiting, if there are any. */
+export function readRoundField({ leadership }: RaftNode): ReadRoundField | undefined {
+  const newestRead = leadership?.beyond?.reads.at(-1);
+  return newestRead && { readRound: newestRead.round };
 }
 
 /** Returns the leader and all followers whose latest contact passes a test. */
@@ -54,7 +76,10 @@ export function nodesConfirmingRead(
   read: PendingRead,
   rules: Rules = FIGURE_2_RULES,
 ): readonly NodeId[] {
-  return recentlyHeardNodes(node, (heardAt) => rules.confirmsRead(heardAt, read.askedAt));
+  const { heardRound = {}, heardAt = {} } = node.leadership?.beyond ?? {};
+  const confirms = (peer: NodeId) =>
+    rules.confirmsRead(heardRound[peer] ?? 0, read.round, heardAt[peer] ?? -Infinity, read.askedAt);
+  return [node.id, ...followersOf(node).filter(confirms)];
 }
 
 /**

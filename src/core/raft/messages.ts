@@ -17,8 +17,14 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
+/** The field that a leader adds to its requests while reads are waiting (D§6.4). */
+export interface ReadRoundField {
+  /** The round of the newest waiting read. The receiver ignores it, and the leader looks at it when the reply arrives. */
+  readonly readRound?: number;
+}
+
 /** Body of `POST /append_entries` (Figure 2, AppendEntries RPC). Without entries, it is a heartbeat. */
-export interface AppendEntries {
+export interface AppendEntries extends ReadRoundField {
   readonly term: number;
   readonly leaderId: NodeId;
   readonly prevLogIndex: number;
@@ -54,7 +60,7 @@ export interface TimeoutNowReply {
 }
 
 /** Body of `POST /install_snapshot` (Figure 13). The snapshot is not split into chunks. */
-export interface InstallSnapshot extends Snapshot {
+export interface InstallSnapshot extends Snapshot, ReadRoundField {
   readonly term: number;
   readonly leaderId: NodeId;
 }

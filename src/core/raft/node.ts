@@ -61,6 +61,10 @@ export interface LeaderCapabilityState {
   readonly transfer: LeadershipTransfer | null;
   /** True once it has asked another node to take over. */
   readonly hasYielded: boolean;
+  /** The number of reads that have needed a confirmation. Each starts a round of heartbeats with its number (D§6.4). */
+  readonly readRound: number;
+  /** For each follower: the latest of those rounds to which it has replied. */
+  readonly heardRound: Readonly<Record<NodeId, number>>;
   /** Reads that wait for a confirmation, oldest first (D§6.4). */
   readonly reads: readonly PendingRead[];
   readonly catchUp?: LearnerCatchUp;
@@ -90,6 +94,8 @@ export interface PendingRead {
   readonly call: number;
   readonly command: string;
   readonly askedAt: number;
+  /** The round of heartbeats that it started. Only replies to this round or a later one confirm it. */
+  readonly round: number;
   /** The commitIndex that the reply must include; null until the leader knows what is committed. */
   readonly readIndex: number | null;
 }

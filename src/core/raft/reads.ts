@@ -25,8 +25,10 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
     return ctx.resolveRead({ call, command, readIndex });
   }
 
-  const read = { call, command, askedAt: ctx.time.now, readIndex };
-  updateLeaderCapabilityState(ctx, { reads: [...capabilityState.reads, read] });
+  // Start a new round of heartbeats. A reply to an earlier round would not show that the node still leads.
+  const round = capabilityState.readRound + 1;
+  const read = { call, command, askedAt: ctx.time.now, round, readIndex };
+  updateLeaderCapabilityState(ctx, { readRound: round, reads: [...capabilityState.reads, read] });
   reportReadQueued(ctx, read, by);
   sendHeartbeats(ctx);
 }

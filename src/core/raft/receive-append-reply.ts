@@ -22,7 +22,7 @@ export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): v
   if (!checkReplyIsCurrent(ctx, from, '/append_entries', request.term)) return;
 
   // [capability: check-quorum, read-index, learners]
-  updateFollowerLastContact(ctx, from, reply.sentAt);
+  updateFollowerLastContact(ctx, reply);
 
   // The leader may have stepped down, or removed the follower, while the reply was in flight.
   const { leadership, log } = ctx.node;
@@ -80,7 +80,7 @@ function handleRejection(
   const oldNextIndex = leadership.nextIndex[follower] ?? 1;
 
   // Ignore a late or duplicated rejection, which is not about the entries that were sent last.
-  const since = leadership.sent[follower]?.since ?? 0;
+  const since = leadership.sent[follower]?.since ?? -Infinity;
   if (rules.isLateRejection(request, sentAt, oldNextIndex, since)) return;
 
   // Leaders 3, on failure: lower nextIndex and try again (§5.3).

@@ -1,3 +1,4 @@
+import { readRoundField } from './follower-contact.js';
 import type { AppendEntries, StepClockAndTimeouts } from './messages.js';
 import {
   termAt,
@@ -93,10 +94,11 @@ function isPresumedLost(
 
 /** Builds an AppendEntries request for the entries that follow `prevLogIndex`. */
 function buildAppendEntries(
-  { id, currentTerm, log, commitIndex }: RaftNode,
+  node: RaftNode,
   prevLogIndex: number,
   entries: readonly Entry[],
 ): AppendEntries {
+  const { id, currentTerm, log, commitIndex } = node;
   return {
     term: currentTerm,
     leaderId: id,
@@ -104,6 +106,8 @@ function buildAppendEntries(
     prevLogTerm: termAt(log, prevLogIndex),
     entries,
     leaderCommit: commitIndex,
+    // [capability: read-index]
+    ...readRoundField(node),
   };
 }
 

@@ -1,4 +1,4 @@
-import { updateFollowerLastContact } from './follower-contact.js';
+import { readRoundField, updateFollowerLastContact } from './follower-contact.js';
 import { Log } from './log.js';
 import type { AppendEntries, InstallSnapshot, RaftInput, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
@@ -58,7 +58,7 @@ export function sendSnapshotIfNeeded(
   ctx.send({
     to: follower,
     path: '/install_snapshot',
-    body: { term, leaderId: id, ...log.snapshot },
+    body: { term, leaderId: id, ...log.snapshot, ...readRoundField(ctx.node) },
   });
   reportSnapshotSent(ctx, follower, nextIndex, log.snapshot);
 }
@@ -107,7 +107,7 @@ export function receiveSnapshotReply(
   const { from: follower, path, request, sentAt, body } = reply;
   if (adoptNewerReplyTerm(ctx, body.term, path)) return;
   if (!checkReplyIsCurrent(ctx, follower, path, request.term)) return;
-  updateFollowerLastContact(ctx, follower, sentAt);
+  updateFollowerLastContact(ctx, reply);
   const { leadership } = ctx.node;
   const before = leadership?.matchIndex[follower];
   if (leadership === null || before === undefined) return;

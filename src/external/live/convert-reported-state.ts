@@ -2,7 +2,11 @@ import { membersOf, EMPTY_CONFIGURATION } from '../../core/raft/configuration.js
 import { withEntriesFrom } from '../../core/raft/diff-logs.js';
 import { Log } from '../../core/raft/log.js';
 import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
-import type { NodeStepEventState } from '../../core/server/node-step-event.js';
+import { mapRememberedTimes } from '../../core/raft/remembered-times.js';
+import type {
+  NodeStepEventState,
+  ReportedCapabilityState,
+} from '../../core/server/node-step-event.js';
 import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
 import { fromPlainState } from '../../core/server/state-machine-state.js';
 
@@ -47,35 +51,31 @@ export function serverFromReportedState(
     matchIndex: leadership.matchIndex,
     heartbeatTimer: convertTimer(leadership.heartbeatTimer),
     sent: {},
-    beyond: leadership.beyond === undefined ? null : withRunTimes(leadership.beyond, toRunTime),
+    beyond: leadership.beyond === undefined ? null : withReadRounds(leadership.beyond),
   };
-  node.leaderHeardAt = state.leaderHeardAt === undefined ? null : toRunTime(state.leaderHeardAt);
+  node.leaderHeardAt = state.leaderHeardAt ?? null;
   // Reuse the previous state machine if no entries were applied.
   const isMachineUnchanged =
     isServerRunning(before) && before.node.lastApplied === state.lastApplied;
   const { machine, sessions } = isMachineUnchanged ? before : fromPlainState(state);
   const runningStatus = state.paused ? 'paused' : 'up';
   const status = state.down === true ? 'down' : runningStatus;
-  return { id, status, node, machine, sessions, waiting: [], panic: null };
+  return {
+    id,
+    status,
+    node: mapRememberedTimes(node, toRunTime),
+    machine,
+    sessions,
+    waiting: [],
+    panic: null,
+  };
 }
 
-function withRunTimes(
-  capabilityState: LeaderCapabilityState,
-  toRunTime: ProcessToRunTimeConverter,
-): LeaderCapabilityState {
-  const { since, heardAt, transfer, reads, catchUp } = capabilityState;
-  return {
-    ...capabilityState,
-    since: toRunTime(since),
-    heardAt: Object.fromEntries(Object.entries(heardAt).map(([id, at]) => [id, toRunTime(at)])),
-    transfer: transfer && {
-      ...transfer,
-      since: toRunTime(transfer.since),
-      until: toRunTime(transfer.until),
-    },
-    ...(catchUp && { catchUp: { ...catchUp, since: toRunTime(catchUp.since) } }),
-    reads: reads.map((read) => ({ ...read, askedAt: toRunTime(read.askedAt) })),
-  };
+/** Adds the rounds that servers of earlier releases do not report. Those servers compared times instead. */
+function withReadRounds(state: ReportedCapabilityState): LeaderCapabilityState {
+  const { readRound = 0, heardAt, heardRound = heardAt } = state;
+  const reads = state.reads.map((read) => ({ ...read, round: read.round ?? read.askedAt }));
+  return { ...state, readRound, heardRound, reads };
 }
 
 /** Adds a reported snapshot, and entries from index `from` on. Entries that are already there stay. */

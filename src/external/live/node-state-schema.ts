@@ -1,6 +1,9 @@
 import * as v from 'valibot';
-import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
-import type { NodeStepEventState } from '../../core/server/node-step-event.js';
+import type { Timer } from '../../core/raft/node.js';
+import type {
+  NodeStepEventState,
+  ReportedCapabilityState,
+} from '../../core/server/node-step-event.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumberSchema, naturalNumberSchema, objectSchema } from './schema-helpers.js';
 import {
@@ -32,7 +35,7 @@ const candidacySchema: SchemaOf<NonNullable<NodeStepEventState['candidacy']>> = 
   refused: nodeIdsSchema,
   retryTimer: v.nullable(timerSchema),
 });
-const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
+const capabilityStateSchema: SchemaOf<ReportedCapabilityState> = objectSchema({
   since: finiteNumberSchema,
   heardAt: dictionarySchema(finiteNumberSchema),
   transfer: v.nullable(
@@ -53,11 +56,14 @@ const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
     }),
   ),
   hasYielded: v.boolean(),
+  readRound: v.optional(naturalNumberSchema),
+  heardRound: v.optional(dictionarySchema(naturalNumberSchema)),
   reads: v.array(
     v.object({
       call: naturalNumberSchema,
       command: v.string(),
       askedAt: finiteNumberSchema,
+      round: v.exactOptional(naturalNumberSchema),
       readIndex: v.nullable(naturalNumberSchema),
     }),
   ),

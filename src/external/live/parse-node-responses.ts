@@ -140,15 +140,19 @@ const CLIENT_REQUEST_FIELDS = {
 };
 
 const leaderRequest = termAndLeaderIdSchema(LENIENT_FIELDS, v.string());
+const readRound = v.exactOptional(naturalNumberSchema);
 
 const REQUEST_BODIES: {
   readonly [Path in ExchangePath]: SchemaOf<ExchangeBodiesByPath[Path]['request']>;
 } = {
   '/request_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
   '/pre_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
-  '/append_entries': appendEntriesSchema(LENIENT_FIELDS, v.string()),
+  '/append_entries': v.object({
+    ...appendEntriesSchema(LENIENT_FIELDS, v.string()).entries,
+    readRound,
+  }),
   '/timeout_now': leaderRequest,
-  '/install_snapshot': v.object({ ...leaderRequest.entries, ...SNAPSHOT_FIELD_SCHEMAS }),
+  '/install_snapshot': v.object({ ...leaderRequest.entries, ...SNAPSHOT_FIELD_SCHEMAS, readRound }),
   '/request': objectSchema(CLIENT_REQUEST_FIELDS),
 };
 

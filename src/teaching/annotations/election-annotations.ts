@@ -1,3 +1,4 @@
+import { nodesConfirmingRead } from '../../core/raft/follower-contact.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { isPreCandidate, termAt, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { voterSetsOf } from '../../core/raft/quorum.js';
@@ -115,12 +116,11 @@ export function readQuorumAnnotations(
   { node, command, heard }: FactOfKind<'read-confirmed'>,
   { before, after }: WorldsAroundEvent,
 ): readonly Annotation[] {
-  const stateIn = (world: World) => findServer(world, node)?.node.leadership?.beyond;
-  const askedAt = stateIn(before)?.reads.find((read) => read.command === command)?.askedAt;
-  const followers = Object.entries(stateIn(after)?.heardAt ?? {})
-    .filter(([, heardAt]) => askedAt !== undefined && heardAt >= askedAt)
-    .map(([id]) => id);
-  const counted = [node, ...followers];
+  const read = findServer(before, node)?.node.leadership?.beyond?.reads.find(
+    (pending) => pending.command === command,
+  );
+  const leader = findServer(after, node)?.node;
+  const counted = read && leader ? nodesConfirmingRead(leader, read) : [node];
   return counted.length === heard
     ? [{ kind: 'count', node, column: 'term', counted, isEnough: true }]
     : [];

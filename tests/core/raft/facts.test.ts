@@ -47,7 +47,15 @@ const allCapabilities = withCapabilities(FIGURE_2_RULES, CAPABILITY_NAMES);
 
 const leaderWithCapabilities = (changes: Partial<RaftNode>, more: object = {}): RaftNode => {
   const node = leaderWith(changes);
-  const state = { since: 0, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
+  const state = {
+    since: 0,
+    heardAt: {},
+    transfer: null,
+    hasYielded: false,
+    readRound: 0,
+    heardRound: {},
+    reads: [],
+  };
   return { ...node, leadership: { ...node.leadership!, beyond: { ...state, ...more } } };
 };
 const capabilityLeader = leaderWithCapabilities({});
