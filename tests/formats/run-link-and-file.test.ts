@@ -183,7 +183,7 @@ describe('A link of version 1', () => {
       { at: 10, command: { do: 'request', to: 'S2', command: 'GET x' } },
       { at: 15, command: { do: 'kill', node: 'S1' } },
       { at: 15, command: { do: 'restart', node: 'S1' } },
-      { at: 20, command: { do: 'time-out', node: 'S1' } },
+      { at: 20, command: { do: 'time-out', node: 'S1', keepsClock: true } },
       { at: 25, command: { do: 'configure', settings: { electionTimeout: [200, 400] } } },
       { at: 30, command: { do: 'cut', from: 'S1', to: 'S2' } },
       { at: 35, command: { do: 'heal', from: 'S1', to: 'S2' } },

@@ -11,6 +11,12 @@ import {
   RUN_FILE_DEFAULTS,
   type SavedPlaybackPosition,
 } from './run-validators.js';
+import {
+  CLOCK_SKIP_VERSION,
+  skipsClock,
+  withExplicitClockRule,
+  withImplicitClockRule,
+} from './forced-timer-versions.js';
 import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
@@ -44,7 +50,7 @@ export interface RunWithSavedView {
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
-export const RUN_FILE_VERSION = 5;
+export const RUN_FILE_VERSION = 6;
 
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(
@@ -61,8 +67,10 @@ function withoutDefaults<T extends object>(
  * precision of 0.001 ms.
  */
 export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
-  const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);
-  const branches = run.branches.map(({ actions, ...branch }) =>
+  const version = fileVersionOfRun(run);
+  const saved = withImplicitClockRule(run, version);
+  const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
+  const branches = saved.branches.map(({ actions, ...branch }) =>
     withoutDefaults(RUN_FILE_DEFAULTS.branch, {
       ...branch,
       actions: actions.map(({ after, timed }) => ({ after, ...flattenTimedCommand(timed) })),
@@ -80,11 +88,12 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
       view: withoutDefaults(RUN_FILE_DEFAULTS.view, { ...view, time }),
     },
   );
-  return { raftarium: fileVersionOfRun(run), seed, ...rest };
+  return { raftarium: version, seed, ...rest };
 }
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
 export function fileVersionOfRun(run: RunData): number {
+  if (timedCommandsOf(run).some(skipsClock)) return CLOCK_SKIP_VERSION;
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
@@ -197,7 +206,8 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);
   checkView(view, branches);
-  return { run: { origin: canonicalOrigin({ seed, edits, ...cluster, agenda }), branches }, view };
+  const origin = canonicalOrigin({ seed, edits, ...cluster, agenda });
+  return { run: withExplicitClockRule({ origin, branches }, value.raftarium), view };
 };
 
 /** Rejects anything that is not a run, or has a newer version. */

@@ -291,6 +291,10 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     return { ...rest, ...(both && { both }) };
   };
   const none = objectValidator({});
+  const forcedTimer = mergeValidators(
+    objectValidator({ node }),
+    optionalFieldsValidator({ keepsClock: booleanValidator }),
+  );
   const exchange = integerRangeValidator(0, RUN_FILE_LIMITS.exchange);
   const commands: CommandValidators = {
     request: mergeValidators(
@@ -315,8 +319,8 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     wipe: objectValidator({ node }),
     freeze: objectValidator({ node }),
     thaw: objectValidator({ node }),
-    'time-out': objectValidator({ node }),
-    beat: objectValidator({ node }),
+    'time-out': forcedTimer,
+    beat: forcedTimer,
     transfer: objectValidator({ to: node }),
     compact: mergeValidators(
       objectValidator({ node }),

@@ -29,18 +29,20 @@ import {
   setLinkLatencyAndLoss,
 } from './network-commands.js';
 import {
-  forceHeartbeat,
   pauseProcess,
   killProcess,
   runOnExistingServer,
-  alignElectionTimers,
   restartProcess,
-  setClockRate,
-  spreadElectionTimers,
   resumeProcess,
-  forceElectionTimeout,
   wipeProcess,
 } from './process-commands.js';
+import {
+  alignElectionTimers,
+  forceElectionTimeout,
+  forceHeartbeat,
+  setClockRate,
+  spreadElectionTimers,
+} from './timer-commands.js';
 import {
   isInRange,
   SETTING_LIMITS,
@@ -145,9 +147,9 @@ function dispatchCommand(
     case 'reconfigure':
       return requestMembershipChange(world, draft, command);
     case 'time-out':
-      return forceElectionTimeout(draft, command.node);
+      return forceElectionTimeout(draft, command);
     case 'beat':
-      return forceHeartbeat(draft, command.node);
+      return forceHeartbeat(draft, command);
     case 'clock':
       return setClockRate(world, draft, command);
     case 'meet':

@@ -43,9 +43,9 @@ export type SimulationCommand =
       readonly to?: NodeId;
     }
   // Timers
-  | { readonly do: 'time-out'; readonly node: NodeId }
+  | ({ readonly do: 'time-out' } & ForcedTimer)
   /** Expires the heartbeat timer, so that a leader sends heartbeats or a candidate requests votes again. */
-  | { readonly do: 'beat'; readonly node: NodeId }
+  | ({ readonly do: 'beat' } & ForcedTimer)
   /** Makes the node's clock run `rate` times as fast. Applies to timers set from now on. */
   | { readonly do: 'clock'; readonly node: NodeId; readonly rate: number }
   /** Makes all election timers expire together, at the time of the earliest. */
@@ -94,6 +94,18 @@ export type SimulationCommand =
       readonly mistake: BugName | null;
       readonly node: NodeId | null;
     };
+
+/** A timer that fires early. Its server's clock skips to the timer's deadline. */
+export interface ForcedTimer {
+  readonly node: NodeId;
+  /** Set if the clock does not skip, as in runs that were saved before file version 6. */
+  readonly keepsClock?: boolean;
+}
+
+export type ForcedTimerCommand = Extract<SimulationCommand, { do: 'time-out' | 'beat' }>;
+
+export const isForcedTimer = (command: SimulationCommand): command is ForcedTimerCommand =>
+  command.do === 'time-out' || command.do === 'beat';
 
 /** A link in one direction, or in both. */
 export interface NetworkLink {

@@ -64,7 +64,8 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
     return;
   }
   if (exchange.path === '/request') return relayForwardedReply(draft, exchange, reply);
-  const { to: from, path, request, sentAt } = exchange;
+  const { to: from, path, request, skippedMs = 0 } = exchange;
+  const sentAt = exchange.sentAt - skippedMs;
   const { body } = reply;
   draft.stepServer(caller, { kind: 'reply', from, path, request, sentAt, body } as ServerInput);
 }

@@ -38,6 +38,8 @@ export interface ExchangeForPath<Path extends ExchangePath> {
   readonly path: Path;
   readonly request: ExchangeBodiesByPath[Path]['request'];
   readonly sentAt: number;
+  /** The time that the caller's clock has skipped since `sentAt`, because its timers were fired early. */
+  readonly skippedMs?: number;
   readonly arrivesAt: number;
   readonly reply: ExchangeReply<ExchangeBodiesByPath[Path]['reply']> | null;
   /**

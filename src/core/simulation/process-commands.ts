@@ -1,4 +1,4 @@
-import type { NodeId, Timer } from '../raft/node.js';
+import type { NodeId } from '../raft/node.js';
 import {
   startRaftServer,
   wipeServer,
@@ -7,7 +7,6 @@ import {
 } from '../server/raft-server.js';
 import type { SimulationCommand } from './command.js';
 import type { WorldDraft } from './world-draft.js';
-import { isInRange, SETTING_LIMITS, type NumberRange } from './settings.js';
 import { rulesOf, type World } from './world.js';
 
 /** Runs an action on a server, or refuses the command if there is no such server. */
@@ -94,84 +93,4 @@ export function resumeProcess(draft: WorldDraft, id: NodeId): void {
     for (const exchange of queued) draft.replaceExchange(exchange, { ...exchange, held: false });
     draft.emit({ kind: 'thawed', by: draft.by, node: id, waiting: queued.length });
   });
-}
-
-/** Makes the election timer expire. A leader has none. */
-export function forceElectionTimeout(draft: WorldDraft, id: NodeId): void {
-  runOnActiveServer(draft, id, (index, server) => {
-    const { electionTimer, leadership } = server.node;
-    const reason = leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer';
-    if (electionTimer === null) return draft.refuse(reason, id);
-    draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
-    setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
-    draft.stepServer(index, { kind: 'deadline' });
-  });
-}
-
-/** Makes a leader send its heartbeats, and a candidate ask again. */
-export function forceHeartbeat(draft: WorldDraft, id: NodeId): void {
-  runOnActiveServer(draft, id, (index, { node }) => {
-    if (node.leadership === null && node.candidacy === null)
-      return draft.refuse('no-heartbeat-timer', id);
-    draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
-    draft.stepServer(index, { kind: 'deadline' });
-  });
-}
-
-export function setClockRate(
-  world: World,
-  draft: WorldDraft,
-  { node, rate }: Extract<SimulationCommand, { do: 'clock' }>,
-): void {
-  if (draft.indexOf(node) < 0) return draft.refuse('no-such-node', node);
-  if (!isInRange(rate, SETTING_LIMITS.rate)) return draft.refuse('wrong-setting');
-  draft.emit({ kind: 'clock-set', by: draft.by, node, rate });
-  const { [node]: _, ...others } = world.oddities.clocks;
-  const clocks = rate === 1 ? others : { ...others, [node]: rate };
-  draft.change({ oddities: { ...world.oddities, clocks } });
-}
-
-/** Makes all running election timers expire together. A split vote follows, unless a leader sends a message first. */
-export function alignElectionTimers(draft: WorldDraft): void {
-  const timers = runningElectionTimers(draft);
-  const at = Math.min(...timers.map(({ timer }) => timer.deadline));
-  for (const { index, timer } of timers) {
-    setElectionTimer(draft, index, withDeadline(timer, at));
-  }
-  const nodes = timers.map(({ id }) => id);
-  if (nodes.length === 0) draft.refuse('no-election-timers');
-  else draft.emit({ kind: 'timers-met', by: draft.by, at, nodes });
-}
-
-/** Spreads the election timers evenly over the range of timeouts. */
-export function spreadElectionTimers(draft: WorldDraft, [min, max]: NumberRange): void {
-  const timers = runningElectionTimers(draft);
-  timers.forEach(({ index }, i) => {
-    const duration = min + Math.round((i * (max - min)) / Math.max(1, timers.length - 1));
-    setElectionTimer(draft, index, { deadline: draft.now + duration, duration });
-  });
-  const nodes = timers.map(({ id }) => id);
-  if (nodes.length === 0) draft.refuse('no-election-timers');
-  else draft.emit({ kind: 'timers-spread', by: draft.by, nodes });
-}
-
-interface RunningTimer {
-  readonly index: number;
-  readonly id: NodeId;
-  readonly timer: Timer;
-}
-
-function runningElectionTimers({ servers }: WorldDraft): readonly RunningTimer[] {
-  return servers.flatMap(({ id, status, node: { electionTimer: timer } }, index) =>
-    status === 'up' && timer !== null ? [{ index, id, timer }] : [],
-  );
-}
-
-function withDeadline({ deadline, duration }: Timer, at: number): Timer {
-  return { deadline: at, duration: duration + at - deadline };
-}
-
-function setElectionTimer(draft: WorldDraft, index: number, electionTimer: Timer): void {
-  const server = draft.servers[index] as RaftServer;
-  draft.setServer(index, { ...server, node: { ...server.node, electionTimer } });
 }

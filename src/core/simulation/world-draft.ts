@@ -201,7 +201,7 @@ export class WorldDraft {
     this.removeExchange(exchange);
     if (exchange.abandoned) return;
     if (exchange.from === CLIENT_SENDER_ID) return this.#replyToClient(exchange, answer);
-    const { id, from, to, path, request, sentAt, arrivesAt, onBehalfOf } = exchange;
+    const { id, from, to, path, request, sentAt, skippedMs, arrivesAt, onBehalfOf } = exchange;
     const { status, body, failure } = answer;
     const replyArrivesAt = this.now + this.#latency(to, from);
     this.addExchange({
@@ -218,6 +218,7 @@ export class WorldDraft {
       held: false,
       abandoned: false,
       onBehalfOf,
+      ...(skippedMs !== undefined && { skippedMs }),
     } as Exchange);
   }
 

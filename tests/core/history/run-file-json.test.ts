@@ -181,7 +181,7 @@ describe('docs/reference/run-file.md', () => {
   it('lists only commands that a run file accepts', () => {
     const commands = Object.values(COMMAND_EXAMPLES);
     const agenda = commands.map((command) => ({ ...command, at: 1 }));
-    const { run } = read({ raftarium: 1, seed: 1, agenda });
+    const { run } = read({ raftarium: 6, seed: 1, agenda });
     expect(run.origin.agenda?.map(({ command }) => command)).toEqual(commands);
   });
 });

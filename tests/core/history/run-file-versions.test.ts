@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 
 const read = (rest: object) => parseRunDocument({ raftarium: 2, seed: 1, ...rest });
@@ -37,4 +37,32 @@ it.each([
   ['agenda[0].voters[0]', withCommand({ do: 'reconfigure', voters: ['S4'] })],
 ])('names %s as the problem in %j', (path, rest) => {
   expect(read(rest)).toMatchObject({ ok: false, problems: [{ path }] });
+});
+
+describe.each(['time-out', 'beat'])('the command %s', (name) => {
+  const timer = { at: 0, do: name, node: 'S1' };
+  const open = (raftarium: number, agenda: object[]) => {
+    const result = parseRunDocument({ raftarium, seed: 1, agenda });
+    if (!result.ok) throw new Error(JSON.stringify(result.problems));
+    const { run, view } = result.value;
+    return {
+      commands: run.origin.agenda?.map(({ command }) => command),
+      saved: toRunFileJson(run, view),
+    };
+  };
+
+  it.each([1, 2, 3, 4, 5])(
+    'keeps the clock in version %i, and is saved for the first release',
+    (version) => {
+      expect(open(version, [timer])).toEqual({
+        commands: [{ do: name, node: 'S1', keepsClock: true }],
+        saved: { raftarium: 1, seed: 1, agenda: [timer] },
+      });
+    },
+  );
+
+  it('needs version 6 if it skips the clock, and then marks the timers that do not', () => {
+    const agenda = [{ ...timer, keepsClock: true }, timer];
+    expect(open(6, agenda).saved).toEqual({ raftarium: 6, seed: 1, agenda });
+  });
 });

@@ -1,0 +1,114 @@
+import type { NodeId, Timer } from '../raft/node.js';
+import { mapRememberedTimes } from '../raft/remembered-times.js';
+import type { RaftServer } from '../server/raft-server.js';
+import type { ForcedTimerCommand, SimulationCommand } from './command.js';
+import { runOnActiveServer } from './process-commands.js';
+import { isInRange, SETTING_LIMITS, type NumberRange } from './settings.js';
+import type { WorldDraft } from './world-draft.js';
+import type { World } from './world.js';
+
+/** Makes the election timer expire. A leader has none. */
+export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerCommand): void {
+  runOnActiveServer(draft, command.node, (index, { id, node }) => {
+    const { electionTimer, leadership } = node;
+    const reason = leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer';
+    if (electionTimer === null) return draft.refuse(reason, id);
+    draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
+    setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
+    fireTimer(draft, index, electionTimer, command);
+  });
+}
+
+/** Makes a leader send its heartbeats, and a candidate ask again. */
+export function forceHeartbeat(draft: WorldDraft, command: ForcedTimerCommand): void {
+  runOnActiveServer(draft, command.node, (index, { id, node }) => {
+    const timer = node.leadership?.heartbeatTimer ?? node.candidacy?.retryTimer;
+    if (timer === undefined) return draft.refuse('no-heartbeat-timer', id);
+    draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
+    fireTimer(draft, index, timer, command);
+  });
+}
+
+/** Fires a timer early. The server's own clock skips to the deadline, so the server acts as it would have acted then. */
+function fireTimer(
+  draft: WorldDraft,
+  index: number,
+  { deadline }: Timer,
+  { keepsClock }: ForcedTimerCommand,
+): void {
+  if (keepsClock !== true && deadline > draft.now) skipClock(draft, index, deadline - draft.now);
+  draft.stepServer(index, { kind: 'deadline' });
+}
+
+/**
+ * Lets time pass for one server alone. All servers share the run's clock, so the server's past moves back instead:
+ * the times that it remembers, and the times at which it sent its open requests. A candidate's other timer keeps its
+ * remaining time, because the user chooses which timer fires.
+ */
+function skipClock(draft: WorldDraft, index: number, ms: number): void {
+  const server = draft.servers[index] as RaftServer;
+  draft.setServer(index, { ...server, node: mapRememberedTimes(server.node, (time) => time - ms) });
+  draft.exchanges = draft.exchanges.map((exchange) =>
+    exchange.from === server.id
+      ? { ...exchange, skippedMs: (exchange.skippedMs ?? 0) + ms }
+      : exchange,
+  );
+}
+
+export function setClockRate(
+  world: World,
+  draft: WorldDraft,
+  { node, rate }: Extract<SimulationCommand, { do: 'clock' }>,
+): void {
+  if (draft.indexOf(node) < 0) return draft.refuse('no-such-node', node);
+  if (!isInRange(rate, SETTING_LIMITS.rate)) return draft.refuse('wrong-setting');
+  draft.emit({ kind: 'clock-set', by: draft.by, node, rate });
+  const { [node]: _, ...others } = world.oddities.clocks;
+  const clocks = rate === 1 ? others : { ...others, [node]: rate };
+  draft.change({ oddities: { ...world.oddities, clocks } });
+}
+
+/** Makes all running election timers expire together. A split vote follows, unless a leader sends a message first. */
+export function alignElectionTimers(draft: WorldDraft): void {
+  const timers = runningElectionTimers(draft);
+  const at = Math.min(...timers.map(({ timer }) => timer.deadline));
+  for (const { index, timer } of timers) {
+    setElectionTimer(draft, index, withDeadline(timer, at));
+  }
+  const nodes = timers.map(({ id }) => id);
+  if (nodes.length === 0) draft.refuse('no-election-timers');
+  else draft.emit({ kind: 'timers-met', by: draft.by, at, nodes });
+}
+
+/** Spreads the election timers evenly over the range of timeouts. */
+export function spreadElectionTimers(draft: WorldDraft, [min, max]: NumberRange): void {
+  const timers = runningElectionTimers(draft);
+  timers.forEach(({ index }, i) => {
+    const duration = min + Math.round((i * (max - min)) / Math.max(1, timers.length - 1));
+    setElectionTimer(draft, index, { deadline: draft.now + duration, duration });
+  });
+  const nodes = timers.map(({ id }) => id);
+  if (nodes.length === 0) draft.refuse('no-election-timers');
+  else draft.emit({ kind: 'timers-spread', by: draft.by, nodes });
+}
+
+interface RunningTimer {
+  readonly index: number;
+  readonly id: NodeId;
+  readonly timer: Timer;
+}
+
+function runningElectionTimers({ servers }: WorldDraft): readonly RunningTimer[] {
+  return servers.flatMap(({ id, status, node: { electionTimer: timer } }, index) =>
+    status === 'up' && timer !== null ? [{ index, id, timer }] : [],
+  );
+}
+
+function withDeadline({ deadline, duration }: Timer, at: number): Timer {
+  return { deadline: at, duration: duration + at - deadline };
+}
+
+function setElectionTimer(draft: WorldDraft, index: number, electionTimer: Timer): void {
+  const server = draft.servers[index] as RaftServer;
+  draft.setServer(index, { ...server, node: { ...server.node, electionTimer } });
+}
