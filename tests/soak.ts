@@ -5,10 +5,12 @@ import { parseArgs } from 'node:util';
 import * as fc from 'fast-check';
 import { printError, printLine } from '../src/node/terminal/terminal-output.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../src/core/edits/bugs.js';
+import type { RunWithSavedView } from '../src/core/history/run-file-json.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../src/core/raft/capabilities.js';
 import { areValidCapabilities } from '../src/core/simulation/world.js';
 import { formatRunFile } from '../src/formats/run-file.js';
 import { encodeRunLink } from '../src/formats/run-link.js';
+import { checkByHand, type ByHandLimit } from './support/by-hand/check-by-hand.js';
 import {
   arbitraryCapabilities,
   scriptOrigin,
@@ -16,6 +18,7 @@ import {
   arbitraryScriptWith,
   type CapabilityFaultScript,
 } from './support/capability-fault-scripts.js';
+import { randomCluster } from './support/driven-runs.js';
 import {
   WorldCollectingRun,
   playFaultScript,
@@ -41,9 +44,13 @@ const HELP = `Plays random runs of 3 and 5 nodes with all faults that Raft must 
 The faults then stop, and the cluster must make progress: elect a leader, commit a write on every member, and finish or
 refuse a change of members and a handover. Without --with, npm run judge must find nothing wrong in every tenth run.
 
-  npm run soak [-- --count N] [--seed S] [--with random | --with pre-vote,snapshots]
+  npm run soak [-- --count N] [--seed S] [--by-hand] [--with random | --with pre-vote,snapshots]
 
 --with gives the clusters capabilities, and adds reads, retries, transfers, snapshots and changes of members to the runs.
+
+--by-hand plays runs of 2 to 5 nodes as a user does in By hand, mostly with the clock still, and also checks every reply to
+a client. Timers and deliveries alone must then bring a write to every member. Unless --with names capabilities, the runs
+take turns with none, with each one alone, and with random combinations. The runs have the seeds S, S + 1, and so on.
 
 By default, N is 10,000 and S is 1; the same seed gives the same runs. If a run fails a check, the shortest run that still
 fails is saved to a file that the page can open, and its link is printed.`;
@@ -53,6 +60,7 @@ const { values } = parseArgs({
   options: {
     help: { type: 'boolean', short: 'h' },
     count: { type: 'string', default: '10000' },
+    'by-hand': { type: 'boolean' },
     with: { type: 'string' },
     seed: { type: 'string', default: '1' },
   },
@@ -135,9 +143,14 @@ async function saveFailingRun(testScript: CapabilityFaultScript, seed: number): 
   } catch {
     // The run stops at its failure.
   }
+  return saveRun(run.document, seed);
+}
+
+/** Saves a run as a file, and returns a sentence that says how to open it. */
+async function saveRun(document: RunWithSavedView, seed: number): Promise<string> {
   const file = `raftarium-soak-${seed}.json`;
-  writeFileSync(resolve(env['INIT_CWD'] ?? '', file), formatRunFile(run.document));
-  const link = await encodeRunLink(run.document);
+  writeFileSync(resolve(env['INIT_CWD'] ?? '', file), formatRunFile(document));
+  const link = await encodeRunLink(document);
   return `Open ${file} in the page${link === null ? '' : `, or add #run=${link} to the page's address`}`;
 }
 
@@ -197,6 +210,38 @@ async function soak(numRuns: number, seed: number): Promise<void> {
   process.exitCode = 1;
 }
 
+async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
+  const startedAt = Date.now();
+  const capabilities = requestedCapabilities.length === 0 ? undefined : requestedCapabilities;
+  const met: Record<ByHandLimit, number> = {
+    'broken-lease': 0,
+    'voter-without-timer': 0,
+    'old-rejection': 0,
+  };
+  let [events, replies] = [0, 0];
+  for (let count = 1; count <= numRuns; count++) {
+    const seed = firstSeed + count - 1;
+    const result = checkByHand(randomCluster(seed, capabilities));
+    if (result.problem !== null) {
+      printError(`The run with seed ${seed} failed: ${result.problem}`);
+      printError(await saveRun(result.shrink(), seed));
+      process.exitCode = 1;
+      return;
+    }
+    events += result.events;
+    replies += result.replies;
+    for (const limit of result.limits) met[limit]++;
+    const seconds = Math.round((Date.now() - startedAt) / 1000);
+    const line = `${formatCount(count)} runs by hand; ${formatCount(events)} events, ${formatCount(replies)} successful replies to clients; seed ${firstSeed}, ${seconds} s`;
+    if (count === numRuns) printLine(line);
+    else if (count % 1000 === 0) printError(line);
+  }
+  printLine('Every check passed.');
+  printLine(
+    `Known limits (docs/capabilities.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, in ${met['voter-without-timer']} an election had to wait for a voter without a timer, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
+  );
+}
+
 const [runs, seed] = [Number(values.count), Number(values.seed)];
 if (values.help === true) printLine(HELP);
 else if (!areValidCapabilities(requestedCapabilities)) {
@@ -205,7 +250,7 @@ else if (!areValidCapabilities(requestedCapabilities)) {
   );
   process.exitCode = 2;
 } else if (Number.isSafeInteger(runs) && runs > 0 && Number.isSafeInteger(seed)) {
-  await soak(runs, seed);
+  await (values['by-hand'] === true ? soakByHand : soak)(runs, seed);
 } else {
   printError('--count must be a whole number, 1 or more, and --seed a whole number.');
   process.exitCode = 2;

@@ -20,13 +20,23 @@ function check(condition: boolean, message: string): void {
 export class InvariantChecker {
   /** Votes by voter and term: `S2 in 3` to a candidate. */
   readonly #votes = new Map<string, NodeId>();
-  readonly #leaders = new Map<number, NodeId>();
+  /** Each term's leader, as it was when it was elected. */
+  readonly #leaders = new Map<number, RaftNode>();
   /** Every entry ever committed, from index 1 on, with the term of the leader that committed it first. */
   readonly #committed: { readonly entry: Entry; readonly by: number }[] = [];
   readonly #applied: Entry[] = [];
   /** The leader's voters before and after the latest commit. */
   #committedBy: readonly VoterSets[] = [];
   readonly #expandedLogs = new WeakMap<Log, Log>();
+  readonly #isClockStill: boolean;
+
+  /**
+   * While the clock is still, a leader cannot tell an old rejection from a current one. It may then lower nextIndex to
+   * entries that the follower already has, as Figure 2 allows.
+   */
+  constructor({ isClockStill = false } = {}) {
+    this.#isClockStill = isClockStill;
+  }
 
   checkEvent(earlier: World, later: World): void {
     const [before, after] = [this.#withExpandedLogs(earlier), this.#withExpandedLogs(later)];
@@ -138,11 +148,11 @@ export class InvariantChecker {
   #checkLeader(was: RaftNode, is: RaftNode, world: World): void {
     const { id, currentTerm, log, leadership } = is;
     check(is.electionTimer === null, `leader ${id} has an election timer`);
-    const other = this.#leaders.get(currentTerm) ?? id;
+    const other = this.#leaders.get(currentTerm)?.id ?? id;
     check(other === id, `Election Safety: ${other} and ${id} both led term ${currentTerm}`);
 
     if (!this.#leaders.has(currentTerm)) {
-      this.#leaders.set(currentTerm, id);
+      this.#leaders.set(currentTerm, is);
       const votes = world.servers.filter(({ id: voter }) => this.#votedFor(voter, currentTerm, id));
       check(isMajority(votersIn(was), votes), `${id} leads term ${currentTerm} without a majority`);
       this.#committed.forEach(({ entry, by }, i) => {
@@ -161,7 +171,10 @@ export class InvariantChecker {
       const next = leadership?.nextIndex[follower.id];
       const match = leadership?.matchIndex[follower.id];
       if (next === undefined || match === undefined) continue;
-      check(0 <= match && match < next, `matchIndex of ${follower.id} is not below nextIndex`);
+      check(
+        0 <= match && (match < next || this.#isClockStill),
+        `matchIndex of ${follower.id} is not below nextIndex`,
+      );
       check(next <= log.length + 1, `nextIndex of ${follower.id} is beyond the log's end`);
       check(
         match >= (earlierLeadership?.matchIndex[follower.id] ?? 0),
@@ -186,11 +199,18 @@ export class InvariantChecker {
   #checkCommit(was: RaftNode, is: RaftNode): void {
     const { id, log, commitIndex, currentTerm } = is;
     const { term } = log.at(commitIndex);
-    check(this.#leaders.get(currentTerm) === id, `${id} committed without leading`);
+    check(this.#leaders.get(currentTerm)?.id === id, `${id} committed without leading`);
     check(term === currentTerm, `${id} committed an entry of term ${term} by counting (§5.4.2)`);
     if (commitIndex <= this.#committed.length) return;
     for (const entry of log.slice(this.#committed.length + 1, commitIndex)) {
       this.#committed.push({ entry, by: currentTerm });
+    }
+    // Late replies let a leader commit after its successor was elected.
+    for (const [laterTerm, later] of this.#leaders) {
+      check(
+        laterTerm <= currentTerm || hasEntry(later.log, commitIndex, log.at(commitIndex)),
+        `Leader Completeness: leader ${later.id} of term ${laterTerm} lacks index ${commitIndex}`,
+      );
     }
     // A commit can make the leader append the next configuration, which can commit more at once.
     this.#committedBy = [votersIn(was), votersIn(is)];

@@ -18,6 +18,7 @@ import {
 import { DrivenRun, type RunJudge } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { shrinkDrivenRun } from '../../../src/teaching/model-check/driver/shrink-driven-run.js';
 import { randomCluster } from '../../support/driven-runs.js';
+import { sampleSize } from '../../support/sample.js';
 
 function createSafetyJudge(first: World): RunJudge<SafetyProperty> {
   let safety = initialSafetyState(first);
@@ -62,7 +63,7 @@ describe('the random driver', () => {
   });
 
   it('produces runs that play identically from a saved file', () => {
-    for (const run of seedsUpTo(52).map((seed) => drive(seed)))
+    for (const run of seedsUpTo(sampleSize(260)).map((seed) => drive(seed)))
       expect(JSON.parse(stateOf(playSavedFile(run)))).toEqual(JSON.parse(stateOf(run.world)));
   });
 
