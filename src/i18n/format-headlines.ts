@@ -10,13 +10,13 @@ import { membershipPhrases } from './describe/members.js';
 import { bugAndRealNodePhrases } from './describe/bugs-and-real-nodes.js';
 import { capabilitySituationPhrases } from './describe/capability-situations.js';
 import { snapshotPhrases } from './describe/snapshots.js';
-import { violationHeadlinePhrases } from './describe/violations.js';
+import { brokenLeasePhrases, violationHeadlinePhrases } from './describe/violations.js';
 import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
 import type { serverStateChangePhrases } from './describe/event-changes.js';
-import { eventPhrases } from './describe/event-phrases.js';
+import { eventPhrases, withForcedTimer } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
 import type { actionPhrase } from './describe/actions.js';
@@ -82,7 +82,10 @@ export type ActionPhrase = PhrasesReturnedBy<{
 }>;
 export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
 export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;
-export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
+export type ViolationPhrase = PhrasesReturnedBy<{
+  violation: typeof violationHeadlinePhrases;
+  lease: typeof brokenLeasePhrases;
+}>;
 
 /** Every phrase that a language's headline texts must define. */
 export type HeadlinePhrase =
@@ -106,14 +109,13 @@ export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
 /** Returns the headline phrases for an event's main fact, extended or replaced according to the rest of the event. */
 export function eventHeadlinePhrases(event: EventSummary): readonly Phrase[] {
   const own = factHeadlinePhrases(event.mainFact);
-  return (
-    eventPhrases.replacement(event) ?? [
-      ...own.slice(0, 1),
-      ...eventPhrases.firstReasons(event),
-      ...own.slice(1),
-      ...eventPhrases.lastReasons(event),
-    ]
-  );
+  const phrases = eventPhrases.replacement(event) ?? [
+    ...own.slice(0, 1),
+    ...eventPhrases.firstReasons(event),
+    ...own.slice(1),
+    ...eventPhrases.lastReasons(event),
+  ];
+  return withForcedTimer(event, phrases);
 }
 
 /** Returns the headline phrases for the cluster's situation: the title, then its reasons. */

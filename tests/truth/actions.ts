@@ -13,11 +13,14 @@ import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<ActionPhrase>();
 
-/** The last commands, without automatic requests and randomly mistreated messages. */
+/** The last commands, without automatic requests, randomly mistreated messages and deliveries by hand. */
 function lastCommands({ history }: Scene, count: number) {
   return history.changes.commands
     .flatMap(({ before, after: { event } }) =>
       event.kind === 'command' ? { ...event, before } : [],
+    )
+    .filter(
+      ({ command, facts }) => command.do !== 'deliver' || facts[0]?.kind === 'command-refused',
     )
     .filter(({ by, command }) => by !== 'weather' || !('exchange' in command))
     .filter(

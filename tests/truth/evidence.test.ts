@@ -1,8 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
+import { findLeaseBreakingTimeouts } from '../../src/teaching/explain/violations/lease-breaking-timeouts.js';
 import { findProofGap } from '../../src/teaching/explain/violations/proof-gap.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
-import { violationHeadlinePhrases } from '../../src/i18n/describe/violations.js';
+import {
+  brokenLeasePhrases,
+  violationHeadlinePhrases,
+} from '../../src/i18n/describe/violations.js';
 import {
   safetyArgumentPhrases,
   proofStepPhrases,
@@ -45,7 +49,11 @@ beforeAll(() => {
       gap,
       servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
     );
-    const verdict = [...violationHeadlinePhrases(violation), ...why];
+    const verdict = [
+      ...violationHeadlinePhrases(violation),
+      ...brokenLeasePhrases(findLeaseBreakingTimeouts(moment)),
+      ...why,
+    ];
     const worlds = cached.moments.map(({ world }) => world);
     for (const scene of scenesOf(worlds)) {
       const { events } = scene.after;

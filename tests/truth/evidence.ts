@@ -3,7 +3,8 @@ import type {
   SafetyArgumentPhrase,
   ProofStepPhrase,
 } from '../../src/i18n/describe/violation-proof.js';
-import type { Log } from '../../src/core/raft/node.js';
+import type { Log, RaftNode } from '../../src/core/raft/node.js';
+import { findServer, type World } from '../../src/core/simulation/world.js';
 import { endedCalls } from './client-calls.js';
 import type { Claim } from './claims.js';
 import { hasLost } from './events/processes.js';
@@ -21,6 +22,51 @@ const hasWon = ({ was, is }: Scene, leader: string, term: number) =>
   was(leader).leadership === null &&
   is(leader).leadership !== null &&
   is(leader).currentTerm === term;
+
+/** True if an event fires the election timer of `node` early, while `leader` leads its term and has heard from it. */
+function forcesTimeoutUnder(
+  before: World,
+  { event, time }: World,
+  node: string,
+  leader: string,
+): boolean {
+  const [follower, { currentTerm, leadership }] = [nodeIn(before, node), nodeIn(before, leader)];
+  return (
+    event.kind === 'command' &&
+    event.command.do === 'time-out' &&
+    event.command.node === node &&
+    time < follower.electionTimer!.deadline &&
+    follower.currentTerm === currentTerm &&
+    leadership?.beyond?.heardAt[node] !== undefined
+  );
+}
+
+const nodeIn = (world: World, id: string): RaftNode => findServer(world, id)!.node;
+
+/** True if each node was timed out early under `leader`, and then voted for the leader of a later term. */
+function electedAfterForcedTimeouts(
+  { history, is, after }: Scene,
+  nodes: readonly string[],
+  leader: string,
+  by?: 'you',
+): boolean {
+  const lastTerm = Math.max(...after.servers.map(({ node }) => node.currentTerm));
+  const laterTerms = Array.from(
+    { length: lastTerm - is(leader).currentTerm },
+    (_, i) => lastTerm - i,
+  );
+  return nodes.every(
+    (node) =>
+      history.changes.commands.some(
+        ({ before, after: forced }) =>
+          forcesTimeoutUnder(before, forced, node, leader) &&
+          (by === undefined || ('by' in forced.event && forced.event.by === by)),
+      ) &&
+      laterTerms.some((term) =>
+        history.leadersOf(term).some((winner) => history.votesOf(node, term).includes(winner)),
+      ),
+  );
+}
 
 const claim = createPhraseClaimer<ProofStepPhrase>();
 
@@ -70,6 +116,14 @@ export const proofStepClaims: readonly Claim[] = [
   ...(['answers', 'answers-nothing'] as const).map((text) =>
     claim(text, (scene, { node, command }) =>
       endedCalls(scene).some((call) => call.node === node && call.command === command),
+    ),
+  ),
+  ...(['you-forced-timeout', 'forced-timeout'] as const).map((text) =>
+    claim(
+      text,
+      ({ before, after, isByUser }, { node, leader }) =>
+        forcesTimeoutUnder(before, after, node, leader) &&
+        isByUser === (text === 'you-forced-timeout'),
     ),
   ),
   claim('crashes', ({ processIs }, { node }) => processIs(node).status === 'down'),
@@ -242,6 +296,15 @@ export const violationClaims: readonly Claim[] = [
     ),
   ),
   claimArgument('by-lease', ({ after }) => after.capabilities.includes('lease-reads')),
+  claimViolation('you-broke-lease', (scene, { nodes, leader }) =>
+    electedAfterForcedTimeouts(scene, nodes, leader, 'you'),
+  ),
+  claimViolation('lease-was-broken', (scene, { nodes, leader }) =>
+    electedAfterForcedTimeouts(scene, nodes, leader),
+  ),
+  claimArgument('lease-cut-short', (scene, { nodes, node }) =>
+    electedAfterForcedTimeouts(scene, nodes, node),
+  ),
   // The paper's own arguments, which hold for any run.
   ...(
     [

@@ -499,6 +499,19 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 30, do: 'kill', node: 'S2' },
     { at: 40, do: 'request', to: 'S1', command: 'GET x', read: 'index' },
   ),
+  'forced timer during a lease': ledByS1(
+    { nodes: 3, capabilities: ['no-op', 'check-quorum', 'read-index', 'lease-reads'] },
+    { at: 0, do: 'cut', from: 'S1', to: 'S3', both: true },
+    { at: 60, do: 'partition', groups: [['S1']] },
+    { at: 60, do: 'time-out', node: 'S2' },
+    { at: 85, do: 'request', to: 'S2', command: 'SET x = 1' },
+    { at: 130, do: 'request', to: 'S1', command: 'GET x' },
+  ),
+  'forced heartbeats without a majority': ledByS1(
+    { nodes: 3, capabilities: ['check-quorum'] },
+    { at: 70, do: 'partition', groups: [['S1']] },
+    ...Array.from({ length: 8 }, () => ({ at: 70, do: 'beat', node: 'S1' }) as const),
+  ),
   'snapshot in memory': {
     ...ledByS1({ nodes: 1, capabilities: ['snapshots'] }, write(30), {
       at: 40,

@@ -112,6 +112,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...snapshotClaims,
       ...membershipClaims,
       ...wholeEventClaims,
+      ...actionClaims.filter(({ sentence }) => sentence === 'repeated-message-dropped'),
     ],
     texts: enHeadlines,
     textsOf: (scene) => [

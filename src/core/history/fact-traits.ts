@@ -75,6 +75,8 @@ export type FactPurpose =
   | `sends ${Exchange['path']}`
   /** Explains the value of this field. If several facts of an event do, the last one counts. */
   | `sets ${ExplainableField}`
+  /** The fact only says that a message or a timer came early. The event's other facts say what happened then. */
+  | 'triggers'
   /** Every client request causes this fact, so playback does not pause for it while requests are automatic. */
   | 'serves clients'
   /** The fact has a description, but is so frequent that stepping does not stop at it. */
@@ -114,6 +116,8 @@ const fault = { ...defaults, topic: 'faults' } as const;
 const minorFault = { ...fault, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
 const majorFault = { ...fault, priority: 11 } as const;
+/** A delivery by hand or a forced timer. */
+const trigger = { story: null, does: ['triggers'] } as const;
 
 const STORY_BY_LIVE_FAULT = {
   pause: 'freeze',
@@ -206,7 +210,7 @@ const TRAITS = {
     priority: ({ reason }) => (reason === 'older-term' ? 3 : 1),
     does: ['reacts', 'passes', 'recurs'],
   },
-  'timed-out-by-hand': { ...election, story: null, episode: 'action', priority: 1 },
+  'timed-out-by-hand': { ...election, ...trigger, episode: 'action', priority: 1 },
   'timers-met': { ...election, story: null, episode: 'action', priority: 2 },
   'timers-spread': { ...election, story: null, episode: 'action', priority: 2 },
 
@@ -511,7 +515,7 @@ const TRAITS = {
   'cluster-begun': { ...majorFault, story: 'other', episode: 'action' },
   'command-refused': { ...majorFault, story: null, episode: 'refusal', does: ['serves clients'] },
   'clock-set': { ...minorFault, story: 'other', episode: 'action' },
-  'beat-by-hand': { ...fault, story: null, episode: 'action', priority: 1 },
+  'beat-by-hand': { ...fault, ...trigger, episode: 'action', priority: 1 },
   'sent-by-hand': { ...minorFault, story: null, episode: 'action' },
 
   // The network
@@ -530,7 +534,8 @@ const TRAITS = {
   'message-dropped': { ...minorFault, story: 'other', episode: 'action' },
   'message-delayed': { ...minorFault, story: 'other', episode: 'action' },
   'message-duplicated': { ...minorFault, story: 'other', episode: 'action' },
-  'message-delivered': { ...minorFault, story: null, episode: 'action' },
+  // A delivery by hand starts no episode, because it only advances the current one, as any arrival does.
+  'message-delivered': { ...minorFault, ...trigger, episode: null },
   'message-held': { ...minorFault, story: null, episode: null, does: ['passes', 'recurs'] },
   'message-lost': {
     ...fault,

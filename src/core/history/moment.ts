@@ -12,6 +12,8 @@ import { startsNewCluster, createWorld, type Origin, type World } from '../simul
 import { createTimeline, updateTimeline, type RunTimeline } from './timeline.js';
 import { initialCommitHistory, updateCommitHistory, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
+import { exchangeIdOfEvent } from './event-exchange-id.js';
+import { mostImportantFact } from './fact-priority.js';
 import { factTrait } from './fact-traits.js';
 import { addFactToVoteHistory, initialVoteHistory, type VoteHistory } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
@@ -105,7 +107,7 @@ export function momentFromWorldAndSafety(
     ? PersistentList.empty
     : moment.clientFacts;
   const { event } = world;
-  const isDuplicated = event.kind === 'message' && moment.duplicated.includes(event.exchange.id);
+  const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
   let isRoutine = true;
   for (const fact of event.facts) {
     const priority = factTrait(fact, 'priority');
@@ -121,8 +123,8 @@ export function momentFromWorldAndSafety(
     else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
   }
   const lastFact = event.facts.at(-1);
-  const isUnlistedDuplicate = isDuplicated && feed === moment.feed;
-  if (isUnlistedDuplicate && lastFact !== undefined)
+  const isUnlistedDuplicate = isDuplicated && mostImportantFact(event.facts) === null;
+  if (isUnlistedDuplicate && lastFact !== undefined && lastFact !== feed.last()?.fact)
     feed = feed.append(toTimedFact(world, lastFact, isDuplicated));
   const deviations = withDeviation(moment.deviations, moment.world, world);
   if (deviations.current?.isRepeat === false)

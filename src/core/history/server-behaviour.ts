@@ -6,6 +6,7 @@ import type { RaftServer } from '../server/raft-server.js';
 import { stateInSnapshot } from '../server/state-machine-state.js';
 import type { ServerBehaviour, DeviationFact } from '../simulation/deviation-fact.js';
 import type { World } from '../simulation/world.js';
+import { exchangeIdOfEvent } from './event-exchange-id.js';
 
 /** A server's state and the world before and after an event, under one set of rules. */
 export interface ServerBeforeAndAfter {
@@ -195,7 +196,7 @@ const snapshot: Aspect = ({ is }, other) => {
 
 /** Returns the reply to the AppendEntries of the last event, if there is one. */
 function findAppendReply({ event, exchanges }: World): AppendEntriesReply | null {
-  const exchange = exchanges.find(({ id }) => event.kind === 'message' && id === event.exchange.id);
+  const exchange = exchanges.find(({ id }) => id === exchangeIdOfEvent(event));
   return exchange?.path === '/append_entries' ? (exchange.reply?.body ?? null) : null;
 }
 

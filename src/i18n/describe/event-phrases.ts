@@ -2,7 +2,8 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { AppendExchange } from '../../core/simulation/exchange.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { EventSummary } from '../../teaching/explain/event-summary.js';
-import { phrase } from '../phrases.js';
+import { phrase, type Phrase } from '../phrases.js';
+import { nodeProcessPhrases } from './node-processes.js';
 import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
@@ -55,6 +56,17 @@ function laterTermPhrases({ mainFact, facts }: EventSummary) {
   return isOtherFact && adoption.role !== 'follower' ? [phrase('own-term-ended', adoption)] : [];
 }
 
+/** Explains why a leader stops waiting on a forced heartbeat, although the run's clock may not have moved. */
+function skippedTimePhrases({ facts, skipsClock }: EventSummary) {
+  const overdue = facts.find(
+    (fact) =>
+      fact.kind === 'stepped-down' ||
+      fact.kind === 'transfer-given-up' ||
+      fact.kind === 'catch-up-failed',
+  );
+  return skipsClock && overdue ? [phrase('clock-skips', { node: overdue.node })] : [];
+}
+
 /** Describes the circumstances that led to the event's main fact. */
 function causePhrases({
   mainFact,
@@ -88,15 +100,52 @@ function causePhrases({
   }
 }
 
+/** Says which timer was forced in an event. The list is empty if none was. */
+const forcedTimerPhrases = ({ facts }: EventSummary) => [
+  ...facts.flatMap((fact) =>
+    fact.kind === 'timed-out-by-hand' ? nodeProcessPhrases[fact.kind](fact) : [],
+  ),
+  ...facts.flatMap((fact) =>
+    fact.kind === 'beat-by-hand' ? nodeProcessPhrases[fact.kind](fact) : [],
+  ),
+];
+
+/** The keys of the reasons that say that a timer ran out by itself. */
+const EXPIRY_REASONS: ReadonlySet<string> = new Set([
+  'timer-ran-out',
+  'timer-ran-out-at-once',
+  'no-majority-within',
+  'no-majority-so-far',
+  'heartbeat-due',
+  'retry-due',
+]);
+
+/** If the event's timer was forced, gives that as the first reason, instead of saying that the timer ran out. */
+export function withForcedTimer(
+  event: EventSummary,
+  phrases: readonly Phrase[],
+): readonly Phrase[] {
+  const forced = forcedTimerPhrases(event);
+  // If the timer had no effect, the title already says that it was forced.
+  if (forced.length === 0 || forced[0]?.text === phrases[0]?.text) return phrases;
+  const reasons = phrases.slice(1).filter(({ text }) => !EXPIRY_REASONS.has(text));
+  return [...phrases.slice(0, 1), ...forced, ...reasons];
+}
+
 /** Phrases that depend on the whole event, not only on its main fact. */
 export const eventPhrases = {
   /** Returns a title and reasons that replace those of the main fact, or null to keep them. */
   replacement(event: EventSummary) {
-    const { mainFact } = event;
+    const { mainFact, droppedByUser: count } = event;
+    if (count > 1) return [phrase('repeated-message-dropped', { count })];
     if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact.node, event);
     return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, event) : null;
   },
-  firstReasons: (event: EventSummary) => [...laterTermPhrases(event), ...causePhrases(event)],
+  firstReasons: (event: EventSummary) => [
+    ...laterTermPhrases(event),
+    ...skippedTimePhrases(event),
+    ...causePhrases(event),
+  ],
   lastReasons({ mainFact, facts, sentRequests = [], surplus, resetsTimer }: EventSummary) {
     if (mainFact.kind === 'became-leader' && sentRequests.length > 0)
       return [phrase('announces-itself', mainFact)];

@@ -24,6 +24,9 @@ const byStepKind = {
   leader: (step: StepOf<'leader'>) => [
     phrase(step.votes === step.voters ? 'wins' : 'counts-too-many', step),
   ],
+  timeout: (step: StepOf<'timeout'>) => [
+    phrase(step.by === 'you' ? 'you-forced-timeout' : 'forced-timeout', step),
+  ],
   crash: (step: StepOf<'crash'>) =>
     step.loses.length === 0
       ? [phrase('crashes', step)]
@@ -116,10 +119,18 @@ const logGapPhrases = (gap: ProofGap) => {
   }
 };
 
-const readGapPhrases = (gap: ProofGap) =>
-  gap.kind === 'by-lease' || gap.kind === 'unconfirmed' || gap.kind === 'read-early'
-    ? [phrase(gap.kind, gap)]
-    : [];
+const readGapPhrases = (gap: ProofGap) => {
+  switch (gap.kind) {
+    case 'by-lease':
+    case 'unconfirmed':
+    case 'read-early':
+      return [phrase(gap.kind, gap)];
+    case 'lease-cut-short':
+      return [phrase('by-lease', gap), phrase(gap.kind, { ...gap, count: gap.nodes.length })];
+    default:
+      return [];
+  }
+};
 
 export type ProofStepPhrase = PhrasesReturnedBy<typeof byStepKind>;
 export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof safetyArgumentPhrases }>;

@@ -1,4 +1,5 @@
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
+import type { LeaseBreakingTimeout } from '../../teaching/explain/violations/lease-breaking-timeouts.js';
 import { phrase } from '../phrases.js';
 
 /**
@@ -37,4 +38,18 @@ export function violationHeadlinePhrases({
   return property === 'fresh-reads' || property === 'exactly-once'
     ? [phrase('executed-twice', { ...common, first }), rule]
     : [phrase(TITLE_KEYS[property], common), rule];
+}
+
+/** Names the forced timeouts that broke a lease. The list is empty if there are none. */
+export function brokenLeasePhrases(timeouts: readonly LeaseBreakingTimeout[]) {
+  const [first] = timeouts;
+  if (first === undefined) return [];
+  const nodes = timeouts.map(({ node }) => node).toSorted();
+  const values = { leader: first.leader, nodes, count: nodes.length };
+  return [
+    phrase(
+      timeouts.every(({ by }) => by === 'you') ? 'you-broke-lease' : 'lease-was-broken',
+      values,
+    ),
+  ];
 }

@@ -30,10 +30,13 @@ export interface ViolationProofWords {
   readonly memoryOnly: string;
   readonly noBug: string;
   readonly noBugWithLeases: string;
+  readonly noBugWithForcedTimer: string;
   readonly noBugWithImpossibleDisks: string;
   readonly edited: string;
   readonly rerunFixed: string;
   readonly goTo: (ms: string) => string;
+  readonly goToCause: string;
+  readonly goToViolation: string;
   /**
    * Explains why correct Raft keeps the property, and why that argument failed here. `nodes` is null if the members can
    * change.
@@ -65,6 +68,10 @@ const stepTexts = defineEnglishTemplates<ProofStepPhrase>()({
   wins: '{node} has {votes} of {nodes} votes and leads term {term}.',
   'counts-too-many':
     '{node} counts {votes} votes from {voters} {voters|voter|voters} and leads term {term}.',
+  'you-forced-timeout':
+    'You force {node}’s election timer to expire, while {leader}’s lease relies on it.',
+  'forced-timeout':
+    '{node}’s election timer is forced to expire, while {leader}’s lease relies on it.',
   crashes: '{node} crashes.',
   restarts:
     '{node} restarts in term {term} with votedFor = {votedFor} and {entries} {entries|entry|entries}.',
@@ -127,6 +134,8 @@ const argumentTexts = defineEnglishTemplates<SafetyArgumentPhrase>()({
     'The state must depend only on the entries. So a snapshot holds the whole state as of its last index, sessions included, and a restarted server loads it.',
   'by-lease':
     'Here {node} relied on its lease alone, which is safe only if no new leader is elected before the lease expires.',
+  'lease-cut-short':
+    'Followers normally wait for longer than a lease lasts before they support a candidate. But the election {count|timer|timers} of {nodes} {count|was|were} forced to expire early.',
   unconfirmed: 'Here {node} answered before a majority had confirmed its leadership.',
   'read-early': 'Here {node} accepted the read before it had committed an entry from its own term.',
   'accepts-from-none':
@@ -145,11 +154,15 @@ export const enViolationProof: ViolationProofWords = {
   noBug: 'The code has no bug. Raft guarantees this property only if no server loses its disk.',
   noBugWithLeases:
     'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
+  noBugWithForcedTimer:
+    'Every server followed the rules. But a lease is safe only if no election timer expires early.',
   noBugWithImpossibleDisks:
     'The code has no bug. But the run started from disks that correct Raft cannot produce.',
   edited: 'Your change to Figure 2',
   rerunFixed: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,
+  goToCause: 'Go to the cause',
+  goToViolation: 'Go to the violation',
   why: (property, gap, nodes) => ({
     title: gap.kind === 'other-state' ? 'Why all servers reach the same state' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),

@@ -21,6 +21,8 @@ const stepTexts = defineChineseTemplates<ProofStepPhrase>()({
   'votes-again': '{node} 在任期 {term} 再次投票，这次投给 {candidate}。',
   wins: '{node} 得到 {votes} 票（共 {nodes} 票），当选任期 {term} 的领导者。',
   'counts-too-many': '{node} 把 {voters} 台服务器的投票计为 {votes} 票，当选任期 {term} 的领导者。',
+  'you-forced-timeout': '你让 {node} 的选举计时器提前到期，而 {leader} 的租约依赖这个计时器。',
+  'forced-timeout': '{node} 的选举计时器被设为提前到期，而 {leader} 的租约依赖这个计时器。',
   crashes: '{node} 宕机。',
   restarts: '{node} 重启：任期 {term}，votedFor = {votedFor}，日志有 {entries} 个条目。',
   'restarts-with-snapshot':
@@ -77,6 +79,8 @@ const argumentTexts = defineChineseTemplates<SafetyArgumentPhrase>()({
   'state-follows':
     '状态必须完全由条目决定。所以快照里必须是执行完它涵盖的条目后的完整状态，包括会话。服务器重启时要加载快照。',
   'by-lease': '这里 {node} 只凭租约就应答了。只有租约到期前没有新领导者当选，这样做才安全。',
+  'lease-cut-short':
+    '正常情况下，跟随者要等待比租约更长的时间，才会支持候选人。但 {nodes} 的选举计时器被设为提前到期。',
   unconfirmed: '这里 {node} 没等多数派确认它仍是领导者，就应答了。',
   'read-early': '这里 {node} 还没有提交自己任期的条目，就接受了读请求。',
   'accepts-from-none':
@@ -97,10 +101,13 @@ export const zhViolationProof: ViolationProofWords = {
   memoryOnly: '错误：所有状态都只保存在内存中',
   noBug: '代码里没有错误。但 Raft 保证这条性质的前提是磁盘上的数据不丢失。',
   noBugWithLeases: '代码里没有错误。但租约依赖时钟和计时器，Raft 也要求磁盘不丢失数据。',
+  noBugWithForcedTimer: '每台服务器都遵守了规则。但只有选举计时器不提前到期，租约才安全。',
   noBugWithImpossibleDisks: '代码里没有错误。但正确的 Raft 不会产生这次运行开始时的磁盘内容。',
   edited: '你对图 2 的改动',
   rerunFixed: '修正并重新运行',
   goTo: (ms) => `跳到 ${ms} 毫秒`,
+  goToCause: '跳到起因',
+  goToViolation: '跳到违反的那一步',
   why: (property, gap, nodes) => ({
     title: gap.kind === 'other-state' ? '为什么所有服务器的状态都相同' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),

@@ -11,6 +11,7 @@ import {
   type Origin,
   type World,
 } from '../../core/simulation/world.js';
+import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
 
 /** Measurements of a cluster over a period of time. */
 export interface RunMetrics {
@@ -70,8 +71,8 @@ class MetricsCollector {
     this.recordTimeUntil(before, after.time);
     const { event } = after;
     for (const fact of event.facts) this.#recordFact(fact);
-    if (event.kind === 'message' && !event.facts.some(isUndelivered))
-      this.#recordReply(event.exchange);
+    const exchange = findExchangeOfEvent(before, after);
+    if (exchange !== null && !event.facts.some(isUndelivered)) this.#recordReply(exchange);
     if (findLeader(after) !== null) this.#hasHadLeader = true;
   }
 

@@ -1,6 +1,6 @@
 /* Details of an event that its facts do not record. Each function reads them from the world right after the event. */
 import type { NodeId } from '../../core/raft/node.js';
-import { nodesWithEntry, tallyQuorum, voterSetsOf } from '../../core/raft/quorum.js';
+import { followersOf, nodesWithEntry, tallyQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import type { AppendExchange } from '../../core/simulation/exchange.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
@@ -43,11 +43,18 @@ export function findEventDetails(fact: Fact, world: World): EventDetails {
   }
 }
 
-/** Returns the newest AppendEntries request that a leader has just sent to each follower. */
+/**
+ * Returns the round of AppendEntries requests that a leader has just sent, one to each follower. The time alone cannot
+ * identify them, because earlier requests can have the same time while the clock stands still.
+ */
 function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExchange[] {
+  const node = findServer(world, leader)?.node;
+  const followers = node?.leadership ? followersOf(node) : [];
   const sent = world.exchanges
     .filter((exchange) => exchange.path === '/append_entries')
-    .filter(({ from, sentAt }) => from === leader && sentAt === world.time);
+    .filter(
+      ({ from, to, sentAt }) => from === leader && followers.includes(to) && sentAt === world.time,
+    );
   return world.servers.flatMap(({ id }) =>
     sent
       .filter(({ to }) => to === id)

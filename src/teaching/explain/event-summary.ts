@@ -1,7 +1,9 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
+import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
+import { findLatestAction } from '../episodes/latest-action.js';
 import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 
@@ -13,6 +15,10 @@ export interface EventSummary extends EventDetails {
   readonly isWithheldCommitted: boolean;
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
+  /** The number of messages that the user has just dropped. One click can drop several, each in a separate event. */
+  readonly droppedByUser: number;
+  /** True if the event is a forced timer that moves its server's own clock forward. */
+  readonly skipsClock: boolean;
 }
 
 /** Summarizes an event. If the moment is later than the event, the details that need the event's world are left out. */
@@ -21,7 +27,8 @@ export function summarizeEvent(
   facts: readonly Fact[],
   moment: Moment,
 ): EventSummary {
-  const isLatest = moment.world.event.facts.includes(mainFact);
+  const { event } = moment.world;
+  const isLatest = event.facts.includes(mainFact);
   const refusal = facts.find((fact) => fact.kind === 'not-leader');
   const knowsNoLeader = refusal?.leader === null && refusal.successor === undefined;
   return {
@@ -30,7 +37,19 @@ export function summarizeEvent(
     ...(isLatest && findEventDetails(mainFact, moment.world)),
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     withoutLeader: knowsNoLeader ? refusal.node : null,
+    droppedByUser: countUserDrops(mainFact, moment),
+    skipsClock:
+      isLatest &&
+      event.kind === 'command' &&
+      isForcedTimer(event.command) &&
+      !event.command.keepsClock,
   };
+}
+
+function countUserDrops(fact: Fact, moment: Moment): number {
+  if (fact.kind !== 'message-dropped' || fact.by !== 'you') return 0;
+  const action = findLatestAction(moment);
+  return action?.event === moment.world.events ? action.repeats.length : 1;
 }
 
 function isWithheldCommitted(fact: Fact, moment: Moment): boolean {

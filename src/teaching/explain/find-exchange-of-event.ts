@@ -1,3 +1,4 @@
+import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import { arrivalTimeOf, withArrivalTime, type Exchange } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 
@@ -11,8 +12,7 @@ export function findExchangeOfEvent(before: World, { event, time }: World): Exch
     const { exchange } = event;
     return arrivalTimeOf(exchange) < time ? withArrivalTime(exchange, time) : exchange;
   }
-  if (event.kind !== 'command' || event.command.do !== 'deliver') return null;
-  const { exchange: id } = event.command;
+  const id = exchangeIdOfEvent(event);
   const exchange = before.exchanges.find((one) => one.id === id);
   return exchange === undefined ? null : withArrivalTime({ ...exchange, lost: null }, time);
 }
@@ -22,9 +22,7 @@ export function findReceivedExchange(before: World, world: World): Exchange | nu
   const exchange = findExchangeOfEvent(before, world);
   if (exchange === null || exchange.lost !== null || arrivalTimeOf(exchange) > world.time)
     return null;
-  const isUndelivered = world.event.facts.some(
-    ({ kind }) => kind === 'message-held' || kind === 'command-refused',
-  );
+  const isUndelivered = world.event.facts.some(({ kind }) => kind === 'message-held');
   return isUndelivered ? null : exchange;
 }
 

@@ -181,6 +181,11 @@ export const wholeEventClaims: readonly Claim[] = [
 
   claim('heartbeat-due', actsOnTimer),
   claim('retry-due', actsOnTimer),
+  claim(
+    'clock-skips',
+    (scene, { node }) =>
+      scene.command('beat')?.node === node && scene.command('beat')?.keepsClock !== true,
+  ),
   claim('heartbeats-with-entries', (scene, { node, followers }) =>
     sendsEntriesTo(scene, node, followers),
   ),

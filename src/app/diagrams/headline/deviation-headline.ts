@@ -1,4 +1,4 @@
-import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import { representativeFact } from '../../../core/history/fact-priority.js';
 import type { ServerBehaviour, DeviationFact } from '../../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
@@ -66,8 +66,7 @@ function occasionPhrases(deviation: DeviationFact, facts: readonly Fact[]): read
   const commit = facts.find((fact) => fact.kind === 'committed');
   if (commit && does === 'count-copies')
     return factHeadlinePhrases({ ...deviation, actual: { does: 'commit', index: commit.to } });
-  const main =
-    mostImportantFact(facts.filter((fact) => fact !== deviation)) ?? facts[0] ?? deviation;
+  const main = representativeFact(facts.filter((fact) => fact !== deviation)) ?? deviation;
   const isSame = main === deviation || (does === 'delete' && main.kind === 'entries-deleted');
   return SIDE_EFFECTS.has(does) && !isSame ? briefPhrases(main, factHeadlinePhrases(main)) : [];
 }

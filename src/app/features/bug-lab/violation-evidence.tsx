@@ -78,7 +78,11 @@ export function ViolationEvidencePanel({ violation }: { readonly violation: Safe
           );
         })}
       </ol>
-      <RootCause violationMoment={violationMoment} />
+      {evidence.some(({ step }) => step.kind === 'timeout') ? (
+        <p>{words.noBugWithForcedTimer}</p>
+      ) : (
+        <RootCause violationMoment={violationMoment} />
+      )}
       <EvidenceButtons violation={violation} firstWrongStep={firstWrongStep} />
       <h3 className="spread">{argument.title}</h3>
       <p className="argument muted">{argument.text}</p>
@@ -145,16 +149,18 @@ function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
   const { raftarium } = useApp();
   const currentEvent = useAppState((state) => state.moment.world.events);
   const { event, at } = violation;
+  // While the clock stands still, the time cannot tell the two buttons apart.
+  const isSameTime = firstWrongStep?.at === at && firstWrongStep.event !== event;
   return (
     <div className="choices row">
       {firstWrongStep !== undefined && firstWrongStep.event !== event && (
         <button type="button" onClick={() => raftarium.seekEvent(firstWrongStep.event)}>
-          {words.goTo(formatMs(firstWrongStep.at))}
+          {isSameTime ? words.goToCause : words.goTo(formatMs(firstWrongStep.at))}
         </button>
       )}
       {currentEvent !== event && (
         <button type="button" onClick={() => raftarium.seekEvent(event)}>
-          {words.goTo(formatMs(at))}
+          {isSameTime ? words.goToViolation : words.goTo(formatMs(at))}
         </button>
       )}
     </div>

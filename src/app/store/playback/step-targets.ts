@@ -9,6 +9,7 @@
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
  */
+import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
@@ -102,9 +103,8 @@ function sendsSignificantMessage(event: LinkedEvent): boolean {
   const isOnItsWay = ({ exchanges }: World) =>
     exchanges.some((exchange) => ids.includes(exchange.id) && isInFlight(exchange));
   for (let later = event.next(); later && isOnItsWay(later.before); later = later.next()) {
-    const cause = later.moment.world.event;
-    if (later.isSignificant && cause.kind === 'message' && ids.includes(cause.exchange.id))
-      return true;
+    const cause = exchangeIdOfEvent(later.moment.world.event);
+    if (later.isSignificant && cause !== null && ids.includes(cause)) return true;
   }
   return false;
 }

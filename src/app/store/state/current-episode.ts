@@ -1,17 +1,18 @@
+import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { reportEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
 import { greetingStepOf, type GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from './app-state.js';
 
 /**
  * Returns the episode, such as a write or an election, that the headline describes. If a message decides the episode,
- * the outcome is withheld until that message's animation ends. A command starts the next episode without such a delay.
+ * the outcome is withheld until that message's animation ends. Any other command starts the next episode without such a delay.
  */
 export function currentEpisode({
   moment,
   highlight,
   isAnimatingHighlight,
 }: AppState): EpisodeReport {
-  const isDeciding = isAnimatingHighlight && moment.world.event.kind === 'message';
+  const isDeciding = isAnimatingHighlight && exchangeIdOfEvent(moment.world.event) !== null;
   return reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
 }
 

@@ -1,3 +1,4 @@
+import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { predictionStateOf, type AppState, type PredictionQuestionState } from './app-state.js';
 
 /**
@@ -11,10 +12,9 @@ export function predictionAtPlayhead({ tool, moment }: AppState): PredictionQues
   const { event, events } = moment.world;
   const { exchange, fact } = pending.question;
   const hasJustHappened =
-    event.kind === 'message'
-      ? event.exchange === exchange
-      : events === pending.moment.world.events + 1 &&
-        event.facts.some(({ kind }) => kind === fact.kind);
+    events === pending.moment.world.events + 1 &&
+    exchangeIdOfEvent(event) === (exchange?.id ?? null) &&
+    event.facts.some(({ kind }) => kind === fact.kind);
   const isAtPlayhead = pending.answer === null ? pending.moment === moment : hasJustHappened;
   return isAtPlayhead ? pending : null;
 }

@@ -27,6 +27,8 @@ export const enEventHeadlines = {
 
   // Replication
   'heartbeat-due': 'Its heartbeat timer ran out at {at} ms.',
+  'clock-skips':
+    'Each forced timer moves {node}’s own clock forward, and {node} counts that time as waiting.',
   'heartbeats-with-range': '{node} sends heartbeats, with {range} for {followers}.',
   'heartbeats-with-entries': '{node} sends heartbeats, with entries for {followers}.',
   'heartbeats-with-commit':

@@ -20,6 +20,10 @@ export const enViolationHeadlines = {
   'key-is': '{key} = {value}',
   'key-unset': 'no value for {key}',
   'stale-read': 'Stale read: {b} returned {wrong} instead of {right}.',
+  'you-broke-lease':
+    'You forced the election {count|timer|timers} of {nodes} to expire early, so a new leader was elected during {leader}’s lease.',
+  'lease-was-broken':
+    'The election {count|timer|timers} of {nodes} {count|was|were} forced to expire early, so a new leader was elected during {leader}’s lease.',
   'rule-fresh-reads':
     'Broken rule: a read must see every write that finished before the read began.',
   'executed-twice': 'One request was executed twice, at indexes {first} and {index}.',

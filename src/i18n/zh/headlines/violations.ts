@@ -19,6 +19,10 @@ export const zhViolationHeadlines = {
   'key-is': '{key} = {value}',
   'key-unset': '“{key} 无值”',
   'stale-read': '读到了旧数据：{b} 返回 {wrong}，而不是 {right}',
+  'you-broke-lease':
+    '你让 {nodes} 的选举计时器提前到期，所以 {leader} 的租约还没到期，就选出了新的领导者。',
+  'lease-was-broken':
+    '{nodes} 的选举计时器被设为提前到期，所以 {leader} 的租约还没到期，就选出了新的领导者。',
   'rule-fresh-reads': '违反的规则：写入一旦完成，之后发起的读取都必须能看到这次写入。',
   'executed-twice': '同一个请求执行了两次：索引 {first} 和索引 {index}',
   'rule-exactly-once': '违反的规则：带序列号的请求最多执行一次，无论客户端重试多少次。',

@@ -2,7 +2,9 @@ import type { FactOfKind } from '../../../core/simulation/facts.js';
 import type { CapabilityFact } from '../../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
+import { representativeFact } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
+import { skippedMsOf } from '../skipped-time.js';
 import type { EventCause, CauseSearcher } from './cause-searcher.js';
 import {
   findCommitInSameEvent,
@@ -32,11 +34,12 @@ export const CAPABILITY_CAUSE_FINDERS: {
   'stepped-down': (f, search) => {
     if (f.rule === 'members')
       return [findCommitInSameEvent(f.node, search), findConfigurationCause(f.node, search)];
+    const now = search.world.time + skippedMsOf(search.before, search.world);
     const staleContacts = findContactCauses(
       'old-contact',
       f.node,
       search,
-      (at) => at <= search.world.time - f.within,
+      (at) => at <= now - f.within,
     );
     return [
       ...(staleContacts.length > 0 ? staleContacts : [findLeadershipCause(f.node, search)]),
@@ -116,15 +119,10 @@ const CAPABILITY_STATE_FIELD = 'beyond';
 const capabilityStateOf = (node: RaftNode | undefined) => node?.leadership?.beyond;
 
 export function findTransferCause(id: NodeId, search: CauseSearcher): EventCause | null {
-  const since = capabilityStateOf(findServer(search.before, id)?.node)?.transfer?.since ?? NaN;
-  const holds = (node: RaftNode) => capabilityStateOf(node)?.transfer?.since === since;
-  return search.causeOfNodeState({
-    kind: 'transfer',
-    node: id,
-    holds,
-    field: CAPABILITY_STATE_FIELD,
-    atEvent: search.before.events,
-  });
+  return search.causeOfRememberedTime(
+    { kind: 'transfer', node: id, field: CAPABILITY_STATE_FIELD },
+    (node) => capabilityStateOf(node)?.transfer?.since,
+  );
 }
 
 const hasYielded = (node: RaftNode) => capabilityStateOf(node)?.hasYielded === true;
@@ -157,28 +155,24 @@ export function findMembershipStepCause(node: NodeId, search: CauseSearcher): Ev
 
 /** Finds the latest reply from each follower whose time of last contact satisfies `isRelevant`. */
 function findContactCauses(
-  stateKind: 'contact' | 'old-contact',
+  kind: 'contact' | 'old-contact',
   id: NodeId,
   search: CauseSearcher,
   isRelevant: (at: number) => boolean,
 ): OptionalCauses {
-  return (
-    Object.entries(capabilityStateOf(findServer(search.before, id)?.node)?.heardAt ?? {})
-      .filter(([, at]) => isRelevant(at))
-      .map(([follower, at]) => {
-        const holds = (node: RaftNode) => capabilityStateOf(node)?.heardAt[follower] === at;
-        return search.causeOfNodeState({
-          kind: stateKind,
-          node: id,
-          holds,
-          field: 'nextIndex',
-          atEvent: search.before.events,
-        });
-      })
-      // Skip causes that have no fact to display, such as a late rejection, which also counts as contact.
-      .filter((cause) => cause?.fact != null)
-  );
+  return Object.entries(capabilityStateOf(findServer(search.before, id)?.node)?.heardAt ?? {})
+    .filter(([, at]) => isRelevant(at))
+    .map(([follower]) =>
+      search.causeOfRememberedTime(
+        { kind, node: id, field: 'nextIndex' },
+        (node) => capabilityStateOf(node)?.heardAt[follower],
+      ),
+    )
+    .filter(hasFact);
 }
+
+/** False for a cause that has no fact to display, such as a late rejection, which also counts as contact. */
+const hasFact = (cause: EventCause | null): boolean => cause?.fact != null;
 
 /** Finds the arrival of a read, and the earlier replies that confirmed it. */
 function findReadConfirmationCauses(
@@ -199,7 +193,17 @@ function findReadConfirmationCauses(
       field: CAPABILITY_STATE_FIELD,
       atEvent: search.before.events,
     }),
-    ...findContactCauses('contact', node, search, (at) => at >= read.askedAt),
+    ...search.before.servers
+      .map(({ id }) =>
+        search.causeOfNodeState({
+          kind: 'contact',
+          node,
+          holds: (leader) => (capabilityStateOf(leader)?.heardRound[id] ?? 0) >= read.round,
+          field: 'nextIndex',
+          atEvent: search.before.events,
+        }),
+      )
+      .filter(hasFact),
   ];
 }
 
@@ -225,6 +229,8 @@ function findFirstExecutionCause(
     'session',
     (world) => (findServer(world, node)?.sessions.get(client)?.sequence ?? -1) >= sequence,
     ({ event: { facts } }) =>
-      facts.find((fact) => hasFactPurpose(fact, 'sets commitIndex')) ?? facts[0] ?? null,
+      facts.find((fact) => hasFactPurpose(fact, 'sets commitIndex')) ??
+      representativeFact(facts) ??
+      null,
   );
 }

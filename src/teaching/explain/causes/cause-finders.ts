@@ -46,10 +46,10 @@ export function findVoteRejectionCause(
 
 /** Finds the event in which a node last heard from a leader. */
 function findLeaderContactCause(id: NodeId, search: CauseSearcher): EventCause | null {
-  const heardAt = findServer(search.before, id)?.node.leaderHeardAt ?? null;
-  if (heardAt === null) return null;
-  const holds = ({ leaderHeardAt }: RaftNode) => leaderHeardAt === heardAt;
-  return search.causeOfNodeState({ kind: 'last-contact', node: id, holds, field: 'leaderHeardAt' });
+  return search.causeOfRememberedTime(
+    { kind: 'last-contact', node: id, field: 'leaderHeardAt' },
+    (node) => node.leaderHeardAt,
+  );
 }
 
 /** The event that brought a node into a term. */

@@ -1,9 +1,10 @@
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
+import { isForcedTimer } from '../../../core/simulation/command.js';
 import { arrivalTimeOf, type Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { findExchangeOfEvent } from '../find-exchange-of-event.js';
-import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import { representativeFact } from '../../../core/history/fact-priority.js';
 import {
   hasFactPurpose,
   type FactPurpose,
@@ -93,7 +94,9 @@ export class CauseSearcher {
     return this.trigger?.event ?? this.event;
   }
 
+  /** The event's command. A delivery by hand is left out, because its message is the cause. */
   get userActionCause(): EventCause | null {
+    if (this.trigger !== null) return null;
     const fact = this.world.event.facts.find((other) => 'by' in other);
     return fact === undefined
       ? null
@@ -126,6 +129,30 @@ export class CauseSearcher {
       (world) => findFactWithTrait(world, node, `sets ${field}`),
       atEvent,
     );
+  }
+
+  /**
+   * Finds the earlier event at which a node noted a time that it still remembers. A forced timer moves all such times
+   * back, so the search continues before it.
+   */
+  causeOfRememberedTime(
+    query: Pick<NodeStateQuery, 'kind' | 'node' | 'field'>,
+    timeOf: (node: RaftNode) => number | null | undefined,
+  ): EventCause | null {
+    for (let atEvent = this.before.events; ;) {
+      const server = findServer(this.history.worldAt(atEvent), query.node);
+      const time = server && timeOf(server.node);
+      if (time == null) return null;
+      const cause = this.causeOfNodeState({
+        ...query,
+        holds: (node) => timeOf(node) === time,
+        atEvent,
+      });
+      if (cause?.event == null) return cause;
+      const { event } = this.history.worldAt(cause.event);
+      if (event.kind !== 'command' || !isForcedTimer(event.command)) return cause;
+      atEvent = cause.event - 1;
+    }
   }
 
   /** Like `causeOfNodeState`, for any condition on the world. */
@@ -215,7 +242,7 @@ function findFactWithTrait(
   trait: FactPurpose,
 ): Fact | null {
   const fact = facts.findLast((other) => hasFactPurpose(other, trait) && isFactOfNode(other, node));
-  return fact ?? mostImportantFact(facts) ?? facts[0] ?? null;
+  return fact ?? representativeFact(facts) ?? null;
 }
 
 function isFactOfNode(fact: Fact, node: NodeId): boolean {

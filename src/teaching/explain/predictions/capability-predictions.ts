@@ -12,9 +12,11 @@ import {
   votersExcept,
   voterSetsOf,
 } from '../../../core/raft/quorum.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer, stepClockAndTimeoutsFor, type World } from '../../../core/simulation/world.js';
 import { tallyPerVoterSet, isShortOfMajority } from '../voter-tallies.js';
+import { findExchangeOfEvent } from '../find-exchange-of-event.js';
 import { entryOrNullAt } from '../log-lookup.js';
 
 const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
@@ -60,15 +62,16 @@ export function findCapabilityDecision(before: World, after: World) {
   const [nodeBefore, nodeAfter] = [before, after].map((world) => findServer(world, id)?.node);
   if (after.capabilities.length === 0 || nodeBefore === undefined || nodeAfter === undefined)
     return null;
+  const exchange = findExchangeOfEvent(before, after);
   return (
     snapshotDecision(after, nodeBefore) ??
     sessionDecision(after, nodeAfter) ??
-    readDecision(after, nodeBefore, nodeAfter) ??
+    readDecision(after, exchange, nodeBefore, nodeAfter) ??
     membershipDecision(after, nodeBefore) ??
     jointVoteDecision(after, nodeAfter) ??
     commitDecision(after, nodeBefore, nodeAfter) ??
-    rejectionDecision(after, nodeBefore) ??
-    timeoutNowDecision(after) ??
+    rejectionDecision(after, exchange, nodeBefore) ??
+    timeoutNowDecision(after, exchange) ??
     checkQuorumDecision(after, nodeBefore)
   );
 }
@@ -107,7 +110,12 @@ const READ_OUTCOMES = {
   'read-waits': 'commits-first',
 } as const;
 
-function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
+function readDecision(
+  world: World,
+  exchange: Exchange | null,
+  nodeBefore: RaftNode,
+  nodeAfter: RaftNode,
+) {
   const confirmed = findFact(world, 'read-confirmed');
   const accepted = findFact(world, 'read-by-lease', 'read-taken', 'read-waits');
   if (accepted !== undefined) {
@@ -117,7 +125,7 @@ function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
   const [read] = nodeBefore.leadership?.beyond?.reads ?? [];
   const reply = findFact(world, 'append-acknowledged');
   if (read === undefined || reply === undefined) return null;
-  if (world.event.kind !== 'message' || nodeAfter.leadership === null) return null;
+  if (exchange === null || nodeAfter.leadership === null) return null;
   const { follower } = reply;
   // Ask no question about a repeated reply from the same follower, because it does not help to confirm the read.
   const hasReplied = (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt;
@@ -126,7 +134,7 @@ function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
     follower,
     command: read.command,
     askedAt: read.askedAt,
-    sentAt: world.event.exchange.sentAt,
+    sentAt: exchange.sentAt,
   };
   const outcome = confirmed ? 'answers' : 'read-waits';
   return makeDecision('confirmation', outcome, confirmed ?? reply, given);
@@ -198,14 +206,14 @@ function commitDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode)
   return makeDecision('jointCopy', outcome, fact, given);
 }
 
-function rejectionDecision(world: World, { log }: RaftNode) {
-  const { event, capabilities } = world;
-  if (event.kind !== 'message' || event.exchange.path !== '/append_entries') return null;
+function rejectionDecision(world: World, exchange: Exchange | null, { log }: RaftNode) {
+  const { capabilities } = world;
+  if (exchange?.path !== '/append_entries') return null;
   const {
     to: follower,
     request: { prevLogIndex },
     reply,
-  } = event.exchange;
+  } = exchange;
   if (reply?.body?.success !== false) return null;
   const given = { follower, prevLogIndex, snapshot: log.start };
   const sent = findFact(world, 'snapshot-sent');
@@ -222,13 +230,11 @@ function rejectionDecision(world: World, { log }: RaftNode) {
   return makeDecision('backup', outcome, fact, { ...given, ...hint });
 }
 
-function timeoutNowDecision(world: World) {
-  const { event } = world;
+function timeoutNowDecision(world: World, exchange: Exchange | null) {
   const fact = findFact(world, 'election-started', 'timeout-now-ignored');
-  if (fact === undefined || event.kind !== 'message' || event.exchange.path !== '/timeout_now')
-    return null;
+  if (fact === undefined || exchange?.path !== '/timeout_now') return null;
   const outcome = fact.kind === 'election-started' ? 'starts-election' : 'ignores';
-  return makeDecision('takeOver', outcome, fact, event.exchange.request);
+  return makeDecision('takeOver', outcome, fact, exchange.request);
 }
 
 /** Returns the leader's CheckQuorum decision when it steps down, or when another voter has just become overdue. */

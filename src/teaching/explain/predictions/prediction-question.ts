@@ -12,6 +12,7 @@ import {
   type CapabilityDecision,
 } from './capability-predictions.js';
 import { replayEventWithoutBugs } from '../replay-without-bugs.js';
+import { findExchangeOfEvent } from '../find-exchange-of-event.js';
 import { findRpcDecision } from '../rpc-rule-checks.js';
 
 /** The possible outcomes of each decision that a message causes. */
@@ -75,22 +76,24 @@ export type PredictionQuestion =
 
 /** The question about an event, from the worlds before and after it; null if nothing was decided. */
 export function predictionQuestionFor(before: World, after: World): PredictionQuestion | null {
+  const exchange = findExchangeOfEvent(before, after);
   const decisionIn = (world: World) =>
-    findCapabilityDecision(before, world) ?? findMessageDecision(world);
+    findCapabilityDecision(before, world) ?? findMessageDecision(exchange, world);
   const decided = decisionIn(after);
   if (decided === null) return null;
   const hasBug = before.oddities.mistakes[decided.node] !== undefined || 'despite' in decided.fact;
   const byPaper = hasBug
     ? (decisionIn(replayEventWithoutBugs(before, after))?.outcome ?? null)
     : decided.outcome;
-  const exchange = after.event.kind === 'message' ? after.event.exchange : null;
   return { exchange, ...decided, byPaper };
 }
 
-function findMessageDecision(world: World): Omit<MessagePredictionQuestion, 'byPaper'> | null {
-  const { event } = world;
-  if (event.kind !== 'message' || !raisesQuestion(event.exchange)) return null;
-  const { exchange, facts } = event;
+function findMessageDecision(
+  exchange: Exchange | null,
+  world: World,
+): Omit<MessagePredictionQuestion, 'byPaper'> | null {
+  if (exchange === null || !raisesQuestion(exchange)) return null;
+  const { facts } = world.event;
   const isRequest = exchange.phase === 'request';
   const node = isRequest ? exchange.to : exchange.from;
   const decided = isRequest

@@ -4,7 +4,9 @@ import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { findDiskLosses, type DiskLoss } from '../../../core/server/raft-server.js';
 import type { FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
+import { findReceivedExchange } from '../find-exchange-of-event.js';
 import { entryOrNullAt } from '../log-lookup.js';
+import type { LeaseBreakingTimeout } from './lease-breaking-timeouts.js';
 
 /** A step that can affect a safety property, with the values needed to explain it. */
 export type EvidenceStep =
@@ -31,6 +33,8 @@ export type EvidenceStep =
        */
       readonly fact?: FactOfKind<'became-leader'>;
     }
+  /** A forced election timeout that broke the lease of `leader`. */
+  | (Pick<LeaseBreakingTimeout, 'node' | 'leader' | 'by'> & { readonly kind: 'timeout' })
   | { readonly kind: 'crash'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
   | {
       readonly kind: 'restart';
@@ -91,10 +95,9 @@ export function electionWonEvidenceStep(
   after: World,
 ): EvidenceStep {
   const { node, term, votes, clusterSize: nodes } = fact;
-  const { event } = after;
+  const lastVoter = findReceivedExchange(before, after)?.to ?? node;
   const counted = findServer(before, node)?.node.candidacy?.granted ?? [];
-  const voters =
-    event.kind === 'message' ? new Set([node, ...counted, event.exchange.to]) : new Set([node]);
+  const voters = new Set(lastVoter === node ? [node] : [node, ...counted, lastVoter]);
   return {
     kind: 'leader',
     node,

@@ -36,6 +36,8 @@ export type ProofGap =
   | { readonly kind: 'other-voters'; readonly nodes: readonly NodeId[] }
   /** A leader answered a read without confirming its leadership, or before its first commit. */
   | { readonly kind: 'by-lease' | 'unconfirmed' | 'read-early'; readonly node: NodeId }
+  /** These nodes helped to elect a new leader during the lease of `node`, because their timers were forced. */
+  | { readonly kind: 'lease-cut-short'; readonly node: NodeId; readonly nodes: readonly NodeId[] }
   /** The entries were the same, but the states differ. */
   | { readonly kind: 'other-state' }
   /** No specific gap was found, so only the violated property is stated. */
@@ -118,6 +120,8 @@ function findReadGap(evidence: readonly ViolationEvidence[]): ProofGap {
   if (fact === undefined) return { kind: 'plain' };
   const { node, despite } = fact;
   if (despite === 'no-commit-in-term') return { kind: 'read-early', node };
+  const nodes = evidence.flatMap(({ step }) => (step.kind === 'timeout' ? step.node : []));
+  if (nodes.length > 0) return { kind: 'lease-cut-short', node, nodes };
   if (fact.kind === 'read-by-lease') return { kind: 'by-lease', node };
   return despite === undefined ? { kind: 'plain' } : { kind: 'unconfirmed', node };
 }

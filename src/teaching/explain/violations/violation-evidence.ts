@@ -21,6 +21,7 @@ import {
   restartEvidenceStep,
   type EvidenceStep,
 } from './evidence-steps.js';
+import { findLeaseBreakingTimeouts } from './lease-breaking-timeouts.js';
 
 /** A step towards a violation: its time in ms, and its event number. */
 export interface ViolationEvidence {
@@ -49,8 +50,19 @@ export function collectViolationEvidence(
     moment = run.next(branch, moment);
     collector.recordEvent(before.world, moment.world);
   }
-  if (violation.property === 'fresh-reads')
-    return selectReadEvidence(collector.evidence, violation);
+  if (violation.property === 'fresh-reads') {
+    const timeouts = findLeaseBreakingTimeouts(moment).map(
+      ({ node, leader, by, at, event }): ViolationEvidence => ({
+        at,
+        event,
+        wrong: true,
+        step: { kind: 'timeout', node, leader, by },
+      }),
+    );
+    return [...timeouts, ...selectReadEvidence(collector.evidence, violation)].toSorted(
+      (a, b) => a.event - b.event,
+    );
+  }
   if (isStateMachineViolation(violation))
     return selectStateMachineEvidence(collector.evidence, violation);
   return proof?.kind === 'majorities'
@@ -278,6 +290,7 @@ function selectEntryEvidence(
           (wrong && ['snapshot-installed', 'committed'].includes(step.fact.kind))
         );
       case 'snapshot':
+      case 'timeout':
       case 'answer':
         return false;
     }

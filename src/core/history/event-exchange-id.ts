@@ -1,0 +1,10 @@
+import type { WorldEvent } from '../simulation/world.js';
+
+/**
+ * Returns the ID of the exchange whose message was due in an event, or was delivered by hand. Returns null for other
+ * events. Prefer this to a test of `event.kind`, for which a delivery by hand is a command.
+ */
+export function exchangeIdOfEvent(event: WorldEvent): number | null {
+  if (event.kind === 'message') return event.exchange.id;
+  return event.facts.find((fact) => fact.kind === 'message-delivered')?.exchange ?? null;
+}
