@@ -3,7 +3,6 @@ import {
   buildEventCausalChain,
   type CausalLink,
 } from '../../src/teaching/explain/causes/causal-chain.js';
-import type { World } from '../../src/core/simulation/world.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { CachedRun } from '../support/cached-run.js';
 import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
@@ -12,13 +11,17 @@ import { causeClaims } from './causes.js';
 import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
-import { scenesOf } from './scene.js';
+import { scenesOf, type Scene } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(2));
 
 /** The panel's sentence this many ms after the cause. */
-function causePhrase({ way, after }: CausalLink, passed: number, effect?: World): Phrase {
-  if (way.by === 'state') return phrase(way.stateKind, { passed, effect });
+function causePhrase({ way, after }: CausalLink, passed: number, scenes: readonly Scene[]): Phrase {
+  const effect = scenes.at(-1)?.after;
+  const skipped: Record<string, number> = {};
+  for (const scene of scenes)
+    if (scene.skippedMs > 0) skipped[scene.actor] = (skipped[scene.actor] ?? 0) + scene.skippedMs;
+  if (way.by === 'state') return phrase(way.stateKind, { passed, effect, skipped });
   const values = { passed, ms: Math.round(after) };
   if (way.by === 'timer') return phrase('timer', values);
   const { exchange } = way.flight;
@@ -32,6 +35,7 @@ beforeAll(() => {
   for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
     const cached = new CachedRun(run);
     const worlds = cached.moments.map(({ world }) => world);
+    const scenes = [...scenesOf(worlds)];
     /** The text about each event, by its number. */
     const phrasesByEvent = new Map<number, Phrase[]>();
     const last = new Map(
@@ -41,7 +45,9 @@ beforeAll(() => {
       for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ??
         []) {
         const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
-        const texts = leads.map((lead) => causePhrase(lead, passed(lead.to), worlds[lead.to]));
+        const texts = leads.map((lead) =>
+          causePhrase(lead, passed(lead.to), scenes.slice(event, lead.to)),
+        );
         if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));
         phrasesByEvent.set(event, [...(phrasesByEvent.get(event) ?? []), ...texts]);
       }

@@ -21,7 +21,15 @@ const isCommand = ({ after }: Scene) => after.event.kind === 'command';
 
 /** The connection between two events: its key in the language files, the ms between them, and the ms in the sentence. */
 type Cause =
-  | Phrase<CausalStateKind, { readonly effect: Scene['after']; readonly passed: number }>
+  | Phrase<
+      CausalStateKind,
+      {
+        readonly effect: Scene['after'];
+        readonly passed: number;
+        /** The time that each server's own clock skipped between the two events. */
+        readonly skipped: Readonly<Record<string, number>>;
+      }
+    >
   | Phrase<Exchange['path'] | 'reply' | 'timer', { readonly passed: number; readonly ms: number }>
   | Phrase<`ends: ${ChainEndReason}`, object>;
 
@@ -101,9 +109,13 @@ export const causeClaims: readonly Claim[] = [
   claim(
     'old-contact',
     // The timeout is the one at the effect, because the server's clock may have changed.
-    (scene, { passed, effect }) =>
+    (scene, { passed, effect, skipped }) =>
       scene.input?.leg === 'reply' &&
-      scene.now + passed - scene.input.sentAt >=
+      scene.now +
+        passed +
+        (skipped[scene.actor] ?? 0) -
+        scene.input.sentAt +
+        (scene.input.skippedMs ?? 0) >=
         electionTimeoutRange({ before: effect }, scene.actor)[1],
   ),
   claim(

@@ -3,7 +3,7 @@ import type { World } from '../../src/core/simulation/world.js';
 import { crashedSendersOfEntries } from '../../src/teaching/explain/crashed-sender.js';
 import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { handDrivenRuns, knownRuns, randomRuns } from './runs.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
 
@@ -25,7 +25,11 @@ function isOutlivedByEntries({ servers, exchanges }: World, sender: string): boo
 it('says that a crashed server’s entries are still on their way exactly when they are', () => {
   const failures: string[] = [];
   let said = 0;
-  for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of [
+    ...knownRuns(),
+    ...randomRuns(SEED * 10_000, RUNS),
+    ...handDrivenRuns(SEED * 10_000, RUNS),
+  ]) {
     for (const world of worlds) {
       const senders = crashedSendersOfEntries(world);
       said += senders.length;

@@ -13,9 +13,8 @@ import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { sampleOf, sampleSize } from '../support/sample.js';
-import { SEED } from '../support/seed.js';
 import { showsConduct } from './conduct.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { runsOfEveryKind } from './runs.js';
 import { Scene, scenesOf } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
@@ -127,7 +126,7 @@ describe('A deviation', () => {
   // Its length depends on `RUNS`, so it has no time limit.
   it('correctly describes the event both with and without the edit', () => {
     const untrue = new Map<string, string>();
-    for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+    for (const { name, worlds } of runsOfEveryKind(RUNS)) {
       for (const scene of scenesOf(worlds)) {
         const { before, after, history, moment } = scene;
         if (!moment?.deviations.current) continue;

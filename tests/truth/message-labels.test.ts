@@ -7,9 +7,8 @@ import {
 } from '../../src/i18n/describe/message-labels.js';
 import { enMessageLabels } from '../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
-import { SEED } from '../support/seed.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
+import { runsOfEveryKind } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
@@ -128,7 +127,7 @@ const failures = new Map<Key, string>();
 
 // The duration depends on `RUNS`, so there is no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     for (const scene of scenesOf(worlds)) {
       for (const exchange of sentIn(scene)) {
         const label = messageLabelPhrase(exchange, scene.after);

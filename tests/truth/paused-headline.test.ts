@@ -7,12 +7,11 @@ import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
-import { SEED } from '../support/seed.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { situationPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { briefClaims } from './events/brief-headlines.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
@@ -25,7 +24,7 @@ const titlesWhenStoring = new Set<string>();
 
 // Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     for (const scene of scenesOf(worlds)) {
       const { facts } = scene.after.event;
       const phrases = [

@@ -28,29 +28,37 @@ export const lacksOnly = (
   String(countPerVoterSet(configuration, ids).map(([count, size]) => count < majorityOf(size))) ===
   String([which === 'old', which === 'new']);
 
-/** A leader and the followers that have replied to a request that it sent at this time in ms, or later. */
+/**
+ * A leader and the followers that have replied to a request that it sent at this time in ms, or later. The time is by
+ * the leader's own clock.
+ */
 export function serversInContact(
-  { was, is, input }: Scene,
+  { was, is, input, skippedMs }: Scene,
   leader: string,
   since: number,
 ): readonly string[] {
-  const replied = input?.leg === 'reply' ? [[input.to, input.sentAt] as const] : [];
-  const contacts = [was, is].flatMap((node) =>
+  const replied =
+    input?.leg === 'reply' ? [[input.to, input.sentAt - (input.skippedMs ?? 0)] as const] : [];
+  const [earlier = [], current = []] = [was, is].map((node) =>
     Object.entries(node(leader).leadership?.beyond?.heardAt ?? {}),
   );
-  return [
-    ...new Set([
-      leader,
-      ...[...contacts, ...replied].filter(([, at]) => at >= since).map(([id]) => id),
-    ]),
+  const contacts = [
+    ...earlier.map(([id, at]) => [id, at - skippedMs] as const),
+    ...current,
+    ...replied,
   ];
+  return [...new Set([leader, ...contacts.filter(([, at]) => at >= since).map(([id]) => id)])];
 }
 
 /** For each read that a leader may answer in this event, the servers that have confirmed it. */
-export const readConfirmers = (scene: Scene, leader: string): readonly (readonly string[])[] =>
-  [...(scene.was(leader).leadership?.beyond?.reads ?? []), { askedAt: scene.now }].map(
-    ({ askedAt }) => serversInContact(scene, leader, askedAt),
+export function readConfirmers(scene: Scene, leader: string): readonly (readonly string[])[] {
+  const { leadership, currentTerm } = scene.was(leader);
+  const waiting = (leadership?.beyond?.reads ?? []).map(({ call }) =>
+    scene.history.reads.confirmersOf(leader, currentTerm, call),
   );
+  // Only the leader itself can have confirmed a read that arrives in this event.
+  return [...waiting, [leader]];
+}
 
 /** The pseudocode's comparison of these servers with each majority. */
 export function formatMajorityComparison(

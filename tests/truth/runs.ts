@@ -1,5 +1,5 @@
 import { Run } from '../../src/core/history/run.js';
-import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro, type BugRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS as repros } from '../../src/teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../src/core/raft/capabilities.js';
@@ -15,7 +15,11 @@ import {
   type Origin,
   type World,
 } from '../../src/core/simulation/world.js';
+import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
+import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
+import { randomCluster } from '../support/driven-runs.js';
 import { sampleOf } from '../support/sample.js';
+import { SEED } from '../support/seed.js';
 import { configurationIn } from './paper-rules.js';
 import { RARE_RUNS } from './rare-runs.js';
 
@@ -299,8 +303,49 @@ export function* randomRuns(seed: number, count: number, events = 400): Generato
     yield { name: `seed ${i}`, worlds: randomWorlds(i, events) };
 }
 
+/** The script of a random run in By hand, with the clock mostly still. All servers have `bug`, if one is given. */
+function handDrivenOrigin(
+  seed: number,
+  bug: BugName | null,
+  capabilities?: readonly CapabilityName[],
+): Origin {
+  const repro: BugRepro | null = bug && repros[bug];
+  const run = new DrivenRun(
+    randomCluster(seed, repro?.capabilities ?? capabilities),
+    () => () => null,
+  );
+  if (bug !== null) run.do({ do: 'mistake', mistake: bug, node: null });
+  return driveRandomly(run, seed).origin;
+}
+
+/** Plays a script as the user's own commands. */
+function* worldsByUser({ agenda = [], ...start }: Origin): Generator<World> {
+  let world = createWorld(start);
+  yield world;
+  for (const timed of agenda) {
+    while (nextEventAt(world) < timed.at) yield (world = advanceWorldOneEvent(world));
+    yield (world = applyUserCommand(world, timed));
+  }
+}
+
+/** This number of random runs that a user drives by hand, starting with this seed. Every fifth has a bug. */
+export function* handDrivenRuns(seed: number, count: number): Generator<NamedRun> {
+  for (let i = seed; i < seed + count; i++) {
+    const bug = i % 5 === 4 ? createRandom(i).pick(BUG_NAMES) : null;
+    yield { name: `by hand, seed ${i}`, worlds: worldsByUser(handDrivenOrigin(i, bug)) };
+  }
+}
+
+/** A sample of the known runs, then `count` random runs with a running clock and as many that are driven by hand. */
+export function* runsOfEveryKind(count: number): Generator<NamedRun> {
+  yield* sampleOf(knownRuns());
+  yield* randomRuns(SEED * 10_000, count);
+  yield* handDrivenRuns(SEED * 10_000, count);
+}
+
 /**
- * Runs that may break a safety property, played until one breaks: the known runs, then random ones.
+ * Runs that may break a safety property, played until one breaks: the known runs, then random ones, some of which are
+ * driven by hand.
  */
 export function* runsToViolation(
   seed: number,
@@ -323,6 +368,11 @@ export function* runsToViolation(
     const random = createRandom(i);
     const run = new Run(randomOrigin(i, random));
     yield { name: `seed ${i}`, run: playToViolation(run, 300, random) };
+    // A forced timer can break a lease without any bug.
+    for (const bug of [random.pick(BUG_NAMES), null]) {
+      const byHand = new Run(handDrivenOrigin(i, bug, bug === null ? ['lease-reads'] : undefined));
+      yield { name: `by hand, seed ${i}, bug ${bug}`, run: playToViolation(byHand, 500) };
+    }
   }
 }
 

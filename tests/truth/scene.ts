@@ -44,6 +44,20 @@ export class Scene {
     return this.after.time;
   }
 
+  /** The time that the acting node's own clock skips, because the event fires one of its timers early. */
+  get skippedMs(): number {
+    const forced = this.command('time-out') ?? this.command('beat');
+    if (forced === null || forced.keepsClock === true || this.after.servers === this.before.servers)
+      return 0;
+    const { electionTimer, leadership, candidacy } = this.was(forced.node);
+    const timer =
+      forced.do === 'beat' ? (leadership?.heartbeatTimer ?? candidacy?.retryTimer) : electionTimer;
+    return Math.max(0, (timer?.deadline ?? 0) - this.now);
+  }
+
+  /** The time by the acting node's own clock since a time that it remembered before the event. */
+  msSince = (time: number): number => this.now + this.skippedMs - time;
+
   /** The node in the title. */
   get titleNode(): NodeId {
     const [values] = this.titleValues;
@@ -232,6 +246,7 @@ export function* scenesOf(worlds: Iterable<World>): Generator<Scene> {
     else {
       past.commitment.record(after);
       past.changes.record(before, after);
+      past.reads.record(before, after);
       const scene = new Scene(before, after, past, moment);
       yield scene;
       const isNewCluster = scene.command('cluster') !== null && after.servers !== before.servers;

@@ -22,10 +22,9 @@ import {
   visibleTallies,
   type ServerEventName,
 } from '../../src/teaching/annotations/server-annotations.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
-import { SEED } from '../support/seed.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { configurationIn, countPerVoterSet, isQuorum } from './paper-rules.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { runsOfEveryKind } from './runs.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(60));
 const { side: sideWords, tally: tallyWords } = en.stage;
@@ -170,7 +169,7 @@ const findings = { sides: createFindings(), tallies: createFindings(), events: c
 
 // The duration depends on `RUNS`, so there is no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     let moment: Moment | undefined;
     let recent: RecentEvents = [];
     for (const world of worlds) {

@@ -2,11 +2,10 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
-import { SEED } from '../support/seed.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
-import { knownRuns, randomRuns } from './runs.js';
+import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 import { TEXT_SOURCES } from './text-sources.js';
 
@@ -30,7 +29,7 @@ const sources = TEXT_SOURCES.map((source) => ({
 
 // All sources share one pass, because playing the runs takes long. Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of [...sampleOf(knownRuns()), ...randomRuns(SEED * 10_000, RUNS)]) {
+  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     for (const scene of scenesOf(worlds)) {
       const isSampled = isThorough || scene.after.events % 7 === 0;
       if (!isSampled && scene.after.event.facts.every(isIdle)) continue;

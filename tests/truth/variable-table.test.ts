@@ -8,12 +8,15 @@ import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage, type ReceivedMessage } from './received-message.js';
-import { randomRuns } from './runs.js';
+import { handDrivenRuns, randomRuns } from './runs.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(30));
 
 function* randomEvents(runs: number): Generator<{ before: World; after: World; place: string }> {
-  for (const { name, worlds } of randomRuns(SEED * 10_000, runs)) {
+  for (const { name, worlds } of [
+    ...randomRuns(SEED * 10_000, runs),
+    ...handDrivenRuns(SEED * 10_000, runs),
+  ]) {
     let before: World | undefined;
     for (const after of worlds) {
       if (before?.servers.length === after.servers.length && before !== after)

@@ -281,7 +281,7 @@ const electionClaims = [
     const { heardAt = {} } = scene.was(node).leadership?.beyond ?? {};
     const [shortest] = scene.after.settings.electionTimeout;
     const recent = Object.keys(heardAt).filter(
-      (id) => scene.now - (heardAt[id] ?? 0) < shortest / 2,
+      (id) => scene.msSince(heardAt[id] ?? 0) < shortest / 2,
     );
     return !isQuorum(configurationIn(scene.was(node)), [node, ...recent]);
   }),

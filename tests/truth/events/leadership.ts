@@ -264,7 +264,7 @@ export const leadershipClaims: readonly Claim[] = [
   ),
   claim('has-not-taken-over', (scene, { node, to, ms }) => {
     const since = scene.was(node).leadership?.beyond?.transfer?.since ?? NaN;
-    return Math.abs(scene.now - since - ms) <= 0.5 && scene.is(to).id === to;
+    return Math.abs(scene.msSince(since) - ms) <= 0.5 && scene.is(to).id === to;
   }),
   // A leader that has removed itself can step down in the same event (D§4.2.2).
   claim(

@@ -247,8 +247,10 @@ export const membershipClaims: readonly Claim[] = [
   claim('learners-silent', (scene, { node, learners }) =>
     learners.every(
       (id) =>
-        scene.now - (scene.was(node).leadership?.beyond?.heardAt[id] ?? 0) >
-        electionTimeoutRange(scene, node)[1],
+        scene.msSince(
+          scene.was(node).leadership?.beyond?.heardAt[id] ??
+            scene.was(node).leadership!.beyond!.since,
+        ) > electionTimeoutRange(scene, node)[1],
     ),
   ),
   claim('learners-stepped-down', ({ is }, { node }) => is(node).leadership === null),

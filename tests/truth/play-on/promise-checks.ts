@@ -27,6 +27,13 @@ function conclusionOf({ values, world }: Sentence): RaftNode {
 const ofEntry =
   (check: EntryCheck): Check =>
   (sentence) => {
+    // A deleted no-op is named neither by a write nor by its index.
+    if (/ deleted no-op[^.?]*\.$/.test(sentence.context)) {
+      const gone = sentence.entries.filter(
+        (entry) => entry.command === '' && !has(sentence, actorOf(sentence), entry),
+      );
+      return gone.length === 1 ? check(sentence, gone[0]!) : null;
+    }
     const [, command, number, term] =
       [
         ...sentence.context.matchAll(
