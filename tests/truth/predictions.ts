@@ -7,6 +7,7 @@ import { applicableRefusals } from './events/members.js';
 import { snapshotRequest } from './events/snapshots.js';
 import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
+import { readConfirmers } from './quorum-counts.js';
 import type { Scene } from './scene.js';
 
 type AnswerPhrase<Q> = Q extends CapabilityDecision
@@ -52,7 +53,9 @@ export const predictionClaims: readonly Claim[] = [
     (scene, { outcome, silent, ms }) =>
       silent.length > 0 &&
       silent.every(
-        (id) => (actorStates(scene).before.leadership?.beyond?.heardAt[id] ?? 0) <= scene.now - ms,
+        (id) =>
+          scene.msSince(actorStates(scene).before.leadership?.beyond?.heardAt[id] ?? -Infinity) >=
+          ms,
       ) &&
       outcome === (actorStates(scene).after.leadership === null ? 'steps-down' : 'keeps-leading'),
   ),
@@ -70,8 +73,8 @@ export const predictionClaims: readonly Claim[] = [
   }),
   claim(
     'confirmation',
-    (scene, { outcome, sentAt }) =>
-      scene.input?.sentAt === sentAt &&
+    (scene, { outcome, node, follower, isSentAfterRead }) =>
+      isSentAfterRead === readConfirmers(scene, node)[0]?.includes(follower) &&
       outcome === (pendingReadsChange(scene) < 0 ? 'answers' : 'read-waits'),
   ),
   claim(

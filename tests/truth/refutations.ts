@@ -14,7 +14,7 @@ import { hasOwnCommit } from './inspector.js';
 import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
-import { serversInContact } from './quorum-counts.js';
+import { readConfirmers, serversInContact } from './quorum-counts.js';
 
 type WrongAnswerPhrase = Phrase<
   'refuted',
@@ -36,7 +36,7 @@ export function wrongAnswers({ before, after }: Scene): readonly (readonly Phras
 function supporters(scene: Scene, question: PredictionQuestion): readonly string[] {
   if (!('given' in question)) return [];
   const { given, node } = question;
-  if ('askedAt' in given) return serversInContact(scene, node, given.askedAt);
+  if ('isSentAfterRead' in given) return readConfirmers(scene, node)[0] ?? [];
   if ('ms' in given) return serversInContact(scene, node, scene.now - given.ms + 1e-6);
   return 'index' in given ? scene.holders(node, given.index) : scene.countedVoters(node);
 }

@@ -43,6 +43,8 @@ export const predictionQuestionPhrase = (question: PredictionQuestion) => {
   if (!('given' in question)) return messageQuestionPhrase(question);
   if (question.decision === 'backup' && question.given.conflictIndex === 0)
     return phrase('backup-short', question.given);
+  if (question.decision === 'confirmation' && !question.given.isSentAfterRead)
+    return phrase('confirmation-earlier', question.given);
   if (question.decision === 'jointVote' && !question.given.granted)
     return phrase('jointVote-denied', question.given);
   return phrase(question.decision, question.given) as PhraseForQuestion<CapabilityDecision>;

@@ -11,7 +11,9 @@ export const enCapabilityQuestions = {
     '{leaderId}, the leader of term {term}, tells {node} to take over. What does {node} do?',
   read: 'A client’s {command} reaches {node}, a leader. What does {node} do?',
   confirmation:
-    '{command} has been waiting since {askedAt} ms. {follower} replies to a request that {node} sent at {sentAt} ms. What does {node} do?',
+    '{command} is waiting. {follower} replies to a request that {node} sent after the read arrived. What does {node} do?',
+  'confirmation-earlier':
+    '{command} is waiting. {follower} replies to a request that {node} sent before the read arrived. What does {node} do?',
   compacted:
     '{follower} rejects prevLogIndex {prevLogIndex}. {node}’s snapshot ends at index {snapshot}. What does {node} send?',
   snapshot:

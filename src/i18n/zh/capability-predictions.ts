@@ -10,7 +10,9 @@ export const zhCapabilityQuestions = {
   takeOver: '任期 {term} 的领导者 {leaderId} 让 {node} 接任。{node} 会怎么做？',
   read: '客户端的 {command} 到达领导者 {node}。{node} 会怎么做？',
   confirmation:
-    '{command} 从 {askedAt} 毫秒起一直在等待。{follower} 应答了 {node} 在 {sentAt} 毫秒发出的请求。{node} 会怎么做？',
+    '{command} 正在等待。{follower} 应答了 {node} 在读请求到达之后发出的请求。{node} 会怎么做？',
+  'confirmation-earlier':
+    '{command} 正在等待。{follower} 应答了 {node} 在读请求到达之前发出的请求。{node} 会怎么做？',
   compacted:
     '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求。{node} 的快照止于索引 {snapshot}。{node} 会发送什么？',
   snapshot:

@@ -1,3 +1,4 @@
+import { nodesConfirmingRead } from '../../../core/raft/follower-contact.js';
 import { isJointConfiguration, isVoter } from '../../../core/raft/configuration.js';
 import {
   configurationOf,
@@ -18,6 +19,7 @@ import { findServer, stepClockAndTimeoutsFor, type World } from '../../../core/s
 import { tallyPerVoterSet, isShortOfMajority } from '../voter-tallies.js';
 import { findExchangeOfEvent } from '../find-exchange-of-event.js';
 import { entryOrNullAt } from '../log-lookup.js';
+import { skippedMsOf } from '../skipped-time.js';
 
 const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
 
@@ -72,7 +74,7 @@ export function findCapabilityDecision(before: World, after: World) {
     commitDecision(after, nodeBefore, nodeAfter) ??
     rejectionDecision(after, exchange, nodeBefore) ??
     timeoutNowDecision(after, exchange) ??
-    checkQuorumDecision(after, nodeBefore)
+    checkQuorumDecision(after, nodeBefore, skippedMsOf(before, after))
   );
 }
 
@@ -125,17 +127,13 @@ function readDecision(
   const [read] = nodeBefore.leadership?.beyond?.reads ?? [];
   const reply = findFact(world, 'append-acknowledged');
   if (read === undefined || reply === undefined) return null;
-  if (exchange === null || nodeAfter.leadership === null) return null;
+  if (exchange?.path !== '/append_entries' || nodeAfter.leadership === null) return null;
   const { follower } = reply;
   // Ask no question about a repeated reply from the same follower, because it does not help to confirm the read.
-  const hasReplied = (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt;
+  const hasReplied = nodesConfirmingRead(nodeBefore, read).includes(follower);
   if (hasReplied && !confirmed) return null;
-  const given = {
-    follower,
-    command: read.command,
-    askedAt: read.askedAt,
-    sentAt: exchange.sentAt,
-  };
+  const isSentAfterRead = (exchange.request.readRound ?? 0) >= read.round;
+  const given = { follower, command: read.command, isSentAfterRead };
   const outcome = confirmed ? 'answers' : 'read-waits';
   return makeDecision('confirmation', outcome, confirmed ?? reply, given);
 }
@@ -238,7 +236,7 @@ function timeoutNowDecision(world: World, exchange: Exchange | null) {
 }
 
 /** Returns the leader's CheckQuorum decision when it steps down, or when another voter has just become overdue. */
-function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
+function checkQuorumDecision(world: World, nodeBefore: RaftNode, skippedMs: number) {
   const { capabilities, seed, settings, time, oddities } = world;
   const fact = findFact(world, 'stepped-down', 'heartbeat-sent');
   const { beyond, heartbeatTimer } = nodeBefore.leadership ?? {};
@@ -249,7 +247,8 @@ function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
       .electionTimeouts ?? [];
   const stepsDown = fact.kind === 'stepped-down';
   const ms = stepsDown ? fact.within : maxTimeout;
-  const overdueMs = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
+  const overdueMs = (id: NodeId) =>
+    time + skippedMs - ms - Math.max(beyond.since, beyond.heardAt[id] ?? beyond.since);
   const silent = otherVotersOf(nodeBefore).filter((id) => overdueMs(id) >= 0);
   // Ask no question if the decision contradicts the elapsed time and no bug explains it. This happens with etcd after a
   // pause, because etcd counts ticks instead of ms.

@@ -1,5 +1,5 @@
 import { newestVoterSet } from '../../../core/raft/configuration.js';
-import { recentlyHeardNodes } from '../../../core/raft/follower-contact.js';
+import { nodesConfirmingRead } from '../../../core/raft/follower-contact.js';
 import { isChangingMembers } from '../../../core/raft/membership-change.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../../core/raft/quorum.js';
@@ -80,10 +80,10 @@ export function refuteCapabilityPrediction(
         : null;
     case 'confirmation': {
       if (outcome === 'answers') return null;
-      const { askedAt, sentAt, follower } = given;
+      const [read] = node.leadership?.beyond?.reads ?? [];
       const confirmedBy = [
-        ...recentlyHeardNodes(node, (at) => at >= askedAt),
-        ...(sentAt >= askedAt ? [follower] : []),
+        ...(read ? nodesConfirmingRead(node, read) : []),
+        ...(given.isSentAfterRead ? [given.follower] : []),
       ];
       return tallyIfNoMajority(node, confirmedBy) ?? { kind: 'no-own-commit' };
     }
