@@ -215,7 +215,6 @@ async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
   const capabilities = requestedCapabilities.length === 0 ? undefined : requestedCapabilities;
   const met: Record<ByHandLimit, number> = {
     'broken-lease': 0,
-    'voter-without-timer': 0,
     'old-rejection': 0,
   };
   let [events, replies] = [0, 0];
@@ -238,7 +237,7 @@ async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
   }
   printLine('Every check passed.');
   printLine(
-    `Known limits (docs/capabilities.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, in ${met['voter-without-timer']} an election had to wait for a voter without a timer, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
+    `Known limits (docs/capabilities.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
   );
 }
 

@@ -8,7 +8,7 @@ export function ledByS1(origin: Omit<Origin, 'seed'>): TestRun {
     ...origin,
     settings: { latency: [10, 10], ...origin.settings },
   });
-  run.do({ do: 'time-out', node: 'S1' });
+  run.do({ do: 'time-out', node: 'S1', keepsClock: true });
   return run.pass(60);
 }
 

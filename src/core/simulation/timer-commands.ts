@@ -1,4 +1,4 @@
-import type { NodeId, Timer } from '../raft/node.js';
+import { nextDeadline, type NodeId, type Timer } from '../raft/node.js';
 import { mapRememberedTimes } from '../raft/remembered-times.js';
 import type { RaftServer } from '../server/raft-server.js';
 import type { ForcedTimerCommand, SimulationCommand } from './command.js';
@@ -15,7 +15,13 @@ export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerComm
     if (electionTimer === null) return draft.refuse(reason, id);
     draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
     setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
-    fireTimer(draft, index, electionTimer, command);
+    const ms = msToSkip(draft, electionTimer, command);
+    // A server without a timer, such as a learner, has nothing that the user could fire. Its clock follows along, or it
+    // would stay loyal to a crashed leader for good.
+    draft.servers.forEach((server, i) => {
+      if (i === index || nextDeadline(server.node) === Infinity) skipClock(draft, i, ms);
+    });
+    draft.stepServer(index, { kind: 'deadline' });
   });
 }
 
@@ -25,20 +31,14 @@ export function forceHeartbeat(draft: WorldDraft, command: ForcedTimerCommand): 
     const timer = node.leadership?.heartbeatTimer ?? node.candidacy?.retryTimer;
     if (timer === undefined) return draft.refuse('no-heartbeat-timer', id);
     draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
-    fireTimer(draft, index, timer, command);
+    skipClock(draft, index, msToSkip(draft, timer, command));
+    draft.stepServer(index, { kind: 'deadline' });
   });
 }
 
-/** Fires a timer early. The server's own clock skips to the deadline, so the server acts as it would have acted then. */
-function fireTimer(
-  draft: WorldDraft,
-  index: number,
-  { deadline }: Timer,
-  { keepsClock }: ForcedTimerCommand,
-): void {
-  if (keepsClock !== true && deadline > draft.now) skipClock(draft, index, deadline - draft.now);
-  draft.stepServer(index, { kind: 'deadline' });
-}
+/** The server's own clock skips to the deadline of a forced timer, so that the server acts as it would have acted then. */
+const msToSkip = ({ now }: WorldDraft, { deadline }: Timer, command: ForcedTimerCommand): number =>
+  command.keepsClock === true ? 0 : Math.max(0, deadline - now);
 
 /**
  * Lets time pass for one server alone. All servers share the run's clock, so the server's past moves back instead:
@@ -47,6 +47,7 @@ function fireTimer(
  */
 function skipClock(draft: WorldDraft, index: number, ms: number): void {
   const server = draft.servers[index] as RaftServer;
+  if (ms === 0 || server.status === 'down') return;
   draft.setServer(index, { ...server, node: mapRememberedTimes(server.node, (time) => time - ms) });
   draft.exchanges = draft.exchanges.map((exchange) =>
     exchange.from === server.id

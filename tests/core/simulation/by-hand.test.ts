@@ -80,6 +80,19 @@ describe('while the clock stands still', () => {
     },
   );
 
+  it('a new voter that has missed its promotion gives up on a crashed leader', () => {
+    const run = new StillRun(['pre-vote', 'single-server', 'learners'], { members: ['S1', 'S2'] });
+    run.do({ do: 'reconfigure', voters: ['S1', 'S2'], learners: ['S3'] });
+    run.deliverAll();
+    run.do({ do: 'reconfigure', voters: ['S1', 'S2', 'S3'] });
+    run.deliverAll('S3');
+    for (const { id } of run.messages) run.do({ do: 'drop', exchange: id });
+    run.do({ do: 'kill', node: 'S1' });
+    expect(run.node('S3').electionTimer).toBeNull();
+    run.timeOut('S2');
+    expect(run.leader).toBe('S2');
+  });
+
   it('a leader that is cut off steps down after the longest election timeout', () => {
     const run = new StillRun(['check-quorum']);
     run.beat(5);

@@ -7,10 +7,10 @@ import { DrivenRun, type RunJudge } from '../../../src/teaching/model-check/driv
 import { shrinkDrivenRun } from '../../../src/teaching/model-check/driver/shrink-driven-run.js';
 import { InvariantChecker } from '../invariant-checker.js';
 import { ClientOracle } from './client-oracle.js';
-import { findStallByHand, needsVoterWithoutTimer } from './progress-by-hand.js';
+import { findStallByHand } from './progress-by-hand.js';
 
 /** What a run by hand may show without failing (docs/capabilities.md). */
-export type ByHandLimit = 'broken-lease' | 'voter-without-timer' | 'old-rejection';
+export type ByHandLimit = 'broken-lease' | 'old-rejection';
 
 export interface ByHandResult {
   /** What went wrong, or null. */
@@ -31,7 +31,7 @@ export function checkByHand(origin: Origin): ByHandResult {
   const forcesElections = !origin.capabilities?.includes('lease-reads') || origin.seed % 4 < 2;
   const run = new DrivenRun(origin, () => createOracle(clients, limits));
   const { steps } = driveRandomly(run, origin.seed, { forcesElections });
-  const problem = finishRun(run, limits);
+  const problem = finishRun(run);
   if (clients.excusedLeaseReads > 0) limits.add('broken-lease');
 
   function shrink(): RunWithSavedView {
@@ -70,13 +70,8 @@ const sendsConfirmedEntriesAgain = ({ servers }: World): boolean =>
   );
 
 /** Adds the check of progress to a run, and returns the run's first problem. */
-function finishRun(run: DrivenRun<string>, limits?: Set<ByHandLimit>): string | null {
-  let stall = run.finding ?? findStallByHand(run);
-  if (stall === 'no leader' && needsVoterWithoutTimer(run.world)) {
-    limits?.add('voter-without-timer');
-    run.wait(run.world.settings.electionTimeout[0]);
-    stall = findStallByHand(run);
-  }
+function finishRun(run: DrivenRun<string>): string | null {
+  const stall = run.finding ?? findStallByHand(run);
   return run.finding ?? stall;
 }
 

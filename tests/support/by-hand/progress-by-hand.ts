@@ -1,4 +1,4 @@
-import { isVoter, membersOf } from '../../../src/core/raft/configuration.js';
+import { membersOf } from '../../../src/core/raft/configuration.js';
 import { isChangingMembers } from '../../../src/core/raft/membership-change.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import {
@@ -42,23 +42,6 @@ export function findStallByHand(run: DrivenRun): string | null {
   }
   for (let beat = 0; beat < QUIET_BEATS; beat++) beatAndDeliver(run);
   return isSettled(run.world) ? null : 'a healthy leader steps down';
-}
-
-/**
- * True if a candidate needs the vote of a server that recently heard from a leader, and that has no election timer
- * because it does not know that it is a voter. Only the clock can make that server give up on the old leader.
- */
-export function needsVoterWithoutTimer({ servers, capabilities, settings, time }: World): boolean {
-  const [minTimeout] = settings.electionTimeout;
-  return (
-    (capabilities.includes('pre-vote') || capabilities.includes('check-quorum')) &&
-    servers.some(
-      ({ id, node: { electionTimer, leaderHeardAt } }) =>
-        electionTimer === null &&
-        time - (leaderHeardAt ?? -Infinity) < minTimeout &&
-        servers.some(({ node }) => isVoter(configurationOf(node), id)),
-    )
-  );
 }
 
 /** Fires every leader's heartbeat timer and delivers all messages. Returns false if they never end. */
