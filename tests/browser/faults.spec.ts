@@ -248,7 +248,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.heartbeat));
-  await expect(app.headline).toContainText(factPattern('heartbeats-with-commit', { node: 'S2' }));
+  await expect(app.headline).toContainText(factPattern('heartbeats-with-range', { node: 'S2' }));
   await expect(app.headlineRegion).toContainText(factPattern('you-made-beat', { node: 'S2' }));
   expect(await app.time()).toBe(0);
 

@@ -33,6 +33,8 @@ const stepChecker = new ClaimChecker([
   ...membershipClaims,
 ]);
 const argumentChecker = new ClaimChecker(violationClaims);
+/** The runs by hand in which correct Raft breaks a property, although no forced timer is blamed. */
+const unexplained: string[] = [];
 
 // The duration depends on `RUNS`, so there is no time limit.
 beforeAll(() => {
@@ -43,6 +45,7 @@ beforeAll(() => {
     const cached = new CachedRun(run);
     const found = collectViolationEvidence(run, 0, violation);
     const gap = findProofGap(violation, buildViolationProof(moment, violation), found);
+    if (name.endsWith('bug null') && gap.kind !== 'lease-cut-short') unexplained.push(name);
     const { servers } = moment.world;
     const why = safetyArgumentPhrases(
       violation.property,
@@ -80,4 +83,8 @@ describe.each([
   it('is true in every event', () => {
     expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
+});
+
+it('blames a forced timer for every violation of correct Raft by hand', () => {
+  expect(unexplained).toEqual([]);
 });

@@ -502,10 +502,10 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
   'forced timer during a lease': ledByS1(
     { nodes: 3, capabilities: ['no-op', 'check-quorum', 'read-index', 'lease-reads'] },
     { at: 0, do: 'cut', from: 'S1', to: 'S3', both: true },
-    { at: 60, do: 'partition', groups: [['S1']] },
-    { at: 60, do: 'time-out', node: 'S2' },
-    { at: 85, do: 'request', to: 'S2', command: 'SET x = 1' },
-    { at: 130, do: 'request', to: 'S1', command: 'GET x' },
+    { at: 65, do: 'partition', groups: [['S1']] },
+    { at: 65, do: 'time-out', node: 'S2' },
+    { at: 90, do: 'request', to: 'S2', command: 'SET x = 1' },
+    { at: 135, do: 'request', to: 'S1', command: 'GET x' },
   ),
   'forced heartbeats without a majority': ledByS1(
     { nodes: 3, capabilities: ['check-quorum'] },

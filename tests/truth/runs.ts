@@ -370,8 +370,8 @@ export function* runsToViolation(
     yield { name: `seed ${i}`, run: playToViolation(run, 300, random) };
     // A forced timer can break a lease without any bug.
     for (const bug of [random.pick(BUG_NAMES), null]) {
-      const byHand = new Run(handDrivenOrigin(i, bug, bug === null ? ['lease-reads'] : undefined));
-      yield { name: `by hand, seed ${i}, bug ${bug}`, run: playToViolation(byHand, 500) };
+      const origin = handDrivenOrigin(i, bug, bug === null ? ['lease-reads'] : undefined);
+      yield { name: `by hand, seed ${i}, bug ${bug}`, run: playByUserToViolation(origin) };
     }
   }
 }
@@ -390,6 +390,18 @@ function playToViolation(run: Run, events: number, random?: Random): Run {
       };
       run.addAction(0, tip, timed);
     } else run.next(0, tip);
+  }
+  return run;
+}
+
+/** Plays a script as the user's own commands, until its first violation. */
+function playByUserToViolation({ agenda = [], ...start }: Origin): Run {
+  const run = new Run(start);
+  const tip = () => run.branch(0).tip;
+  const isSafe = () => tip().safety.violations.length === 0;
+  for (const timed of agenda) {
+    while (isSafe() && nextEventAt(tip().world) < timed.at) run.next(0, tip());
+    if (isSafe()) run.addAction(0, tip(), timed);
   }
   return run;
 }
