@@ -281,9 +281,9 @@ describe('the scenario that shows how given logs can occur', () => {
     ]);
   });
 
-  it('needs version 3 only if a leader sends just some of its entries', () => {
-    expect(fileOf(logsOf('112|11|13'))).toMatchObject({ raftarium: 3 });
-    expect(fileOf(logsOf('11|1|'))).toMatchObject({ raftarium: 1 });
+  it('uses the command `send` only if a leader sends just some of its entries', () => {
+    expect(JSON.stringify(fileOf(logsOf('112|11|13')))).toContain('"do":"send"');
+    expect(JSON.stringify(fileOf(logsOf('11|1|')))).not.toContain('"do":"send"');
   });
 
   it('fits in a link with 7 servers and 30 terms', async () => {

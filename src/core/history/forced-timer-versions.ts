@@ -20,7 +20,7 @@ export function withExplicitClockRule(run: RunData, fileVersion: number): RunDat
 /** The inverse of `withExplicitClockRule`: leaves out the field that a file of this version does not have. */
 export function withImplicitClockRule(run: RunData, fileVersion: number): RunData {
   if (fileVersion >= CLOCK_SKIP_VERSION) return run;
-  return mapForcedTimers(run, ({ keepsClock: _, ...command }) => command);
+  return mapForcedTimers(run, (command) => ({ do: command.do, node: command.node }));
 }
 
 function mapForcedTimers(

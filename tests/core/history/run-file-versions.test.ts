@@ -15,6 +15,7 @@ it.each([
   [2, withCommand({ do: 'reconfigure', voters: ['S1'] })],
   [2, withCommand({ do: 'configure', settings: { snapshotAfter: 0 } })],
   [2, withCommand({ do: 'cluster', nodes: 3, preset: 'figure-2', members: ['S1'] })],
+  [3, withCommand({ do: 'send', from: 'S1', to: 'S2', upTo: 1 })],
   [2, { cluster: { members: ['S1'] } }],
   [2, { cluster: { capabilities: ['no-op'] } }],
   [2, { cluster: { settings: { snapshotAfter: 5 } } }],
@@ -39,17 +40,18 @@ it.each([
   expect(read(rest)).toMatchObject({ ok: false, problems: [{ path }] });
 });
 
+const open = (raftarium: number, agenda: object[]) => {
+  const result = parseRunDocument({ raftarium, seed: 1, agenda });
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  const { run, view } = result.value;
+  return {
+    commands: run.origin.agenda?.map(({ command }) => command),
+    saved: toRunFileJson(run, view),
+  };
+};
+
 describe.each(['time-out', 'beat'])('the command %s', (name) => {
   const timer = { at: 0, do: name, node: 'S1' };
-  const open = (raftarium: number, agenda: object[]) => {
-    const result = parseRunDocument({ raftarium, seed: 1, agenda });
-    if (!result.ok) throw new Error(JSON.stringify(result.problems));
-    const { run, view } = result.value;
-    return {
-      commands: run.origin.agenda?.map(({ command }) => command),
-      saved: toRunFileJson(run, view),
-    };
-  };
 
   it.each([1, 2, 3, 4, 5])(
     'keeps the clock in version %i, and is saved for the first release',

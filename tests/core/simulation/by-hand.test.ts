@@ -149,28 +149,28 @@ describe('while the clock stands still', () => {
   });
 });
 
+const readResults = (run: TestRun) =>
+  run
+    .factsOfKind('client-answered')
+    .flatMap(({ command, answer }) =>
+      command === 'GET x' && 'result' in answer ? [answer.result] : [],
+    );
+
+/** S2 replaces S1 and writes x = 2. Then S1 gets a read, and S2's reply to an earlier heartbeat. */
+function readAtDeposedLeader(edits: Origin['edits'] = {}) {
+  const run = new StillRun(['read-index'], { edits });
+  run.request('S1', 'SET x = 1');
+  run.do({ do: 'beat', node: 'S1' });
+  const exchange = run.messages.find(({ to }) => to === 'S2')!.id;
+  run.do({ do: 'deliver', exchange });
+  run.timeOut('S2', 'S1');
+  run.request('S2', 'SET x = 2', 'S1');
+  run.do({ do: 'request', to: 'S1', command: 'GET x' });
+  run.do({ do: 'deliver', exchange });
+  return run;
+}
+
 describe('a read at a deposed leader, in the same millisecond as its last heartbeats', () => {
-  const readResults = (run: TestRun) =>
-    run
-      .factsOfKind('client-answered')
-      .flatMap(({ command, answer }) =>
-        command === 'GET x' && 'result' in answer ? [answer.result] : [],
-      );
-
-  /** S2 replaces S1 and writes x = 2. Then S1 gets a read, and S2's reply to an earlier heartbeat. */
-  function readAtDeposedLeader(edits: Origin['edits'] = {}) {
-    const run = new StillRun(['read-index'], { edits });
-    run.request('S1', 'SET x = 1');
-    run.do({ do: 'beat', node: 'S1' });
-    const exchange = run.messages.find(({ to }) => to === 'S2')!.id;
-    run.do({ do: 'deliver', exchange });
-    run.timeOut('S2', 'S1');
-    run.request('S2', 'SET x = 2', 'S1');
-    run.do({ do: 'request', to: 'S1', command: 'GET x' });
-    run.do({ do: 'deliver', exchange });
-    return run;
-  }
-
   it('is confirmed by no earlier reply, and fails when the leader learns of the new term', () => {
     const run = readAtDeposedLeader();
     expect(run.node('S1').leadership?.beyond?.reads).toHaveLength(1);
