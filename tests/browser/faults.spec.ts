@@ -218,6 +218,35 @@ test('A server’s menu slows its clock, cuts it off, and wipes its disk', async
   await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));
 });
 
+test('By hand opens at its list, and explains the messages that cannot arrive', async ({
+  app,
+  page,
+}) => {
+  const { title, runOutThis, kinds, deliverThis, lostOnCutLinks } = words.faults.hand;
+  await app.openEmptyRun();
+  // Browser tests have no scroll bars. This margin resizes the panel as a new scroll bar does.
+  await page.evaluate(
+    `document.styleSheets[0].insertRule('.panel:has(.manual-mode-panel) { margin-right: 10px }')`,
+  );
+  await page.setViewportSize({ width: 1366, height: 625 });
+  await page.keyboard.press('1');
+  await page.keyboard.press('k');
+  await selectLink(app, 'S2', 'S3');
+  await page.keyboard.press('x');
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: words.page.tabs.story }).click();
+  await (await app.openMore()).getByRole('button', { name: names.byHand }).click();
+  const hand = page.getByRole('region', { name: title });
+  await expect(hand.getByRole('heading').first()).toBeInViewport();
+  await expect(hand).toContainText(lostOnCutLinks);
+
+  await hand.getByRole('button', { name: runOutThis('S2', kinds.election) }).click();
+  await hand.getByRole('button', { name: deliverThis('S2 → S1') }).click();
+  await expect(hand.getByRole('listitem').first()).toContainText(
+    `S1 → S2 ${words.messageDescriptions.failure} ${words.page.messages.refused}`,
+  );
+});
+
 test('Delivering messages by hand elects a leader and commits an entry while time stands still', async ({
   app,
   page,

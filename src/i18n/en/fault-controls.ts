@@ -71,6 +71,7 @@ export const enFaultControls = {
     note: 'Time has stopped. Click a message to deliver it.',
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
+    lostOnCutLinks: 'Messages on cut links are lost, so they are not listed.',
     deliver: 'Deliver',
     drop: 'Drop',
     deliverThis: (message: string) => `Deliver: ${message}`,

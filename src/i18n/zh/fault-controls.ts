@@ -66,6 +66,7 @@ export const zhFaultControls: FaultWords = {
     note: '时间已停止。点击一条消息，就会送达。',
     messages: '在途消息',
     noMessages: '没有在途消息。',
+    lostOnCutLinks: '已切断的链路上的消息会丢失，所以不在这里列出。',
     deliver: '送达',
     drop: '丢弃',
     deliverThis: (message) => `送达：${message}`,

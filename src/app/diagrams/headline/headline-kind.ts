@@ -36,5 +36,5 @@ export function chooseHeadlineKind(state: AppState) {
   const isAtDescription = state.describedMoment === moment && state.lastStop === null;
   const isAtStart = stop !== null || isAtDescription;
   if (isAtStart && !state.playing && tool === null) return 'description';
-  return state.showsGreeting ? 'greeting' : 'run';
+  return state.showsGreeting && tool?.name !== 'by-hand' ? 'greeting' : 'run';
 }

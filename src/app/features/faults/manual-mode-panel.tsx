@@ -37,6 +37,7 @@ export function ManualModePanel() {
         </button>
       </header>
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}
+      {world.cuts.length > 0 && <p className="note">{words.lostOnCutLinks}</p>}
       <ul>
         {messages.map((exchange) => (
           <MessageItem key={exchange.id} exchange={exchange} />
@@ -67,15 +68,18 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const pageWords = useWords();
   const { raftarium } = useApp();
   const [from, to] = senderAndReceiver(exchange);
-  const term = termForMessageColor(exchange);
+  // A failed connection is not a message from the other server, so it has no term.
+  const hasFailed = exchange.reply?.failure != null;
+  const term = hasFailed ? 0 : termForMessageColor(exchange);
   const termName = term === 0 ? '' : pageWords.term(term);
   const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
     .filter(Boolean)
     .join(', ');
   // Omit details that the description already has, such as the term or the kind of message.
-  const details = messageLabelOf(exchange, pageWords)
-    .meaning.split(' · ')
-    .filter((part) => !description.includes(part));
+  const { http, meaning } = messageLabelOf(exchange, pageWords);
+  const details = hasFailed
+    ? [http]
+    : meaning.split(' · ').filter((part) => !description.includes(part));
   return (
     <li>
       <span>

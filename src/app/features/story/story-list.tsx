@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
@@ -101,7 +101,8 @@ function Rows({
   const words = useLocalizedCatalog(storyWords);
   const list = useRef<HTMLDivElement>(null);
   const playing = useAppState((state) => state.playing);
-  useEffect(() => {
+  // A layout effect stops observing before the next layout, in which a tool that has just opened may resize the panel.
+  useLayoutEffect(() => {
     const panel = list.current?.closest('.panel');
     if (followedRow === undefined || panel == null) return undefined;
     // Scroll from a ResizeObserver, because it fires after the next layout, and again when a collapsed panel opens.
