@@ -164,7 +164,7 @@ export class TestRun {
   }
 }
 
-/** Only nodes that save their state to disk can be checked. */
-function checkerFor({ preset }: World): InvariantChecker | null {
-  return preset === 'memory-only' ? null : new InvariantChecker();
+/** Only nodes that follow the unedited rules and save their state to disk can be checked. */
+function checkerFor({ preset, edits }: World): InvariantChecker | null {
+  return preset === 'memory-only' || Object.keys(edits).length > 0 ? null : new InvariantChecker();
 }

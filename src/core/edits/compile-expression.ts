@@ -79,7 +79,7 @@ class Compiler {
       } as TypedValue;
     }
     const known = [...this.#names(), ...EXPRESSION_FUNCTIONS, ...CONSTANTS.keys()];
-    throw new ExpressionException(tree, { kind: 'unknown', name, known });
+    throw this.#unknownName(tree, name, known);
   }
 
   #compileItem(tree: Extract<ExpressionTree, { kind: 'item' }>): TypedValue {
@@ -97,7 +97,7 @@ class Compiler {
       throw new ExpressionException(list, { kind: 'type', expected: 'log', found: actual.type });
     }
     if (field !== 'term') {
-      throw new ExpressionException(tree, { kind: 'unknown', name: field ?? '', known: ['term'] });
+      throw this.#unknownName(tree, field ?? '', ['term']);
     }
     const log = actual.compute;
     const at = this.compileAs(index, 'number');
@@ -175,8 +175,7 @@ class Compiler {
   /** The number of servers for which a condition holds. */
   #compileCount(tree: ExpressionTree): TypedValue {
     const list = this.#scope.findIndex(([, type]) => type === 'indexes');
-    if (list < 0)
-      throw new ExpressionException(tree, { kind: 'unknown', name: 'count', known: this.#names() });
+    if (list < 0) throw this.#unknownName(tree, 'count', this.#names());
     // Nested `count` calls are rejected, because each level multiplies the running time by the number of servers.
     if (this.#isInCount)
       throw new ExpressionException(tree, { kind: 'unexpected', symbol: 'count' });
@@ -191,6 +190,15 @@ class Compiler {
         if (condition(values)) count++;
       }
       return count;
+    });
+  }
+
+  #unknownName(tree: ExpressionTree, name: string, known: readonly string[]): ExpressionException {
+    return new ExpressionException(tree, {
+      kind: 'unknown',
+      name,
+      known,
+      variables: this.#names(),
     });
   }
 

@@ -15,6 +15,7 @@ import {
   type EditableLineName,
 } from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
+import { usesVariable } from './uses-variable.js';
 import { parseExpression } from './parse-expression.js';
 import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 
@@ -44,14 +45,22 @@ const RULE_BUILDERS: RuleBuilders = {
 
   isUpToDate(getLine) {
     const isGoodEnough = getLine('up-to-date');
-    return (candidate, voter) =>
-      isGoodEnough(candidate.term, candidate.index, voter.term, voter.index);
+    return (candidate, voter, request, node) =>
+      isGoodEnough(
+        candidate.term,
+        candidate.index,
+        voter.term,
+        voter.index,
+        request?.term,
+        node?.currentTerm,
+        node?.commitIndex,
+      );
   },
 
   isCurrentReply(getLine) {
     const [vote, append] = [getLine('vote-reply'), getLine('append-reply')];
-    return (requestTerm, currentTerm, path) =>
-      path === '/request_vote' ? vote(requestTerm, currentTerm) : append(requestTerm, currentTerm);
+    return (requestTerm, currentTerm, path, term) =>
+      (path === '/request_vote' ? vote : append)(requestTerm, currentTerm, term);
   },
 
   countVote(getLine) {
@@ -91,10 +100,9 @@ const RULE_BUILDERS: RuleBuilders = {
         if (!conflicts(i, lastNewIndex, newTerm, termLookupOf(stored), stored.length)) continue;
         const to = clampToInteger(deleteTo(i, stored.length));
         if (to >= stored.length) stored = stored.truncate(i - 1);
-        // Entries after the deleted range keep their indexes, so fill the gap with the new entries.
-        for (let gap = i; gap <= Math.min(to, lastNewIndex, stored.length); gap++) {
-          stored = stored.with(gap, newEntry(gap));
-        }
+        // A log cannot have a hole. The new entries fill the deleted range, and later entries move up to close the rest.
+        else if (to >= i)
+          stored = stored.splice(i, to, entries.slice(i - prevLogIndex - 1, to - prevLogIndex));
       }
       for (let i = prevLogIndex + 1; i <= lastNewIndex; i++) {
         if (appends(i, stored.length)) stored = stored.append(newEntry(i));
@@ -106,18 +114,26 @@ const RULE_BUILDERS: RuleBuilders = {
   followerCommit(getLine) {
     const commit = getLine('follower-commit');
     return (commitIndex, { leaderCommit, prevLogIndex, entries }, log) =>
-      clampToInteger(commit(commitIndex, leaderCommit, prevLogIndex, entries, log.length), 0);
+      clampToInteger(
+        commit(commitIndex, leaderCommit, prevLogIndex, entries, log.length),
+        log.start,
+      );
   },
 
   matchAfter(getLine) {
     const match = getLine('match-index');
-    return ({ prevLogIndex, entries }, log) =>
-      clampToInteger(match(prevLogIndex, entries, log.length));
+    // A follower uses this line for its reply. It has no nextIndex or matchIndex, so it takes them from the request.
+    return (
+      { prevLogIndex, entries },
+      log,
+      nextIndex = prevLogIndex + 1,
+      matchIndex = prevLogIndex,
+    ) => clampToInteger(match(prevLogIndex, entries, log.length, nextIndex, matchIndex));
   },
 
   isSuccess(getLine) {
     const isSuccess = getLine('success');
-    return ({ success }) => isSuccess(success);
+    return ({ success, term }, currentTerm) => isSuccess(success, term, currentTerm);
   },
 
   hintsLogLength(getLine, base) {
@@ -131,15 +147,13 @@ const RULE_BUILDERS: RuleBuilders = {
       const { prevLogIndex } = request;
       const { lastLogIndex, conflictTerm } = reply;
       const nextIndex = prevLogIndex + 1;
-      const withoutHint = clampToInteger(next(nextIndex, lastLogIndex ?? prevLogIndex), 1);
-      if (lastLogIndex === undefined && conflictTerm === undefined) return withoutHint;
+      if (lastLogIndex === undefined && conflictTerm === undefined)
+        return clampToInteger(next(nextIndex, log.length), 1);
       const hint =
         lastLogIndex === undefined
           ? base.nextIndexAfterRejection(request, reply, log)
           : lastLogIndex + 1;
-      // If the edited rule lowers nextIndex by more than one without a hint, lower it at least as far after a hint.
-      const highest = withoutHint < prevLogIndex ? withoutHint : log.length + 1;
-      return clampToInteger(hinted(nextIndex, hint), 1, highest);
+      return clampToInteger(hinted(nextIndex, hint), 1, log.length + 1);
     };
   },
 
@@ -148,13 +162,16 @@ const RULE_BUILDERS: RuleBuilders = {
     return (commitIndex, matches, majority, log, term) => {
       const terms = termLookupOf(log);
       // Start at most one index past the log, because an edited matchIndex can be too large to count down from.
-      let N = Math.min(Math.max(...matches), log.length + 1);
-      while (
-        N > commitIndex &&
-        !commits(matches, N, majority, terms, term, commitIndex, matches.length)
-      )
-        N--;
-      return Math.max(N, commitIndex);
+      const highest = Math.min(Math.max(...matches), log.length + 1);
+      let committed = commitIndex;
+      let N = highest;
+      while (N > committed) {
+        // commitIndex is an input of the line, so try the higher indexes again after each commit.
+        if (commits(matches, N, majority, terms, term, committed, matches.length))
+          [committed, N] = [N, highest];
+        else N--;
+      }
+      return committed;
     };
   },
 
@@ -185,15 +202,22 @@ const RULE_BUILDERS: RuleBuilders = {
     return (log, commitIndex) => log.truncate(clampToInteger(last(log.length, commitIndex)));
   },
 
-  matchIndexAfterStepDown(getLine) {
+  matchIndexAfterStepDown(getLine, _, edits) {
+    // Asking for the line makes this rule depend on it.
+    getLine('first-match');
+    const isNeeded = usesVariable(edits['first-match'] ?? '', 'oldMatchIndex');
+    return (matchIndex) =>
+      isNeeded && Object.values(matchIndex).some((match) => match !== 0) ? matchIndex : null;
+  },
+
+  firstMatchIndex(getLine, base) {
     const first = getLine('first-match');
-    return (matchIndex) => {
-      const matches = Object.entries(matchIndex).map(([id, match]) => [
-        id,
-        clampToInteger(first(match), 0),
-      ]);
-      // A new leader's matchIndex defaults to 0, so return null if all values are 0.
-      return matches.some(([, match]) => match !== 0) ? Object.fromEntries(matches) : null;
+    return (node, follower) => {
+      const { log, commitIndex } = node;
+      return clampToInteger(
+        first(base.firstMatchIndex(node, follower), log.length, commitIndex, log.length + 1),
+        0,
+      );
     };
   },
 
@@ -219,13 +243,13 @@ export function compileEditedRules(
   const getLine = ((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup;
   const rules = Object.entries(RULE_BUILDERS)
     .filter(([, build]) => linesUsedBy(build, base).some((name) => Object.hasOwn(edits, name)))
-    .map(([rule, build]) => [rule, build(getLine, base)]);
+    .map(([rule, build]) => [rule, build(getLine, base, edits)]);
   return Object.fromEntries(rules) as Partial<Rules>;
 }
 
 /** Runs a builder without compiling anything, to see which lines it asks for. */
 function linesUsedBy(
-  build: (getLine: CompiledLineLookup, base: Rules) => unknown,
+  build: (getLine: CompiledLineLookup, base: Rules, edits: LineEdits) => unknown,
   base: Rules,
 ): readonly EditableLineName[] {
   const names: EditableLineName[] = [];
@@ -233,7 +257,7 @@ function linesUsedBy(
     names.push(name);
     return () => null;
   };
-  build(recordName as CompiledLineLookup, base);
+  build(recordName as CompiledLineLookup, base, {});
   return names;
 }
 

@@ -7,7 +7,7 @@ import type { ExpressionType } from './expression-types.js';
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;
 const requestScope = { prevLogIndex: 'number', entries: 'entries' } as const;
 const termScope = { term: 'number', currentTerm: 'number' } as const;
-const replyScope = { requestTerm: 'number', currentTerm: 'number' } as const;
+const replyScope = { requestTerm: 'number', currentTerm: 'number', term: 'number' } as const;
 
 /**
  * Every decision of Figure 2 as an expression. `compile-rules.ts` turns the expressions into rules. Never rename a key,
@@ -31,7 +31,14 @@ export const EDITABLE_LINES = {
     'grant the vote only if',
     'boolean',
     '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
-    { lastLogTerm: 'number', lastLogIndex: 'number', myLastTerm: 'number', myLastIndex: 'number' },
+    {
+      lastLogTerm: 'number',
+      lastLogIndex: 'number',
+      myLastTerm: 'number',
+      myLastIndex: 'number',
+      ...termScope,
+      commitIndex: 'number',
+    },
   ),
   'count-vote': defineFigure2Line('count the vote if', 'boolean', 'voter ∉ votes', {
     voter: 'node',
@@ -73,7 +80,7 @@ export const EDITABLE_LINES = {
     voteGranted: 'boolean',
   }),
   'append-resets-timer': defineFigure2Line(
-    'reset election timer if',
+    'after adopting a higher term, reset election timer if',
     'boolean',
     'term ≥ currentTerm',
     { ...termScope, entries: 'entries' },
@@ -127,21 +134,31 @@ export const EDITABLE_LINES = {
 
   // Replication
 
-  'match-index': defineFigure2Line('matchIndex ←', 'number', 'prevLogIndex + |entries|', {
+  'match-index': defineFigure2Line('raise matchIndex to', 'number', 'prevLogIndex + |entries|', {
     ...requestScope,
     lastLogIndex: 'number',
+    nextIndex: 'number',
+    matchIndex: 'number',
   }),
-  success: defineFigure2Line('treat as success if', 'boolean', 'success', { success: 'boolean' }),
+  success: defineFigure2Line('treat as success if', 'boolean', 'success', {
+    success: 'boolean',
+    ...termScope,
+  }),
   'append-reply': defineFigure2Line(
     'use a reply to AppendEntries if',
     'boolean',
     'requestTerm = currentTerm',
     replyScope,
   ),
-  'next-index': defineFigure2Line('nextIndex ←', 'number', 'nextIndex - 1', {
-    nextIndex: 'number',
-    lastLogIndex: 'number',
-  }),
+  'next-index': defineFigure2Line(
+    'after a rejection without a hint: nextIndex ←',
+    'number',
+    'nextIndex - 1',
+    {
+      nextIndex: 'number',
+      lastLogIndex: 'number',
+    },
+  ),
   'tells-length': defineFigure2Line('tell the leader the log’s length if', 'boolean', 'false'),
   /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
@@ -163,8 +180,11 @@ export const EDITABLE_LINES = {
     },
   ),
   /** The matchIndex that a new leader begins with. */
-  'first-match': defineFigure2Line('when elected again: matchIndex[i] ←', 'number', '0', {
+  'first-match': defineFigure2Line('when elected: matchIndex[i] ←', 'number', '0', {
     oldMatchIndex: 'number',
+    lastLogIndex: 'number',
+    commitIndex: 'number',
+    nextIndex: 'number',
   }),
   /** The last entry that a leader keeps after it steps down. */
   'log-after-leading': defineFigure2Line(

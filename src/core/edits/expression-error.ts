@@ -11,8 +11,13 @@ export type ExpressionErrorReason =
   /** A token that cannot follow the part before it. */
   | { readonly kind: 'unexpected'; readonly symbol: string }
   | { readonly kind: 'unclosed'; readonly symbol: string }
-  /** An unknown name; `known` are those that can be used here. */
-  | { readonly kind: 'unknown'; readonly name: string; readonly known: readonly string[] }
+  /** An unknown name. `known` are all names that fit in its place, and `variables` are those that the line offers. */
+  | {
+      readonly kind: 'unknown';
+      readonly name: string;
+      readonly known: readonly string[];
+      readonly variables: readonly string[];
+    }
   | { readonly kind: 'type'; readonly expected: ExpressionType; readonly found: ExpressionType }
   /** A comparison of different types. */
   | {

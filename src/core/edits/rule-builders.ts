@@ -1,5 +1,5 @@
 import type { Rules } from '../raft/rules.js';
-import type { EditableLineName, EDITABLE_LINES } from './editable-lines.js';
+import type { EditableLineName, EDITABLE_LINES, LineEdits } from './editable-lines.js';
 import type { ExpressionValueByType } from './expression-types.js';
 
 /** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
@@ -9,7 +9,11 @@ export type CompiledLineLookup = <L extends EditableLineName>(
 
 /** For each rule, a function that builds it from its lines. `base` are the rules without edits. */
 export type RuleBuilders = {
-  readonly [Rule in keyof Rules]?: (getLine: CompiledLineLookup, base: Rules) => Rules[Rule];
+  readonly [Rule in keyof Rules]?: (
+    getLine: CompiledLineLookup,
+    base: Rules,
+    edits: LineEdits,
+  ) => Rules[Rule];
 };
 
 /**

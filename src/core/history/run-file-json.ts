@@ -1,5 +1,7 @@
 import { parseKvCommand } from '../kv/command.js';
 import { isBugInFileVersion1 } from '../edits/bugs.js';
+import type { EditableLineName, LineEdits } from '../edits/editable-lines.js';
+import { usesVariable } from '../edits/uses-variable.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
@@ -93,7 +95,7 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
 export function fileVersionOfRun(run: RunData): number {
-  if (timedCommandsOf(run).some(skipsClock)) return CLOCK_SKIP_VERSION;
+  if (needsVersion6(run)) return CLOCK_SKIP_VERSION;
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
@@ -103,6 +105,29 @@ const timedCommandsOf = ({ origin, branches }: RunData): readonly TimedCommand[]
   ...(origin.agenda ?? []),
   ...branches.flatMap(({ actions }) => actions.map(({ timed }) => timed)),
 ];
+
+/** The variables that editable lines have offered since file version 6. */
+const VERSION_6_VARIABLES: { readonly [Name in EditableLineName]?: readonly string[] } = {
+  'up-to-date': ['term', 'currentTerm', 'commitIndex'],
+  'vote-reply': ['term'],
+  'append-reply': ['term'],
+  success: ['term', 'currentTerm'],
+  'match-index': ['nextIndex', 'matchIndex'],
+  'first-match': ['lastLogIndex', 'commitIndex', 'nextIndex'],
+  'confirms-read': ['heardRound', 'readRound'],
+};
+
+const editsNeedVersion6 = (edits: LineEdits = {}): boolean =>
+  Object.entries(edits).some(([name, text]) =>
+    VERSION_6_VARIABLES[name as EditableLineName]?.some((variable) => usesVariable(text, variable)),
+  );
+
+const needsVersion6 = (run: RunData): boolean =>
+  editsNeedVersion6(run.origin.edits) ||
+  timedCommandsOf(run).some(
+    (timed) =>
+      skipsClock(timed) || (timed.command.do === 'edit' && editsNeedVersion6(timed.command.edits)),
+  );
 
 /**
  * True if a run needs file version 3. Releases of version 2 lack the `send` command, and let a membership change

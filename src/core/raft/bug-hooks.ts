@@ -1,5 +1,5 @@
 import type { AppendEntries, AppendEntriesReply } from './messages.js';
-import type { Entry, Log, LogIndexByNode, NodeId, Timer } from './node.js';
+import type { Entry, Log, LogIndexByNode, NodeId, RaftNode, Timer } from './node.js';
 
 /**
  * The places where correct Raft has nothing to decide, but implementations often go wrong. Each function does the
@@ -32,7 +32,7 @@ export const DEFAULT_BUG_HOOKS = {
   },
 
   /** Decides whether the leader treats a reply as a success (Leaders 3). */
-  isSuccess(reply: AppendEntriesReply): boolean {
+  isSuccess(reply: AppendEntriesReply, _currentTerm: number): boolean {
     return reply.success;
   },
 
@@ -49,6 +49,11 @@ export const DEFAULT_BUG_HOOKS = {
   /** Returns the matchIndex that a leader remembers when it steps down, or null to forget it. */
   matchIndexAfterStepDown(_matchIndex: LogIndexByNode): LogIndexByNode | null {
     return null;
+  },
+
+  /** Returns the matchIndex with which a new leader begins. A correct node remembers none, so this is 0. */
+  firstMatchIndex({ rememberedMatch }: RaftNode, follower: NodeId): number {
+    return rememberedMatch?.[follower] ?? 0;
   },
 
   /** Decides whether the state machine accepts a new leader's empty entry (§8). If it does not, the process crashes. */

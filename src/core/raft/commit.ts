@@ -31,9 +31,10 @@ function commitIndexForVoters(set: readonly NodeId[], leader: RaftNode, rules: R
 /** Sets commitIndex, and marks the entries up to it as applied. */
 export function commitAndApply(ctx: StepContext, commitIndex: number): void {
   const node = ctx.editNode();
-  reportApplied(ctx, commitIndex);
   node.commitIndex = commitIndex;
 
   // All servers 1: lastApplied catches up with commitIndex. After this step, the server executes the commands (§5.3).
+  if (commitIndex <= node.lastApplied) return;
+  reportApplied(ctx, commitIndex);
   node.lastApplied = commitIndex;
 }

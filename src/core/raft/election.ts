@@ -66,7 +66,7 @@ export function receiveVoteReply(ctx: StepContext, reply: ReplyInput<'/request_v
   if (adoptNewerReplyTerm(ctx, body.term, path)) return;
 
   // Ignore a reply from an earlier election, or one that arrives after this election has ended.
-  if (!checkReplyIsCurrent(ctx, voter, path, request.term)) return;
+  if (!checkReplyIsCurrent(ctx, reply)) return;
   const { node, rules } = ctx;
   const { candidacy } = node;
   // [capability: pre-vote] The election has also ended if the node is already collecting pre-votes for the next one.

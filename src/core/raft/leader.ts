@@ -3,7 +3,7 @@ import { advanceCommitIndex } from './commit.js';
 import { initialLeaderCapabilityState } from './follower-contact.js';
 import { abortOverdueTransfer } from './leadership-transfer.js';
 import type { RaftInput } from './messages.js';
-import { lastLogIndex, numberOfVoters, type Entry, type LeaderVolatileState } from './node.js';
+import { lastLogIndex, type Entry, type LeaderVolatileState } from './node.js';
 import { followersOf } from './quorum.js';
 import { reportCommandRejected, reportEntryStored, reportHeartbeat } from './reports/leader.js';
 import { sendEntries, sendHeartbeats } from './send-entries.js';
@@ -36,15 +36,18 @@ export function becomeLeader(ctx: StepContext): void {
 
 /** Returns the state with which a leader begins (Figure 2, "Volatile state on leaders"). */
 function initialLeaderState(ctx: StepContext): LeaderVolatileState {
-  const { log, electionTimer, rememberedMatch } = ctx.node;
-  const followers = followersOf(ctx.node);
+  const { node, rules } = ctx;
+  const { log, electionTimer } = node;
+  const followers = followersOf(node);
   return {
     // nextIndex starts just after the leader's last entry, and matchIndex starts at 0.
     nextIndex: Object.fromEntries(followers.map((peer) => [peer, lastLogIndex(log) + 1])),
-    // [bug hook] `rememberedMatch` is null in correct Raft.
-    matchIndex: Object.fromEntries(followers.map((peer) => [peer, rememberedMatch?.[peer] ?? 0])),
+    // [bug hook] `firstMatchIndex` is always 0 in correct Raft.
+    matchIndex: Object.fromEntries(
+      followers.map((peer) => [peer, rules.firstMatchIndex(node, peer)]),
+    ),
     // [bug hook] Correct Raft uses the new heartbeat timer.
-    heartbeatTimer: ctx.rules.leaderTimer(ctx.newHeartbeatTimer(), electionTimer),
+    heartbeatTimer: rules.leaderTimer(ctx.newHeartbeatTimer(), electionTimer),
     sent: {},
     // [capability: check-quorum, transfer, read-index, learners]
     beyond: initialLeaderCapabilityState(ctx),
@@ -83,8 +86,8 @@ export function receiveCommand(ctx: StepContext, input: CommandInput): void {
   // Leaders 3: send the new entry to the followers.
   replicateNewEntry(ctx, 'leaders-2');
 
-  // Leaders 4: in a cluster of one server, the leader's own copy is a majority.
-  if (rules.majority(numberOfVoters(node)) === 1) advanceCommitIndex(ctx);
+  // Leaders 4: the leader's own copy counts too. In a cluster of one server, it is a majority.
+  advanceCommitIndex(ctx);
 }
 
 function entryForCommand(

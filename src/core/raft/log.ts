@@ -115,9 +115,9 @@ export class Log implements Iterable<Entry> {
     return new Log(this.#entries.truncate(last - this.start), this.snapshot, configured);
   }
 
-  /** Replaces one entry and keeps those after it, which only a buggy Raft does. */
-  with(index: number, entry: Entry): Log {
-    return Log.of(this.#entries.with(index - this.start, entry).slice(1), this.snapshot);
+  /** Replaces the entries from `from` to `to` inclusive and keeps those after them, which only a buggy Raft does. */
+  splice(from: number, to: number, entries: readonly Entry[]): Log {
+    return Log.of([...this.slice(1, from - 1), ...entries, ...this.slice(to + 1)], this.snapshot);
   }
 
   /** Returns a copy in which a snapshot replaces the entries that it covers. */

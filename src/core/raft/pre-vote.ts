@@ -39,7 +39,7 @@ export function receivePreVote(ctx: StepContext, request: RequestVote): void {
   const { node, rules } = ctx;
   const hasLeader = msSinceRecentLeader(ctx) !== null;
   const wouldVote =
-    request.term > node.currentTerm && !hasLeader && isCandidateUpToDate(request, node.log, rules);
+    request.term > node.currentTerm && !hasLeader && isCandidateUpToDate(request, node, rules);
   ctx.reply = { term: node.currentTerm, voteGranted: wouldVote };
   if (!wouldVote) return reportPreVoteRefused(ctx, request);
 

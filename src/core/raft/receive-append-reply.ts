@@ -13,26 +13,26 @@ type AppendReplyInput = ReplyInput<'/append_entries'>;
 
 /** Handles a follower's reply to AppendEntries (Leaders 3). */
 export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): void {
-  const { from, request, body } = reply;
+  const { from, body } = reply;
 
   // All servers 2: a higher term makes the leader step down.
   if (adoptNewerReplyTerm(ctx, body.term, '/append_entries')) return;
 
   // Ignore the reply to a request from an earlier term.
-  if (!checkReplyIsCurrent(ctx, from, '/append_entries', request.term)) return;
+  if (!checkReplyIsCurrent(ctx, reply)) return;
 
   // [capability: check-quorum, read-index, learners]
   updateFollowerLastContact(ctx, reply);
 
   // The leader may have stepped down, or removed the follower, while the reply was in flight.
-  const { leadership, log } = ctx.node;
+  const { leadership, log, currentTerm } = ctx.node;
   const oldNextIndex = leadership?.nextIndex[from];
   if (leadership === null || oldNextIndex === undefined) return;
 
   // Leaders 3: record a success, or retry from an earlier entry after a rejection.
   // [bug hook] `isSuccess` returns `body.success` in correct Raft.
   // [capability: snapshots] Without a snapshot, `log.start` is 0, so nextIndex is always above it.
-  if (ctx.rules.isSuccess(body)) handleSuccess(ctx, leadership, reply, oldNextIndex);
+  if (ctx.rules.isSuccess(body, currentTerm)) handleSuccess(ctx, leadership, reply, oldNextIndex);
   else if (oldNextIndex > log.start) handleRejection(ctx, leadership, reply);
 
   // [capability: snapshots]
@@ -52,7 +52,7 @@ function handleSuccess(
 
   // Leaders 3, on success: update the follower's matchIndex and nextIndex.
   // Replies can be late or duplicated, so matchIndex never decreases.
-  const confirmed = rules.matchAfter(request, node.log);
+  const confirmed = rules.matchAfter(request, node.log, oldNextIndex, oldMatchIndex);
   const matchIndex = Math.max(oldMatchIndex, confirmed);
   reportAppendAcknowledged(ctx, reply, confirmed, oldMatchIndex, matchIndex);
   // nextIndex depends on the request and not on matchIndex, so a follower that has lost entries gets them again.
@@ -61,10 +61,8 @@ function handleSuccess(
   advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
 
   // Leaders 4: a majority may now have an entry that is not committed yet.
-  if (matchIndex > node.commitIndex) {
-    advanceCommitIndex(ctx);
-    if (matchIndex > oldMatchIndex) reportIfCommitWithheld(ctx, matchIndex, follower);
-  }
+  advanceCommitIndex(ctx);
+  if (matchIndex > oldMatchIndex) reportIfCommitWithheld(ctx, matchIndex, follower);
 
   // Leaders 3: keep sending while the follower lacks entries.
   if (nextIndex <= node.log.length) sendEntries(ctx, [follower]);

@@ -42,6 +42,6 @@ function decideVote({ node, rules }: StepContext, request: RequestVote): VoteDec
 
   // RequestVote 2: grant the vote, unless another candidate has it (§5.2) or the candidate's log is behind (§5.4).
   if (!rules.mayVoteFor(node.votedFor, candidateId)) return 'already-voted';
-  if (!isCandidateUpToDate(request, node.log, rules)) return 'log-behind';
+  if (!isCandidateUpToDate(request, node, rules)) return 'log-behind';
   return 'granted';
 }

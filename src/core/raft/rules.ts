@@ -67,7 +67,12 @@ const FIGURE_2_DECISIONS = {
   },
 
   /** Checks whether the candidate's log is at least as up-to-date as the voter's (RequestVote 2, §5.4.1). */
-  isUpToDate(candidate: LastLogIndexAndTerm, voter: LastLogIndexAndTerm): boolean {
+  isUpToDate(
+    candidate: LastLogIndexAndTerm,
+    voter: LastLogIndexAndTerm,
+    _request?: RequestVote,
+    _node?: RaftNode,
+  ): boolean {
     return (
       candidate.term > voter.term ||
       (candidate.term === voter.term && candidate.index >= voter.index)
@@ -87,7 +92,12 @@ const FIGURE_2_DECISIONS = {
   },
 
   /** Checks whether a reply belongs to a request from the current term. Other replies are ignored (D§B.2). */
-  isCurrentReply(requestTerm: number, currentTerm: number, _path: RpcPath): boolean {
+  isCurrentReply(
+    requestTerm: number,
+    currentTerm: number,
+    _path: RpcPath,
+    _replyTerm: number,
+  ): boolean {
     return requestTerm === currentTerm;
   },
 
@@ -123,7 +133,7 @@ const FIGURE_2_DECISIONS = {
   // Leaders
 
   /** Returns the last index that a successful request confirms (Leaders 3, §5.3). */
-  matchAfter(request: AppendEntries, _log: Log): number {
+  matchAfter(request: AppendEntries, _log: Log, _nextIndex?: number, _matchIndex?: number): number {
     return request.prevLogIndex + request.entries.length;
   },
 
@@ -140,7 +150,10 @@ const FIGURE_2_DECISIONS = {
     return sentAt < since || request.prevLogIndex !== nextIndex - 1;
   },
 
-  /** Returns the nextIndex to try after a rejection, which is one lower than before (Leaders 3, §5.3). */
+  /**
+   * Returns the nextIndex to try after a rejection: one lower, or further back if the reply says where the follower's log
+   * ends (Leaders 3, §5.3).
+   */
   nextIndexAfterRejection(
     { prevLogIndex }: AppendEntries,
     reply: AppendEntriesReply,
@@ -201,10 +214,13 @@ export interface LastLogIndexAndTerm {
 }
 
 /** Checks whether the log that a RequestVote describes is at least as up-to-date as the voter's log (§5.4.1). */
-export function isCandidateUpToDate(request: RequestVote, log: Log, rules: Rules): boolean {
+export function isCandidateUpToDate(request: RequestVote, voter: RaftNode, rules: Rules): boolean {
+  const { log } = voter;
   return rules.isUpToDate(
     { index: request.lastLogIndex, term: request.lastLogTerm },
     { index: lastLogIndex(log), term: lastLogTerm(log) },
+    request,
+    voter,
   );
 }
 

@@ -1,3 +1,4 @@
+import { advanceCommitIndex } from './commit.js';
 import { readRoundField, updateFollowerLastContact } from './follower-contact.js';
 import { Log } from './log.js';
 import type { AppendEntries, InstallSnapshot, RaftInput, ReplyInput } from './messages.js';
@@ -29,7 +30,10 @@ export function compactLog(
   const lastIncluded = { lastIncludedIndex: index, lastIncludedTerm: termAt(log, index) };
   const lastConfig = log.truncate(index).configured?.configuration ?? null;
   reportSnapshotTaken(ctx, index);
-  ctx.editNode().log = log.withSnapshot({ ...lastIncluded, lastConfig, data });
+  const node = ctx.editNode();
+  node.log = log.withSnapshot({ ...lastIncluded, lastConfig, data });
+  // [bug hook] Only an edited rule lets commitIndex fall below an applied entry.
+  node.commitIndex = Math.max(node.commitIndex, index);
 }
 
 /**
@@ -106,7 +110,7 @@ export function receiveSnapshotReply(
 ): void {
   const { from: follower, path, request, sentAt, body } = reply;
   if (adoptNewerReplyTerm(ctx, body.term, path)) return;
-  if (!checkReplyIsCurrent(ctx, follower, path, request.term)) return;
+  if (!checkReplyIsCurrent(ctx, reply)) return;
   updateFollowerLastContact(ctx, reply);
   const { leadership } = ctx.node;
   const before = leadership?.matchIndex[follower];
@@ -115,6 +119,7 @@ export function receiveSnapshotReply(
   const nextIndex = Math.max(leadership.nextIndex[follower] ?? 1, request.lastIncludedIndex + 1);
   reportSnapshotAcknowledged(ctx, follower, before, matchIndex);
   advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
+  advanceCommitIndex(ctx);
   sendEntries(ctx, [follower]);
   sendSnapshotIfNeeded(ctx, follower, sentAt);
 }

@@ -1,5 +1,5 @@
-import type { AppendEntries, RpcPath } from './messages.js';
-import { roleOf, type NodeId } from './node.js';
+import type { AppendEntries, ReplyInput, RpcPath } from './messages.js';
+import { roleOf } from './node.js';
 import {
   reportAbandonedWork,
   reportLeaderAccepted,
@@ -11,10 +11,13 @@ import type { StepContext } from './step-context.js';
 /** The highest term accepted from files and messages. Anything higher would leave no number for the next term. */
 export const MAX_TERM = 2 ** 48;
 
-/** Adopts a term if it is higher than the node's own, and makes the node a follower (All servers 2, §5.1). */
+/** Adopts a request's term if it is higher than the node's own (All servers 2, §5.1). */
 export function adoptNewerTerm(ctx: StepContext, term: number): void {
-  const { node, rules } = ctx;
-  if (!rules.isNewer(term, node.currentTerm)) return;
+  if (ctx.rules.isNewer(term, ctx.node.currentTerm)) adoptTerm(ctx, term);
+}
+
+/** Moves the node to a term, and makes it a follower. */
+function adoptTerm(ctx: StepContext, term: number): void {
   reportTermAdopted(ctx, term);
 
   const follower = ctx.editNode();
@@ -32,7 +35,7 @@ export function adoptNewerTerm(ctx: StepContext, term: number): void {
 /** Adopts a higher term from a reply (§5.1). Returns true if it did; the caller then ignores the reply. */
 export function adoptNewerReplyTerm(ctx: StepContext, term: number, path: RpcPath): boolean {
   const isNewer = ctx.rules.replyHasNewerTerm(term, ctx.node.currentTerm, path);
-  if (isNewer) adoptNewerTerm(ctx, term);
+  if (isNewer) adoptTerm(ctx, term);
   return isNewer;
 }
 
@@ -42,13 +45,11 @@ export function adoptNewerReplyTerm(ctx: StepContext, term: number, path: RpcPat
  */
 export function checkReplyIsCurrent(
   ctx: StepContext,
-  from: NodeId,
-  path: RpcPath,
-  requestTerm: number,
+  { from, path, request, body }: ReplyInput,
 ): boolean {
   const { node, rules } = ctx;
-  if (rules.isCurrentReply(requestTerm, node.currentTerm, path)) return true;
-  reportReplyIgnored(ctx, 'older-term', from, requestTerm);
+  if (rules.isCurrentReply(request.term, node.currentTerm, path, body.term)) return true;
+  reportReplyIgnored(ctx, 'older-term', from, request.term);
   return false;
 }
 

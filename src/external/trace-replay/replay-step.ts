@@ -159,8 +159,8 @@ function rulesMatchingStep(
       return role === 'leader' ? 0 : Infinity;
     },
     // Count a late vote if the recorded server became leader with it.
-    isCurrentReply: (requestTerm, own, path) =>
-      FIGURE_2_RULES.isCurrentReply(requestTerm, own, path) ||
+    isCurrentReply: (requestTerm, own, path, replyTerm) =>
+      FIGURE_2_RULES.isCurrentReply(requestTerm, own, path, replyTerm) ||
       (path === '/request_vote' && role === 'leader' && before.leadership === null),
     logAfterStepDown: (own) => (request?.path === '/request_vote' ? (log ?? own) : own),
     store: (own, prevLogIndex, entries) => {

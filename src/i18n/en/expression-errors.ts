@@ -1,5 +1,6 @@
 import type { ExpressionErrorReason } from '../../core/edits/expression-error.js';
 import type { ExpressionType } from '../../core/edits/expression-types.js';
+import { formatList } from './grammar.js';
 
 /** The names of the expression types, written to fit inside a sentence. */
 const types: Readonly<Record<ExpressionType, string>> = {
@@ -32,9 +33,11 @@ export const enExpressionErrors = (
     case 'unclosed':
       return `“${reason.symbol}” is never closed.`;
     case 'unknown':
-      return nearest === null
-        ? `There is no “${reason.name}” here.`
-        : `There is no “${reason.name}” here. Did you mean “${nearest}”?`;
+      return [
+        `There is no “${reason.name}” here.`,
+        `This line can use ${formatList(reason.variables)}.`,
+        ...(nearest === null ? [] : [`Did you mean “${nearest}”?`]),
+      ].join(' ');
     case 'type':
       return `This must be ${types[reason.expected]}, but it’s ${types[reason.found]}.`;
     case 'type-mismatch':

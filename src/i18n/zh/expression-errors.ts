@@ -31,9 +31,11 @@ export const zhExpressionErrors: typeof enExpressionErrors = (
     case 'unclosed':
       return `“${reason.symbol}”没有闭合。`;
     case 'unknown':
-      return nearest === null
-        ? `这里没有“${reason.name}”这个名称。`
-        : `这里没有“${reason.name}”这个名称。是否应为“${nearest}”？`;
+      return [
+        `这里没有“${reason.name}”这个名称。`,
+        `这一行可以使用 ${reason.variables.join('、')}。`,
+        nearest === null ? '' : `是否应为“${nearest}”？`,
+      ].join('');
     case 'type':
       return `这里需要${types[reason.expected]}，现在却是${types[reason.found]}。`;
     case 'type-mismatch':

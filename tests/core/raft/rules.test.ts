@@ -44,7 +44,7 @@ describe('the rules of Figure 2', () => {
 
   it('a reply counts only in the term of its request (§5.1)', () => {
     for (const path of ['/request_vote', '/append_entries'] as const) {
-      const isCurrent = (term: number) => FIGURE_2_RULES.isCurrentReply(term, 3, path);
+      const isCurrent = (term: number) => FIGURE_2_RULES.isCurrentReply(term, 3, path, term);
       expect([2, 3, 4].map(isCurrent)).toEqual([false, true, false]);
     }
   });
@@ -210,7 +210,7 @@ describe('the rules of Figure 2', () => {
 
   it('isSuccess returns the reply’s success field (§5.3)', () => {
     const results = [true, false].map((success) =>
-      FIGURE_2_RULES.isSuccess({ term: 1, success, matchIndex: 0 }),
+      FIGURE_2_RULES.isSuccess({ term: 1, success, matchIndex: 0 }, 1),
     );
     expect(results).toEqual([true, false]);
   });

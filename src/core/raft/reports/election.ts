@@ -1,6 +1,6 @@
 import type { ReplyInput } from '../messages.js';
 import { isPreCandidate, msSinceTimerReset, type Candidacy, type NodeId } from '../node.js';
-import { hasQuorum, tallyQuorum, voterSetsOf } from '../quorum.js';
+import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from '../quorum.js';
 import type { StepContext } from '../step-context.js';
 
 /** What starts an election. In Figure 2, it is always a timeout. */
@@ -87,7 +87,7 @@ export function reportElected(
     votes: count,
     clusterSize: size,
     ...joint,
-    remembers: Object.values(node.rememberedMatch ?? {}).some((match) => match > 0),
+    remembers: followersOf(node).some((peer) => ctx.rules.firstMatchIndex(node, peer) > 0),
     ...(node.candidacy?.isTransfer && { byTransfer: true as const }),
   } as const;
   if (!hasQuorum(voterSetsOf(node), [...new Set(granted)]))

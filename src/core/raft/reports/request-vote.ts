@@ -89,5 +89,5 @@ function whyCorrectRaftRejects(
   request: RequestVote,
 ): 'already-voted' | 'log-behind' | null {
   if (!FIGURE_2_RULES.mayVoteFor(node.votedFor, request.candidateId)) return 'already-voted';
-  return isCandidateUpToDate(request, node.log, FIGURE_2_RULES) ? null : 'log-behind';
+  return isCandidateUpToDate(request, node, FIGURE_2_RULES) ? null : 'log-behind';
 }

@@ -384,7 +384,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
   },
   {
     id: 'commit',
-    head: 'whenever a matchIndex rises:',
+    head: 'whenever the log grows or a matchIndex rises:',
     lines: [
       codeLine(
         1,
