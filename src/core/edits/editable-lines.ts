@@ -159,7 +159,11 @@ export const EDITABLE_LINES = {
       lastLogIndex: 'number',
     },
   ),
-  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'boolean', 'false'),
+  'tells-length': defineFigure2Line(
+    'when the log is too short, report its length if',
+    'boolean',
+    'false',
+  ),
   /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
     missing: 'number',

@@ -211,7 +211,7 @@ const bugCases: readonly BugCase[] = [
       store: (log, prevLogIndex, entries) =>
         entries.reduce((all, entry, i) => {
           const index = prevLogIndex + i + 1;
-          return index <= all.length ? all.with(index, entry) : all.append(entry);
+          return index <= all.length ? all.splice(index, index, [entry]) : all.append(entry);
         }, log),
     },
     breaks: 'log-matching',
