@@ -115,7 +115,7 @@ export class Log implements Iterable<Entry> {
     return new Log(this.#entries.truncate(last - this.start), this.snapshot, configured);
   }
 
-  /** Replaces the entries from `from` to `to` inclusive and keeps those after them, which only a buggy Raft does. */
+  /** Replaces the entries from `from` to `to` inclusive and keeps those after them, which correct Raft never does. */
   splice(from: number, to: number, entries: readonly Entry[]): Log {
     return Log.of([...this.slice(1, from - 1), ...entries, ...this.slice(to + 1)], this.snapshot);
   }

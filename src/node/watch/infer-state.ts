@@ -139,7 +139,9 @@ function replay(before: RaftNode, step: ObservedMemberStep): InferredStateAndFac
 }
 
 function withPlaceholderFilled(log: Log, index: number, entry: Entry): Log {
-  return log.has(index) && log.at(index).command === UNSEEN_COMMAND ? log.with(index, entry) : log;
+  return log.has(index) && log.at(index).command === UNSEEN_COMMAND
+    ? log.splice(index, index, [entry])
+    : log;
 }
 
 function withLog(node: RaftNode, log: Log): RaftNode {
