@@ -1,4 +1,5 @@
-import { argv, cpuUsage } from 'node:process';
+import { cpuUsage } from 'node:process';
+import { parseArgs } from 'node:util';
 import { printLine } from '../../../src/node/terminal/terminal-output.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
@@ -14,14 +15,32 @@ import {
   defaultClusterSizesIncluding,
   type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
+import { soakEdits } from './edit-soak.js';
 import { answerOf, EXAM_EDITS } from './exam-edits.js';
 
 /*
  * Whole searches with their CPU time: for each bug that breaks safety, and for correct Raft with each capability.
  * Arguments choose some: `figure-2`, `beyond`, `correct`, `exams`, or names of bugs. Exits with 1 after a miss or a false alarm.
+ *
+ * The argument `edits` compares the search with a long random search (the oracle) on generated edits, which takes hours.
+ * The argument `oracle` runs only the oracle. Both take these options:
+ *
+ *   --count N       The number of edits. The default is 300.
+ *   --scale X       Multiplies the number of the oracle's runs.
+ *   --part I/N      Takes every Nth edit, starting with the Ith, so that N processes can share the work.
+ *   --results FILE  Appends the oracle's results to a file, and reuses those that it already has. Delete the file after
+ *                   changing the engine, the driver or the scale.
  */
 
-const selection = argv.slice(2);
+const { positionals: selection, values: options } = parseArgs({
+  allowPositionals: true,
+  options: {
+    count: { type: 'string', default: '300' },
+    scale: { type: 'string', default: '1' },
+    part: { type: 'string', default: '1/1' },
+    results: { type: 'string' },
+  },
+});
 const isSelected = (...names: readonly string[]) =>
   selection.length === 0 || names.some((name) => selection.includes(name));
 
@@ -68,4 +87,14 @@ for (const names of isSelected('correct')
 for (const [edits, answer, size] of isSelected('exams') ? EXAM_EDITS : []) {
   const name = Object.keys(edits).join();
   if (report(name, { edits, capabilities: [] }, size) !== answer) process.exitCode = 1;
+}
+
+if (selection.includes('edits') || selection.includes('oracle')) {
+  const [count, scale] = [Number(options.count), Number(options.scale)];
+  const [part = 0, parts = 0] = options.part.split('/').map(Number);
+  if (!(count >= 1 && scale > 0 && part >= 1 && part <= parts))
+    throw new Error('--count and --scale need positive numbers, and --part looks like 1/2.');
+  const isOracleOnly = !selection.includes('edits');
+  if (!soakEdits({ count, scale, part, parts, resultsFile: options.results, isOracleOnly }))
+    process.exitCode = 1;
 }

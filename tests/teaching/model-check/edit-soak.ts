@@ -1,0 +1,164 @@
+/*
+ * Compares the search's verdicts on generated edits with an oracle: a much longer random search that has other seeds
+ * and an independent judge. An edit is unsafe if that judge has seen it fail, in the oracle's run or in the search's.
+ */
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
+import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
+import { printLine } from '../../../src/node/terminal/terminal-output.js';
+import type { Counterexample } from '../../../src/teaching/model-check/confirm-in-simulation.js';
+import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
+import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
+import {
+  DEFAULT_CLUSTER_SIZES,
+  searchForCounterexample,
+  verdictOf,
+} from '../../../src/teaching/model-check/find-counterexample.js';
+import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
+import { mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
+
+export interface EditSoakOptions {
+  readonly count: number;
+  readonly scale: number;
+  /** This process takes the edits number `part`, `part + parts`, and so on, counting from 1. */
+  readonly part: number;
+  readonly parts: number;
+  readonly resultsFile: string | undefined;
+  readonly isOracleOnly: boolean;
+}
+
+/** One line of the results file. */
+interface OracleResult {
+  readonly edit: MechanicalEdit;
+  /** The smallest cluster that failed, or null if none did. */
+  readonly size: number | null;
+  /** The number of runs at that size, or at all sizes if none failed. */
+  readonly runs: number;
+  readonly kind: Figure3Finding | null;
+  /** The seed of the failing run, for both its simulation and its driver. */
+  readonly seed: number | null;
+}
+
+interface SearchOutcome {
+  readonly verdict: string;
+  /** The size of the counterexample, if there is one and the independent judge confirms it. */
+  readonly confirmedSize: number | null;
+  readonly isAccused: boolean;
+}
+
+interface Comparison {
+  readonly oracle: OracleResult;
+  /** One outcome for each of `CONFIGURATIONS`. */
+  readonly searches: readonly SearchOutcome[];
+}
+
+const ORACLE_RUNS = [
+  { size: 3, runs: 5000 },
+  { size: 4, runs: 1000 },
+  { size: 5, runs: 1000 },
+] as const;
+
+/** Far above the seeds that the search gives to the driver. */
+const FIRST_ORACLE_SEED = 1_000_000;
+
+const CONFIGURATIONS = [
+  { nodes: [3], maxMissedShare: 0.02 },
+  { nodes: DEFAULT_CLUSTER_SIZES, maxMissedShare: 0 },
+] as const;
+
+const nameOf = ({ line, text }: MechanicalEdit): string => `${line}='${text}'`;
+
+const describeOracleResult = ({ size, runs, kind }: OracleResult): string =>
+  size === null ? `nothing in ${runs} runs` : `${kind} in run ${runs} with ${size} nodes`;
+
+function askOracle(edit: MechanicalEdit, scale: number): OracleResult {
+  const edits = { [edit.line]: edit.text };
+  let total = 0;
+  for (const { size, runs: maxRuns } of ORACLE_RUNS) {
+    for (let runs = 1; runs <= maxRuns * scale; runs++, total++) {
+      const seed = FIRST_ORACLE_SEED + total;
+      const run = new DrivenRun({ seed, nodes: size, edits }, createFigure3Judge);
+      const kind = driveRandomly(run, seed).finding;
+      if (kind !== null) return { edit, size, runs, kind, seed };
+    }
+  }
+  return { edit, size: null, runs: total, kind: null, seed: null };
+}
+
+function findOrAskOracle(
+  edit: MechanicalEdit,
+  { scale, resultsFile }: EditSoakOptions,
+): OracleResult {
+  if (resultsFile === undefined) return askOracle(edit, scale);
+  // The file is read for every edit, because another process may be appending to it.
+  const lines = existsSync(resultsFile) ? readFileSync(resultsFile, 'utf8').split('\n') : [];
+  const saved = lines
+    .slice(0, -1)
+    .map((line) => JSON.parse(line) as OracleResult)
+    .find((result) => nameOf(result.edit) === nameOf(edit));
+  if (saved !== undefined) return saved;
+  const result = askOracle(edit, scale);
+  appendFileSync(resultsFile, `${JSON.stringify(result)}\n`);
+  return result;
+}
+
+/** Replays a counterexample to the end of its last step. Returns the size of its cluster if the judge finds a failure. */
+function confirm({ origin, steps }: Counterexample): number | null {
+  const judge = createFigure3Judge();
+  let world = createWorld(origin);
+  while (nextEventAt(world) <= (steps.at(-1)?.to ?? 0)) {
+    const before = world;
+    world = advanceWorldOneEvent(before);
+    if (judge(before, world) !== null) return world.servers.length;
+  }
+  return null;
+}
+
+function askSearch({ line, text }: MechanicalEdit, nodes: readonly number[]): SearchOutcome {
+  const query = { edits: { [line]: text }, capabilities: [], nodes };
+  const result = runGeneratorToEnd(searchForCounterexample(query));
+  const { broken } = result;
+  const confirmedSize = broken === null ? null : confirm(broken);
+  return { verdict: verdictOf(result), confirmedSize, isAccused: broken !== null };
+}
+
+/** Prints the misses and false accusations of each configuration. Returns true if all of them meet their targets. */
+function printSummary(comparisons: readonly Comparison[]): boolean {
+  const passes = CONFIGURATIONS.map(({ nodes, maxMissedShare }, i) => {
+    const unsafe = comparisons.filter(({ oracle, searches }) =>
+      [oracle.size, ...searches.map(({ confirmedSize }) => confirmedSize)].some(
+        (size) => size !== null && size <= Math.max(...nodes),
+      ),
+    );
+    const missed = unsafe.filter(({ searches }) => !searches[i]!.isAccused);
+    const accused = comparisons.filter(
+      ({ searches }) => searches[i]!.isAccused && searches[i]!.confirmedSize === null,
+    );
+    printLine(
+      `\nWith ${nodes.join(', ')} nodes, ${unsafe.length} of ${comparisons.length} edits are unsafe. ` +
+        `Missed: ${missed.length}. Falsely accused: ${accused.length}.`,
+    );
+    for (const [label, listed] of Object.entries({ missed, accused }))
+      for (const { oracle, searches } of listed)
+        printLine(
+          `  ${label}: ${nameOf(oracle.edit)} (search: ${searches[i]!.verdict}; oracle: ${describeOracleResult(oracle)})`,
+        );
+    return accused.length === 0 && missed.length <= maxMissedShare * unsafe.length;
+  });
+  return passes.every(Boolean);
+}
+
+/** Prints a line for each edit, and then a summary. Returns false after a false accusation or too many misses. */
+export function soakEdits(options: EditSoakOptions): boolean {
+  const { count, part, parts, isOracleOnly } = options;
+  const edits = mechanicalEdits().filter((_, i) => i < count && i % parts === part - 1);
+  const comparisons = edits.map((edit): Comparison => {
+    const oracle = findOrAskOracle(edit, options);
+    const searches = isOracleOnly ? [] : CONFIGURATIONS.map(({ nodes }) => askSearch(edit, nodes));
+    const verdicts = searches.map(({ verdict }) => verdict);
+    printLine([nameOf(edit), describeOracleResult(oracle), ...verdicts].join('\t'));
+    return { oracle, searches };
+  });
+  return isOracleOnly || printSummary(comparisons);
+}
