@@ -185,6 +185,16 @@ export const en = {
     startLesson: 'Start lesson 1',
   },
 
+  /** The introduction to a counterexample that has not started to play. */
+  counterexample: {
+    ofBug: (name: string) => `This run shows the bug “${name}”.`,
+    ofEdits: (count: number) =>
+      `This run shows what goes wrong with the edited ${count === 1 ? 'rule' : 'rules'}.`,
+    editsSay: (rules: readonly string[]) =>
+      `Every server follows ${new Intl.ListFormat('en').format(rules.map((rule) => `“${rule}”`))}. `,
+    howToGoOn: 'Press Play to watch the run, or go through it step by step.',
+  },
+
   headline: {
     waitsForEntries: (node: string, leader: string) =>
       `${node} waits for ${leader}’s entries before it takes over.`,

@@ -179,6 +179,13 @@ export const zh: Words = {
     startLesson: '开始第 1 课',
   },
 
+  counterexample: {
+    ofBug: (name) => `这次运行演示错误“${name}”`,
+    ofEdits: () => '这次运行演示修改规则后会出什么问题',
+    editsSay: (rules) => `每台服务器都遵循${rules.map((rule) => `“${rule}”`).join('、')}。`,
+    howToGoOn: '请点击播放观看，也可以单步查看。',
+  },
+
   headline: {
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,
     logTooOld: (node) => `${node} 的日志不够新，无法当选。`,

@@ -1,7 +1,7 @@
 /*
  * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
  * of these sources that applies is used:
- * 1. The first-visit greeting, or the progress of a "Make leader" action.
+ * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
  * 2. The facts of one event, while paused or while animating a step that an edited rule changed.
  * 3. A line that says what to watch for (`nextStopHint`).
  * 4. The current episode, such as a write or an election.
@@ -23,6 +23,7 @@ import {
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { nextStopHint } from '../../store/playback/stop-hint.js';
+import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment, notableFactsOf } from './headline-content.js';
 import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
@@ -34,8 +35,8 @@ import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
-  const ofAttempt = makeLeaderStatusHeadline(state, words);
-  if (ofAttempt !== null) return ofAttempt;
+  const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
+  if (special !== null) return special;
   if (
     !state.playing ||
     (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
