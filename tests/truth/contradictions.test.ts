@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import type { NodeId } from '../../src/core/raft/node.js';
+import type { Log, NodeId } from '../../src/core/raft/node.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
@@ -10,7 +10,8 @@ import type { IndexedEntry } from '../../src/teaching/annotations/annotation-typ
 import { ClaimChecker } from './claim-checker.js';
 import { entryIn, isSameEntry, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
-import { knownRuns } from './runs.js';
+import { EARLIER_LOG_RUNS } from './rare-runs.js';
+import { knownRuns, scriptedWorlds } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
 const claim = createPhraseClaimer<VerdictPhrase>();
@@ -21,10 +22,18 @@ function logAsLeader({ history, is, titleNode }: Scene, term: number) {
   return leadership !== null && currentTerm === term ? log : history.logOf(titleNode, term);
 }
 
-const logsWith = ({ history, is, titleNode }: Scene, { index, entry }: IndexedEntry) =>
-  [...history.logsOf(titleNode), is(titleNode).log].filter((log) =>
-    isSameEntry(entryIn(log, index), entry),
-  );
+/** If `term` is given, it is the term of the entry before. */
+type StoredEntry = IndexedEntry & { readonly term?: number };
+
+const isIn = (log: Log, { index, entry, term }: StoredEntry): boolean =>
+  isSameEntry(entryIn(log, index), entry) &&
+  (term === undefined || termIn(log, index - 1) === term);
+
+const hasNow = ({ is, titleNode }: Scene, stored: StoredEntry): boolean =>
+  isIn(is(titleNode).log, stored);
+
+const hadEarlier = ({ history, titleNode }: Scene, stored: StoredEntry): boolean =>
+  history.logsOf(titleNode).some((log) => isIn(log, stored));
 
 /** A server applies an entry in the event in which it marks it as committed. */
 const hasMarked = ({ history, is, titleNode }: Scene, { index, entry }: IndexedEntry) =>
@@ -54,10 +63,10 @@ const checker = new ClaimChecker(
         (node) => node.leadership !== null && node.currentTerm === term,
       ),
     ),
-    claim('stored-entry', (scene, values) => logsWith(scene, values).length > 0),
-    claim('stored-after', (scene, values) =>
-      logsWith(scene, values).some((log) => termIn(log, values.index - 1) === values.term),
-    ),
+    claim('has-entry', hasNow),
+    claim('has-after', hasNow),
+    claim('had-entry', hadEarlier),
+    claim('had-after', (scene, values) => hadEarlier(scene, values) && !hasNow(scene, values)),
     claim('marked-committed', hasMarked),
     claim('won-without', (scene, { term, index, entry }) => {
       const log = logAsLeader(scene, term);
@@ -93,6 +102,8 @@ function* runs(): ReturnType<typeof knownRuns> {
     if (name === 'scenario replication') yield { name, worlds: untilLeaderLosesEntry(worlds) };
     else if (!name.startsWith('scenario')) yield { name, worlds };
   }
+  for (const [name, origin] of Object.entries(EARLIER_LOG_RUNS))
+    yield { name, worlds: scriptedWorlds(origin, 100) };
 }
 
 const drawn: { name: string; property: string; rows: readonly NodeId[] }[] = [];

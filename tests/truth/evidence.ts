@@ -148,6 +148,12 @@ export const proofStepClaims: readonly Claim[] = [
       isSameEntry(entryIn(is(node).log, index), entry),
   ),
   claim(
+    'keeps',
+    ({ was, is }, { node, entry, index }) =>
+      [was(node), is(node)].every(({ log }) => isSameEntry(entryIn(log, index), entry)) &&
+      !isSameEntry(entryIn(was(node).log, index - 1), entryIn(is(node).log, index - 1)),
+  ),
+  claim(
     'deletes',
     ({ was, is }, { node, entry, index }) =>
       isSameEntry(entryIn(was(node).log, index), entry) &&
@@ -210,10 +216,26 @@ export const violationClaims: readonly Claim[] = [
       is(node).leadership !== null &&
       !logsAgree(was(node).log, is(node).log, 1, was(node).log.length),
   ),
-  claimViolation('logs-differ', ({ history, is }, { a, b }) => {
-    const logsOf = (node: string) => [...history.logsOf(node), is(node).log];
-    return logsOf(a).some((one) => logsOf(b).some((other) => violatesLogMatching(one, other)));
-  }),
+  claimViolation('logs-differ', ({ is }, { a, b }) => violatesLogMatching(is(a).log, is(b).log)),
+  claimViolation('entry-differs-from-earlier', ({ history, is }, { a, b, index, term }) =>
+    history.logsOf(a).some((log) => {
+      const [earlier, own] = [entryIn(log, index), entryIn(is(b).log, index)];
+      return earlier?.term === term && own?.term === term && !isSameEntry(earlier, own);
+    }),
+  ),
+  claimViolation(
+    'previous-differs-from-earlier',
+    ({ history, is }, { a, b, index, earlierTerm, previousTerm }) =>
+      earlierTerm !== previousTerm &&
+      termIn(is(b).log, index - 1) === previousTerm &&
+      history
+        .logsOf(a)
+        .some(
+          (log) =>
+            isSameEntry(entryIn(log, index), is(b).log.at(index)) &&
+            termIn(log, index - 1) === earlierTerm,
+        ),
+  ),
   claimViolation(
     'leads-without',
     ({ history, is, was }, { a: other, b: leader }) =>
@@ -282,6 +304,7 @@ export const violationClaims: readonly Claim[] = [
       'rule-election-safety',
       'rule-leader-append-only',
       'rule-log-matching',
+      'rule-log-matching-over-time',
       'rule-leader-completeness',
       'rule-state-machine-safety',
       'rule-fresh-reads',

@@ -211,6 +211,42 @@ const leftAlone = (settings: NonNullable<Origin['settings']>): Origin => ({
   agenda: [{ at: 1200, command: { do: 'heal-all' } }],
 });
 
+/** Runs that violate Log Matching only against a log that no longer exists. */
+export const EARLIER_LOG_RUNS = {
+  'tail kept after a replaced entry': {
+    seed: 1,
+    edits: { 'delete-to': 'i' },
+    disks: [disk(null, 2), disk(null, 1, 1), disk(null)],
+    agenda: [{ at: 1, command: { do: 'time-out', node: 'S1' } }],
+  },
+  'tail kept after its first copy was lost': {
+    seed: 1,
+    edits: { 'delete-to': 'i', 'disk-log': '0' },
+    disks: [disk(null, 1, 1), disk(null, 1, 1), disk(null, 2)],
+    agenda: [
+      { at: 1, command: { do: 'kill', node: 'S1' } },
+      { at: 1, command: { do: 'partition', groups: [['S1']] } },
+      { at: 2, command: { do: 'restart', node: 'S1' } },
+      { at: 3, command: { do: 'time-out', node: 'S3' } },
+    ],
+  },
+  'lost entry created again': {
+    seed: 1,
+    edits: { 'disk-term': '0', 'disk-log': '0' },
+    settings: { latency: [10, 10] },
+    agenda: [
+      { at: 1, command: { do: 'time-out', node: 'S1' } },
+      { at: 50, command: { do: 'partition', groups: [['S1']] } },
+      { at: 50, command: { do: 'request', to: 'S1', command: 'SET x = 1' } },
+      { at: 70, command: { do: 'kill', node: 'S1' } },
+      { at: 70, command: { do: 'restart', node: 'S1' } },
+      { at: 70, command: { do: 'heal-all' } },
+      { at: 70, command: { do: 'time-out', node: 'S1' } },
+      { at: 100, command: { do: 'request', to: 'S1', command: 'SET x = 2' } },
+    ],
+  },
+} as const satisfies Record<string, Origin>;
+
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
   'timeout after a heal': {
     seed: 1,

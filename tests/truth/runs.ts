@@ -21,7 +21,7 @@ import { randomCluster } from '../support/driven-runs.js';
 import { sampleOf } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { configurationIn } from './paper-rules.js';
-import { RARE_RUNS } from './rare-runs.js';
+import { EARLIER_LOG_RUNS, RARE_RUNS } from './rare-runs.js';
 
 /** A run event by event, with a name that identifies it. */
 export interface NamedRun {
@@ -257,7 +257,7 @@ function* randomWorlds(seed: number, events: number): Generator<World> {
 }
 
 /** A scripted run, until this many ms after its last command. */
-function* scriptedWorlds(origin: Origin, extraMs: number): Generator<World> {
+export function* scriptedWorlds(origin: Origin, extraMs: number): Generator<World> {
   const until = Math.max(0, ...(origin.agenda ?? []).map(({ at }) => at)) + extraMs;
   let world = createWorld(origin);
   yield world;
@@ -357,7 +357,10 @@ export function* runsToViolation(
       run: playToViolation(new Run(runSetupOfRepro(name, repros[name])), 300),
     };
   }
-  for (const [name, origin] of sampleOf(Object.entries(RARE_RUNS))) {
+  for (const [name, origin] of [
+    ...sampleOf(Object.entries(RARE_RUNS)),
+    ...Object.entries(EARLIER_LOG_RUNS),
+  ]) {
     yield { name, run: playToViolation(new Run(origin), 300) };
   }
   for (const name of sampleOf(SCENARIO_NAMES)) {

@@ -16,6 +16,7 @@ import {
   EMPTY_SAFETY_CHECKER_STATE,
   COMPACTED_ENTRY_PLACEHOLDER,
   type ElectedLeader,
+  type EntryWithPreviousTerm,
   type SafetyCheckerState,
   type FirstSeenEntry,
   type SafetyCheckedCluster,
@@ -245,10 +246,27 @@ function checkLogMatching(
       state = { ...state, stored };
     } else if (!isSameEntry(sameTerm.entry, entry) || sameTerm.previousTerm !== previousTerm) {
       const nodes = [sameTerm.node, after.id];
-      state = withViolation(state, world, 'log-matching', nodes, entry.term, index);
+      const previousTerms = isSameEntry(sameTerm.entry, entry)
+        ? ([sameTerm.previousTerm, previousTerm] as const)
+        : null;
+      const details = isStillStored(sameTerm, index, world)
+        ? {}
+        : { earlierLog: { previousTerms } };
+      state = withViolation(state, world, 'log-matching', nodes, entry.term, index, details);
     }
   }
   return state;
+}
+
+/** True if the node that first stored an entry still has it in its log, after an entry from the same term as then. */
+function isStillStored(
+  { node: id, entry, previousTerm }: EntryWithPreviousTerm,
+  index: number,
+  { servers }: SafetyCheckedCluster,
+): boolean {
+  const log = servers.find(({ node }) => node.id === id)?.node.log;
+  if (log === undefined || !log.has(index)) return false;
+  return isSameEntry(log.at(index), entry) && termAt(log, index - 1) === previousTerm;
 }
 
 /** Returns the length of two logs' common prefix. It searches from the end, where logs usually differ. */

@@ -59,6 +59,12 @@ export interface SafetyViolation {
   readonly entry?: Entry | null;
   /** The index at which a command was first executed, if it was executed twice. */
   readonly first?: number;
+  /**
+   * Set if Log Matching is violated against an earlier log of the first node, which has since lost or changed the
+   * compared entries. `previousTerms` holds the terms before the index in that log and in the second node's log. It is
+   * null if the entries at the index differ themselves.
+   */
+  readonly earlierLog?: { readonly previousTerms: readonly [number, number] | null };
 }
 
 export interface ElectedLeader {
@@ -151,7 +157,7 @@ export function withViolation(
   nodes: readonly NodeId[],
   term: number,
   index: number | null,
-  details?: Pick<SafetyViolation, 'differs' | 'first'>,
+  details?: Pick<SafetyViolation, 'differs' | 'first' | 'earlierLog'>,
 ): SafetyCheckerState {
   const { time: at, events: event } = world;
   const violation = { property, at, event, nodes, term, index, ...details };

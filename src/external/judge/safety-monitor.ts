@@ -74,7 +74,10 @@ export class TraceSafetyMonitor {
     }
   }
 
-  #reportViolation(step: TraceStep, { property, nodes, term, index: last }: SafetyViolation): void {
+  #reportViolation(
+    step: TraceStep,
+    { property, nodes, term, index: last, earlierLog }: SafetyViolation,
+  ): void {
     const [first = '', other = first] = nodes;
     // Election Safety is checked separately, because it needs no logs.
     const brokenProperty = PAPER_SAFETY_PROPERTIES.find((one) => one === property);
@@ -107,6 +110,7 @@ export class TraceSafetyMonitor {
       index,
       entry,
       otherEntry,
+      ...(earlierLog && { earlierLog }),
     });
   }
 

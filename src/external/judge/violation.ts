@@ -1,12 +1,12 @@
 import type { Entry, NodeId } from '../../core/raft/node.js';
-import type { PAPER_SAFETY_PROPERTIES } from '../../core/safety/check-safety.js';
+import type { PAPER_SAFETY_PROPERTIES, SafetyViolation } from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
 
 /** A safety property of Figure 3, or one vote per server and term. */
 export type JudgedProperty = (typeof PAPER_SAFETY_PROPERTIES)[number] | 'one-vote';
 
 /** A safety property that a trace breaks, with the evidence. */
-export interface TraceViolation {
+export interface TraceViolation extends Pick<SafetyViolation, 'earlierLog'> {
   readonly property: JudgedProperty;
   /** The step that breaks the property. */
   readonly step: TraceStep;

@@ -217,9 +217,9 @@ export class TraceMomentBuilder {
     // A step before the run begins belongs to event 0.
     const event = this.eventNumberOf(group[0]) ?? 0;
     const broken = violations.flatMap(
-      ({ property, step, nodes, term, index, entry }): SafetyViolation[] =>
+      ({ property, step, nodes, term, index, entry, earlierLog }): SafetyViolation[] =>
         property !== 'one-vote' && group.includes(step)
-          ? [{ property, at, event, nodes, term, index, entry }]
+          ? [{ property, at, event, nodes, term, index, entry, ...(earlierLog && { earlierLog }) }]
           : [],
     );
     if (broken.length === 0) return safety;

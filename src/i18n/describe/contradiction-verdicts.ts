@@ -22,7 +22,8 @@ export function serverActionVerdict(act: ViolatingServerAction) {
       return phrase(act.did, act);
     case 'computed':
       return phrase(act.value === null ? 'computed-nothing' : 'computed', act);
-    case 'stored-after':
+    case 'has-after':
+    case 'had-after':
     case 'won-without':
       return phrase(act.did, withName(act));
     default:

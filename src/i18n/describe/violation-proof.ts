@@ -47,6 +47,7 @@ const byStepKind = {
       ? [phrase('stores', values)]
       : [phrase('replaces', { ...values, instead, old: formatEntry(instead) })];
   },
+  kept: (step: StepOf<'kept'>) => [phrase('keeps', { ...step, named: formatEntry(step.entry) })],
   loss: (step: StepOf<'loss'>) => [phrase('deletes', { ...step, named: formatEntry(step.entry) })],
   commit: (step: StepOf<'commit'>) => [
     phrase('commits', { ...step, named: formatEntry(step.entry) }),

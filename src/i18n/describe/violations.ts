@@ -22,10 +22,24 @@ export function violationHeadlinePhrases({
   index,
   first = 0,
   differs,
+  earlierLog,
 }: SafetyViolation) {
   const [a = '', b = a] = nodes;
   const common = { a, b, nodes: [...new Set([a, b])], term, index: index ?? 0 };
   const rule = phrase(`rule-${property}`);
+  if (earlierLog !== undefined) {
+    const { previousTerms } = earlierLog;
+    return [
+      previousTerms === null
+        ? phrase('entry-differs-from-earlier', common)
+        : phrase('previous-differs-from-earlier', {
+            ...common,
+            earlierTerm: previousTerms[0],
+            previousTerm: previousTerms[1],
+          }),
+      phrase('rule-log-matching-over-time'),
+    ];
+  }
   if (differs !== undefined) {
     const { key, values } = differs;
     const state = (value: string | null) =>

@@ -13,7 +13,7 @@ const and = (names: readonly string[]) =>
 const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': 'One term has two leaders',
   'leader-append-only': 'A leader rewrites its own log',
-  'log-matching': 'Two logs differ despite a matching index and term',
+  'log-matching': 'A log differs from a current or earlier log despite a matching index and term',
   'leader-completeness': 'A new leader lacks a committed entry',
   'state-machine-safety': 'State machines disagree at one index',
   'fresh-reads': 'A read returns old data',

@@ -212,7 +212,17 @@ const findings: DivergenceWords = {
 };
 
 function formatSafetyViolation(
-  { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
+  {
+    property,
+    nodes,
+    term,
+    index,
+    entry,
+    otherEntry,
+    step,
+    earlierStep,
+    earlierLog,
+  }: TraceViolation,
   formatPlace: FormatTraceLocation,
 ) {
   const [a = '', b = a, c = b] = nodes;
@@ -224,6 +234,8 @@ function formatSafetyViolation(
     case 'leader-append-only':
       return `Leader Append-Only: ${a} leads term ${term} and rewrites its own log at index ${index}.`;
     case 'log-matching':
+      if (earlierLog !== undefined)
+        return `Log Matching: ${b}’s log and an earlier log of ${a} both have an entry from term ${term} at index ${index}, but differ there or before it.`;
       return `Log Matching: two logs have an entry from term ${term} at index ${index}, but differ there or before it (${list([...new Set([a, b])])}).`;
     case 'leader-completeness':
       return `Leader Completeness: ${b} leads without entry ${index} (${formatEntry(entry)}), which ${a} had committed${since}.`;

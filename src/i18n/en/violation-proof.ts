@@ -82,6 +82,7 @@ const stepTexts = defineEnglishTemplates<ProofStepPhrase>()({
   'answers-nothing': '{node} answers {command} with no value.',
   stores: '{node} stores {named} at index {index}.',
   replaces: '{node} replaces {old} with {named} at index {index}.',
+  keeps: '{node} keeps {named} at index {index}, although the entry before it has changed.',
   deletes: '{node} deletes {named} at index {index}.',
   commits: '{node} commits {named}, which {copies} of {nodes} servers have.',
   applies: '{node} applies {named} at index {index}.',

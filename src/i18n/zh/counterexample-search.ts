@@ -4,7 +4,7 @@ import type { SearchActionWords, CounterexampleSearchWords } from '../en/counter
 const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '同一个任期有两个领导者',
   'leader-append-only': '领导者改写了自己的日志',
-  'log-matching': '两份日志在同一索引处任期相同，到该处为止的内容却不一致',
+  'log-matching': '一份日志与现有或先前的某份日志在同一索引处任期相同，到该处为止的内容却不一致',
   'leader-completeness': '新领导者缺少一个已提交的条目',
   'state-machine-safety': '各状态机在同一索引处出现分歧',
   'fresh-reads': '一次读取返回了旧数据',

@@ -150,7 +150,17 @@ const findings: DivergenceWords = {
 };
 
 function formatSafetyViolation(
-  { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
+  {
+    property,
+    nodes,
+    term,
+    index,
+    entry,
+    otherEntry,
+    step,
+    earlierStep,
+    earlierLog,
+  }: TraceViolation,
   formatPlace: FormatTraceLocation,
 ) {
   const [a = '', b = a, c = b] = nodes;
@@ -162,6 +172,8 @@ function formatSafetyViolation(
     case 'leader-append-only':
       return `领导者只追加：${a} 是任期 ${term} 的领导者，却改动了自己日志中索引 ${index} 处的条目。`;
     case 'log-matching':
+      if (earlierLog !== undefined)
+        return `日志匹配：${b} 的日志与 ${a} 先前的日志在索引 ${index} 都有任期 ${term} 的条目，但该处或此前的条目并不相同。`;
       return `日志匹配：两份日志在索引 ${index} 都有任期 ${term} 的条目，但该处或此前的条目并不相同（${list([...new Set([a, b])])}）。`;
     case 'leader-completeness':
       return `领导者完整性：${b} 是领导者，却缺少条目 ${index}（${formatEntry(entry)}），而 ${a} 已提交过该条目${since}。`;

@@ -32,6 +32,7 @@ const stepTexts = defineChineseTemplates<ProofStepPhrase>()({
   'answers-nothing': '{node} 应答 {command}，结果为空。',
   stores: '{node} 在索引 {index} 存储 {named}。',
   replaces: '{node} 在索引 {index} 用 {named} 覆盖 {old}。',
+  keeps: '{node} 保留索引 {index} 的 {named}，但它前面的条目已经变了。',
   deletes: '{node} 删除索引 {index} 的 {named}。',
   commits: '{node} 提交 {named}，此时 {nodes} 台服务器中有 {copies} 个存有它。',
   applies: '{node} 应用索引 {index} 的 {named}。',

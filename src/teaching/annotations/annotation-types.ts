@@ -108,13 +108,24 @@ export interface IndexedEntry {
   readonly entry: Entry;
 }
 
-/** One of the two actions in a safety violation. For `stored-after`, `term` is the term of the preceding log entry. */
+/**
+ * One of the two actions in a safety violation. For `has-after` and `had-after`, `term` is the term of the preceding log
+ * entry.
+ */
 export type ViolatingServerAction =
   | { readonly did: 'won-term' | 'still-leads'; readonly term: number }
   | (IndexedEntry & {
-      readonly did: 'stored-entry' | 'deleted-entry' | 'marked-committed' | 'applied-entry';
+      readonly did:
+        | 'has-entry'
+        | 'had-entry'
+        | 'deleted-entry'
+        | 'marked-committed'
+        | 'applied-entry';
     })
-  | (IndexedEntry & { readonly did: 'stored-after' | 'won-without'; readonly term: number })
+  | (IndexedEntry & {
+      readonly did: 'has-after' | 'had-after' | 'won-without';
+      readonly term: number;
+    })
   | { readonly did: 'applied-other'; readonly index: number }
   | { readonly did: 'computed'; readonly key: string; readonly value: string | null };
 

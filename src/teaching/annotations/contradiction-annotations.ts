@@ -32,7 +32,8 @@ export function contradictionAnnotations(
   if (!found) return [];
   const { column, acts } = found;
   // Point at a server's term only if the server is still in the violation's term. The first leader may have moved on.
-  const places = [...new Set([other, node])]
+  // Likewise, do not point at a log that no longer has the entries that were compared.
+  const places = [...new Set(violation.earlierLog === undefined ? [other, node] : [node])]
     .filter((id) => column !== 'term' || findServer(world, id)?.node.currentTerm === violation.term)
     .map((id) => ({ node: id, column }));
   return [{ kind: 'contradiction', node, other, acts, places }];
@@ -53,7 +54,7 @@ const actsIn = (
  * server's action comes from `safety`, because its log may have changed since.
  */
 function findActs(
-  { property, term, index, differs, entry: recorded }: SafetyViolation,
+  { property, term, index, differs, earlierLog, entry: recorded }: SafetyViolation,
   safety: SafetyCheckerState,
   oldLog: Log,
   log: Log,
@@ -66,7 +67,7 @@ function findActs(
     case 'leader-append-only':
       return deletionActs(oldLog, log, term);
     case 'log-matching':
-      return own && mismatchActs(safety, log, index, own);
+      return own && mismatchActs(safety, log, index, own, earlierLog !== undefined);
     case 'leader-completeness': {
       const entry = firstSeenIn(safety.committed);
       if (!entry) return null;
@@ -102,13 +103,14 @@ function findActs(
 
 /**
  * Returns the two actions that violate Log Matching. Returns null for recordings, which lack the history of stored
- * entries.
+ * entries. `isEarlier` is true if the first server's log has changed since.
  */
 function mismatchActs(
   { stored }: SafetyCheckerState,
   log: Log,
   index: number,
   own: Entry,
+  isEarlier: boolean,
 ): ActsInColumn | null {
   if (index > stored.length) return null;
   const first = stored.at(index).find(({ entry }) => entry.term === own.term);
@@ -117,13 +119,13 @@ function mismatchActs(
   if (!isSameEntry(entry, own))
     return actsIn(
       index,
-      { did: 'stored-entry', index, entry },
-      { did: 'stored-entry', index, entry: own },
+      { did: isEarlier ? 'had-entry' : 'has-entry', index, entry },
+      { did: 'has-entry', index, entry: own },
     );
   return actsIn(
     index - 1,
-    { did: 'stored-after', index, entry, term: previousTerm },
-    { did: 'stored-after', index, entry, term: termAt(log, index - 1) },
+    { did: isEarlier ? 'had-after' : 'has-after', index, entry, term: previousTerm },
+    { did: 'has-after', index, entry, term: termAt(log, index - 1) },
   );
 }
 

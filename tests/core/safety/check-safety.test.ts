@@ -98,10 +98,23 @@ describe('the five properties (Figure 3)', () => {
       const found = violations(
         [s1(), s2()],
         [s1({ log: logOf(1) }), s2()],
-        [s1(), s2({ log: other })],
+        [s1({ log: logOf(1) }), s2({ log: other })],
       );
       expect(found).toEqual([
         { property: 'log-matching', at: 20, event: 2, nodes: ['S1', 'S2'], term: 1, index: 1 },
+      ]);
+    });
+
+    it('is broken by a second command of one index and term after the first was lost', () => {
+      const other = Log.of([{ term: 1, command: 'SET x = other' }]);
+      const found = violations(
+        [s1(), s2()],
+        [s1({ log: logOf(1) }), s2()],
+        [s1(), s2({ log: other })],
+      );
+      const violation = { at: 20, event: 2, nodes: ['S1', 'S2'], term: 1, index: 1 };
+      expect(found).toEqual([
+        { property: 'log-matching', ...violation, earlierLog: { previousTerms: null } },
       ]);
     });
 

@@ -9,6 +9,12 @@ export const enViolationHeadlines = {
   'logs-differ': '{nodes} had the same term at one index, but different logs up to that index.',
   'rule-log-matching':
     'Broken rule: if two logs have an entry with the same index and term, they are identical up to that entry.',
+  'entry-differs-from-earlier':
+    '{b}’s entry {index} differs from the one that {a} had earlier, but both are from term {term}.',
+  'previous-differs-from-earlier':
+    '{b} has entry {index} after an entry from term {previousTerm}. Earlier, {a} had it after one from term {earlierTerm}.',
+  'rule-log-matching-over-time':
+    'Broken rule: logs that have an entry with the same index and term are identical up to that entry, even if they exist at different times.',
   'leads-without': '{b} leads without an entry that {a} committed.',
   'rule-leader-completeness':
     'Broken rule: an entry committed in one term is in the log of every leader of a later term.',

@@ -8,6 +8,11 @@ export const zhViolationHeadlines = {
   'logs-differ': '{nodes} 的日志在同一索引处任期相同，到该处为止的条目却不全相同',
   'rule-log-matching':
     '违反的规则：两份日志若在同一索引处任期相同，到该处为止的条目就必须全部相同。',
+  'entry-differs-from-earlier': '{b} 的条目 {index} 与 {a} 先前存有的不同，两者却都属于任期 {term}',
+  'previous-differs-from-earlier':
+    '{b} 的条目 {index} 接在任期 {previousTerm} 的条目之后，而在 {a} 先前的日志中，它接在任期 {earlierTerm} 的条目之后',
+  'rule-log-matching-over-time':
+    '违反的规则：两份日志若在同一索引处任期相同，到该处为止的条目就必须全部相同，即使两份日志并非同时存在。',
   'leads-without': '{b} 当选，却缺少 {a} 已提交的条目',
   'rule-leader-completeness':
     '违反的规则：条目一旦在某个任期提交，之后各任期的领导者都必须存有它。',

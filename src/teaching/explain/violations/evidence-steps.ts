@@ -70,6 +70,8 @@ export type EvidenceStep =
       readonly entry: Entry;
       readonly instead: Entry | null;
     })
+  /** An entry stays in a log, although the entry before it has been replaced. */
+  | (NodeAndIndex & { readonly kind: 'kept'; readonly entry: Entry })
   /** An entry is removed from a log. */
   | (NodeAndIndex & { readonly kind: 'loss'; readonly entry: Entry })
   /** A leader commits an entry. The number of nodes that have it is included. */
@@ -153,6 +155,23 @@ export function entryEvidenceStepsAt(
     const previous = before.servers[i];
     if (previous === server || previous === undefined) return [];
     return entryStepsOfNode(index, previous.node, server.node, after);
+  });
+}
+
+/** Returns a step for each node that keeps its entry at an index while it replaces the entry before it. */
+export function keptEntryEvidenceSteps(
+  index: number,
+  before: World,
+  after: World,
+): readonly EvidenceStep[] {
+  return after.servers.flatMap(({ id: node, node: { log } }, i): EvidenceStep[] => {
+    const oldLog = before.servers[i]?.node.log ?? log;
+    const isUnchangedAt = (at: number): boolean =>
+      isSameEntry(entryOrNullAt(oldLog, at), entryOrNullAt(log, at));
+    const isKept = log.has(index - 1) && log.has(index) && isUnchangedAt(index);
+    return isKept && !isUnchangedAt(index - 1)
+      ? [{ kind: 'kept', node, index, entry: log.at(index) }]
+      : [];
   });
 }
 

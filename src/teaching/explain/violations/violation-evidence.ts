@@ -15,6 +15,7 @@ import { Run } from '../../../core/history/run.js';
 import {
   crashEvidenceStep,
   entryEvidenceStepsAt,
+  keptEntryEvidenceSteps,
   stepLacksMajority,
   electionWonEvidenceStep,
   crashLosesEntries,
@@ -157,10 +158,14 @@ class EvidenceCollector {
    * differ.
    */
   #entrySteps(before: World, after: World): readonly EvidenceStep[] {
-    const { index, property, first } = this.#violation;
+    const { index, property, first, earlierLog } = this.#violation;
     if (index === null) return [];
     const indexes = property === 'log-matching' ? [index - 1, index] : [index];
-    return [first ?? [], indexes].flat().flatMap((one) => entryEvidenceStepsAt(one, before, after));
+    return [
+      ...[first ?? [], indexes].flat().flatMap((one) => entryEvidenceStepsAt(one, before, after)),
+      // No second log shows what an earlier log was compared with, so name the entry that they share.
+      ...(earlierLog === undefined ? [] : keptEntryEvidenceSteps(index, before, after)),
+    ];
   }
 
   #isWrong(step: EvidenceStep, before: World, after: World): boolean {
@@ -281,6 +286,7 @@ function selectEntryEvidence(
       case 'apply':
         return property === 'state-machine-safety' && nodes.includes(step.node);
       case 'entry':
+      case 'kept':
         return property !== 'log-matching' || nodes.includes(step.node);
       case 'commit':
         return true;
