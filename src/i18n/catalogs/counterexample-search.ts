@@ -1,6 +1,9 @@
 import type { ModelCheckResult } from '../../teaching/model-check/find-counterexample.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
-import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
+import type {
+  CounterexampleStep,
+  TimedMove,
+} from '../../teaching/model-check/counterexample-steps.js';
 import type {
   RunPerformance,
   EditPerformanceComparison,
@@ -11,6 +14,7 @@ import {
 } from '../en/counterexample-search.js';
 import type { Language } from '../languages.js';
 import { zhCounterexampleSearch } from '../zh/counterexample-search.js';
+import { formatHandMove } from './hand-move-text.js';
 
 /** The text of the counterexample search, loaded when a line of Figure 2 is edited. */
 export const counterexampleSearchWords: Readonly<Record<Language, CounterexampleSearchWords>> = {
@@ -55,9 +59,10 @@ export function listCounterexampleSteps(
   words: CounterexampleSearchWords,
 ): readonly ListedStep[] {
   const steps = ((broken ?? stall)?.steps ?? []).map((step) => ({
-    text: [...formatSearchStep(step, words), ...formatSearchStepResults(step, words)].join(
-      words.space,
-    ),
+    text: [
+      ...('move' in step ? formatSearchStep(step, words) : formatHandMove(step, words)),
+      ...formatSearchStepResults(step, words),
+    ].join(words.space),
     event: step.event,
   }));
   return stall === null
@@ -69,7 +74,7 @@ const nodeIdAt = (position: number) => `S${position + 1}`;
 
 /** The step's action, the nodes that it reaches, and any network fault. */
 function formatSearchStep(
-  { move: { action, node, group, delay, trips } }: Pick<CounterexampleStep, 'move'>,
+  { move: { action, node, group, delay, trips } }: TimedMove,
   words: CounterexampleSearchWords,
 ): readonly [title: string, ...details: string[]] {
   const others = Array.from({ length: 9 }, (_, i) => i).filter(

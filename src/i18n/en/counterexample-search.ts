@@ -1,4 +1,5 @@
 import type { Stall } from '../../teaching/model-check/confirm-stall.js';
+import type { HandMessage } from '../../teaching/model-check/driver/hand-moves.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 
@@ -31,6 +32,8 @@ const actions: SearchActionWords = {
   'time-out': (node) => `${node}’s timer runs out.`,
   request: (node) => `${node} gets a write.`,
   beat: (node) => `${node} sends heartbeats.`,
+  'early-beat': (node) => `${node} sends heartbeats before it sends the missing entries again.`,
+  'two-requests': (node) => `${node} gets a write, and a second one while the first is in flight.`,
   restart: (node) => `${node} crashes and restarts.`,
   silence: (node) => `The network is down until ${node}’s timer runs out.`,
   retry: (node) => `The client sends its last write again, to ${node}.`,
@@ -40,6 +43,35 @@ const actions: SearchActionWords = {
   reconfigure: (node, { members: { voters, learners } }) =>
     `${node} starts to change the members to ${and([...voters, ...learners.map((id) => `learner ${id}`)])}.`,
   late: (node) => `The late message reaches ${node}.`,
+};
+
+/** The sentences that only runs by hand need. `message` is a phrase from `byHand.message`. */
+const byHand = {
+  message: ({ sender, receiver, isReply }: HandMessage, rpc: string | null) =>
+    isReply
+      ? `${sender}’s reply to ${receiver}’s ${rpc ?? 'forwarded request'}`
+      : `${sender}’s ${rpc ?? 'forwarded request'} to ${receiver}`,
+  deliver: (message: string) => `${message} arrives now.`,
+  duplicate: (message: string) => `${message} is duplicated.`,
+  drop: (message: string) => `${message} is lost.`,
+  delay: (message: string) => `${message} is held up.`,
+  wait: (ms: string) => `The cluster runs by itself for ${ms} ms.`,
+  request: (node: string, command: string) => `A client sends ${command} to ${node}.`,
+  beat: (node: string) => `${node}’s heartbeat timer runs out.`,
+  send: (from: string, to: string, index: number) =>
+    `${from} sends ${to} its entries up to index ${index}.`,
+  kill: (node: string) => `${node} crashes.`,
+  restart: (node: string) => `${node} restarts.`,
+  freeze: (node: string) => `${node} is paused.`,
+  thaw: (node: string) => `${node} resumes.`,
+  cut: (from: string, to: string) => `The link from ${from} to ${to} is cut.`,
+  partition: (nodes: readonly string[]) => `The network is split, with ${and(nodes)} on one side.`,
+  heal: 'All links work again.',
+  transfer: (to: string) => `The leader starts transferring leadership to ${to}.`,
+  exchange: (node: string, others: readonly string[]) =>
+    `${node} exchanges messages with ${and(others)}.`,
+  reach: (node: string, others: readonly string[]) => `${node}’s message reaches ${and(others)}.`,
+  nothingArrives: 'No message arrives yet.',
 };
 
 export const enCounterexampleSearch = {
@@ -69,9 +101,10 @@ export const enCounterexampleSearch = {
   lastStallStep: ({ crashed }: Stall) =>
     `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
   noneFound: (count: number, nodes: readonly number[], runs: string) =>
-    `The search found no violation of a safety property with ${and(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} longer random runs. That is not a proof.`,
+    `The search found no violation of a safety property with ${and(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} random runs. That is not a proof.`,
   stopped: 'Stopped. No violation found so far, but that is not a proof.',
   actions,
+  byHand,
   reachable: (nodes: readonly string[]) =>
     nodes.length === 0 ? 'It is cut off from the others.' : `${and(nodes)} can hear it.`,
   fails: (trips: number) =>
@@ -89,7 +122,7 @@ export const enCounterexampleSearch = {
   copy: 'Copy',
   copied: 'Copied',
   whatIsStep: 'What is a step?',
-  step: 'A step starts with an event on one server. Some of the servers then exchange messages until none are in flight. Messages to the other servers are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in the shorter runs and the random ones. All clocks run at the same speed.',
+  step: 'A step starts with an event on one server. Some of the servers then exchange messages until none are in flight. Messages to the other servers are lost. Random runs also delay or duplicate messages, cut a step short, or let steps overlap. Some of them deliver each message by hand, and their steps say which messages arrive. All clocks run at the same speed.',
   cost: 'In 10 s with faults',
   costs: {
     committed: 'Entries committed',

@@ -15,6 +15,8 @@ const actions: SearchActionWords = {
   'time-out': (node) => `${node} 的选举计时器到期。`,
   request: (node) => `${node} 收到一个写请求。`,
   beat: (node) => `${node} 发送心跳。`,
+  'early-beat': (node) => `${node} 在重发缺少的条目之前先发送了心跳。`,
+  'two-requests': (node) => `${node} 收到一个写请求，它的条目还在途中时又收到第二个。`,
   restart: (node) => `${node} 宕机后重启。`,
   silence: (node) => `网络中断，直到 ${node} 的选举计时器到期。`,
   retry: (node) => `客户端把上一次写请求重发给 ${node}。`,
@@ -24,6 +26,32 @@ const actions: SearchActionWords = {
   reconfigure: (node, { members: { voters, learners } }) =>
     `${node} 开始把成员变更为 ${[...voters, ...learners.map((id) => `学习者 ${id}`)].join('、')}。`,
   late: (node) => `迟到的消息到达 ${node}。`,
+};
+
+const byHand: CounterexampleSearchWords['byHand'] = {
+  message: ({ sender, receiver, isReply }, rpc) =>
+    isReply
+      ? `${sender} 发给 ${receiver} 的${rpc === null ? '转发请求的' : ` ${rpc} `}应答`
+      : `${sender} 发给 ${receiver} 的${rpc === null ? '转发' : ` ${rpc} `}请求`,
+  deliver: (message) => `${message}此时到达。`,
+  duplicate: (message) => `${message}被重复发送。`,
+  drop: (message) => `${message}丢失。`,
+  delay: (message) => `${message}被延迟。`,
+  wait: (ms) => `集群自行运行 ${ms} ms。`,
+  request: (node, command) => `客户端向 ${node} 发送 ${command}。`,
+  beat: (node) => `${node} 的心跳计时器到期。`,
+  send: (from, to, index) => `${from} 向 ${to} 发送到索引 ${index} 为止的条目。`,
+  kill: (node) => `${node} 宕机。`,
+  restart: (node) => `${node} 重启。`,
+  freeze: (node) => `${node} 暂停。`,
+  thaw: (node) => `${node} 恢复运行。`,
+  cut: (from, to) => `从 ${from} 到 ${to} 的链路断开。`,
+  partition: (nodes) => `网络发生分区，${nodes.join('、')} 在其中一侧。`,
+  heal: '所有链路恢复正常。',
+  transfer: (to) => `领导者开始把领导权转移给 ${to}。`,
+  exchange: (node, others) => `${node} 与 ${others.join('、')} 互通消息。`,
+  reach: (node, others) => `${node} 的消息到达 ${others.join('、')}。`,
+  nothingArrives: '暂时没有消息到达。',
 };
 
 export const zhCounterexampleSearch: CounterexampleSearchWords = {
@@ -51,9 +79,10 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   lastStallStep: ({ crashed }) =>
     `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,
   noneFound: (count, nodes, runs) =>
-    `在 ${nodes.toSorted((a, b) => a - b).join('、')} 台服务器的集群中，没有发现违反安全性质的情况。已检查 ${nodes[0]} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行。但这不是证明。`,
+    `在 ${nodes.toSorted((a, b) => a - b).join('、')} 台服务器的集群中，没有发现违反安全性质的情况。已检查 ${nodes[0]} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次随机运行。但这不是证明。`,
   stopped: '已停止。目前没有发现违反安全性质的情况，但这不能证明改动是安全的。',
-  actions: actions,
+  actions,
+  byHand,
   reachable: (nodes) =>
     nodes.length === 0 ? '该服务器与其他服务器隔离。' : `${nodes.join('、')} 能与它通信。`,
   fails: (trips) => `消息往返 ${trips} 次后，网络中断。`,
@@ -70,7 +99,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   copy: '复制',
   copied: '已复制',
   whatIsStep: '什么是一步？',
-  step: '每一步从某台服务器上的一个事件开始。随后只有部分服务器能互相通信，发给其余服务器的消息都会丢失。没有消息在途时，这一步结束。对某些改动，页面还会模拟消息迟到、重复或一步提前结束，但只在检查较短的运行过程和随机运行时这样做。所有时钟的快慢都相同。',
+  step: '每一步从某台服务器上的一个事件开始。随后只有部分服务器能互相通信，发给其余服务器的消息都会丢失。没有消息在途时，这一步结束。随机运行还会模拟消息迟到、重复、一步提前结束或两步重叠。有些随机运行逐条手动投递消息，其中每一步都会说明哪些消息到达。所有时钟的快慢都相同。',
   cost: '带故障运行十秒',
   costs: { committed: '已提交的条目', leaderless: '没有领导者的时间', elections: '选举次数' },
   figure2: '改动前',

@@ -1,8 +1,7 @@
 import type { ModelCluster } from './model-cluster.js';
 import { hashModelState } from './state-hash.js';
-import type { DelayFilter } from './message-delay-filter.js';
 import type { ModelMove } from './model-move.js';
-import { listPossibleMoves } from './possible-moves.js';
+import { listFaultyVariants, listPossibleMoves } from './possible-moves.js';
 import { applyMove, initialModelState, type ModelState } from './model-state.js';
 
 /** A state with the moves that lead to it, as a linked list from the last move to the first. */
@@ -16,7 +15,8 @@ interface SearchScope {
   readonly cluster: ModelCluster;
   /** The maximum number of steps in a searched run. */
   readonly steps: number;
-  readonly canBeLate: DelayFilter | null;
+  /** Whether moves may overlap, be cut short or delay a message. */
+  readonly withFaults: boolean;
 }
 
 /** The number of moves to try before yielding, which takes about 1 ms. */
@@ -50,15 +50,20 @@ export class BreadthFirstSearcher {
    * regularly, so that the caller can keep the page responsive.
    */
   *searchNextLevel(): Generator<SearchPath | null, void> {
-    const { cluster, steps, canBeLate } = this.scope;
+    const { cluster, steps, withFaults } = this.scope;
     const maxMoves =
       MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'withCapabilities'];
     let isLastLevel = ++this.#depth === steps;
     let [tried, nextLevelMoves] = [0, 0];
     const next: SearchPath[] = [];
     for (const before of this.#frontier) {
+      const moves = listPossibleMoves(before.state, withFaults);
       // Delay no messages at the last depth, because there is no later move in which they could arrive.
-      for (const last of listPossibleMoves(before.state, isLastLevel ? null : canBeLate)) {
+      const variants =
+        withFaults && !isLastLevel
+          ? moves.flatMap((move) => listFaultyVariants(before.state, move))
+          : [];
+      for (const last of [...moves, ...variants.map(({ move }) => move)]) {
         if (++tried % MOVES_PER_SLICE === 0) yield null;
         const state = applyMove(before.state, last);
         const path = { state, last, before };
@@ -66,7 +71,7 @@ export class BreadthFirstSearcher {
         else if (!isLastLevel && this.#markVisited(state)) {
           yield path;
           next.push(path);
-          nextLevelMoves += listPossibleMoves(state, null).length;
+          nextLevelMoves += listPossibleMoves(state, withFaults).length;
           isLastLevel = nextLevelMoves > maxMoves;
         }
       }

@@ -84,10 +84,11 @@ function* scriptMove(
 ): Generator<void, ScriptedMove | null> {
   const target = applyMove(state, move);
   const messages = move.delay === null ? [] : messagesOfMove(state, move);
+  const isBeat = move.action.what === 'beat' || move.action.what === 'early-beat';
   for (const links of linkCommandOptions(script, move)) {
     for (const pause of PAUSES_MS) {
       yield;
-      for (const isAutomatic of move.action.what === 'beat' ? [false, true] : [false]) {
+      for (const isAutomatic of isBeat ? [false, true] : [false]) {
         const heartbeat = isAutomatic ? script.nextHeartbeatAt(move.node) : null;
         const from =
           heartbeat ??

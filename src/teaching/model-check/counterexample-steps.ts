@@ -4,6 +4,7 @@ import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { createWorld, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import { findDecisiveEdits } from './decisive-edits.js';
+import type { HandMove } from './driver/hand-moves.js';
 import type { ModelMove } from './model-move.js';
 
 /** A move with its times in the simulation, in ms. */
@@ -16,7 +17,8 @@ export interface TimedMove {
 
 export type MoveResultFact = Extract<Fact, { kind: 'became-leader' | 'committed' }>;
 
-export interface CounterexampleStep extends TimedMove {
+/** What a step leads to. */
+interface StepOutcome {
   /** Elections won and entries committed since the step before. */
   readonly results: readonly MoveResultFact[];
   /**
@@ -28,10 +30,13 @@ export interface CounterexampleStep extends TimedMove {
   readonly lines: readonly EditableLineName[];
 }
 
+/** A step of the model, or of a run that was driven on the simulation itself. */
+export type CounterexampleStep = (TimedMove | HandMove) & StepOutcome;
+
 /** Plays a run up to its violation, and records what each move leads to. */
 export function annotateMovesWithResults(
   origin: Origin,
-  steps: readonly TimedMove[],
+  steps: readonly (TimedMove | HandMove)[],
 ): readonly CounterexampleStep[] {
   let world = createWorld(origin);
   let safety = EMPTY_SAFETY_CHECKER_STATE;
@@ -41,7 +46,9 @@ export function annotateMovesWithResults(
     const results: MoveResultFact[] = [];
     const lines = new Set<EditableLineName>();
     let event: number | undefined;
-    while (!isBroken && nextEventAt(world) <= step.to) {
+    const isOver = (): boolean =>
+      'move' in step ? nextEventAt(world) > step.to : world.events >= step.lastEvent;
+    while (!isBroken && !isOver()) {
       const before = world;
       world = advanceWorldOneEvent(before);
       safety = checkSafety(safety, before, world);

@@ -2,29 +2,18 @@
  * The model checker, which searches for a run in which edited rules violate safety, crash a node or stall.
  *
  * It runs the real server code in a simplified model (model-state.ts), where one move is an action plus the messages
- * that follow from it. Seeded random runs come first, then a breadth-first search of short runs, then more random runs.
- * A counterexample is reported only if it also occurs in the simulation, with real timers.
+ * that follow from it. The model leaves some behaviour out, so the search also plays random runs on the simulation itself.
+ * A few random runs come first, then a breadth-first search of short runs, then the remaining random runs.
+ * A counterexample is reported only if it occurs in the simulation, with real timers.
  * The search is bounded, so finding nothing does not prove that the edits are safe.
  */
-import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
-import type { CapabilityName } from '../../core/raft/capabilities.js';
 import { isValidClusterSize } from '../../core/simulation/world.js';
-import { BreadthFirstSearcher, movesTo, type SearchPath } from './breadth-first-searcher.js';
-import { createModelCluster } from './model-cluster.js';
-import { createDelayFilter } from './message-delay-filter.js';
-import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
-import { confirmStall, type Stall } from './confirm-stall.js';
-import { initialModelState } from './model-state.js';
-import { findStuckMajorities } from './stuck-majorities.js';
-import { RandomSearcher } from './random-searcher.js';
-import { shrinkCounterexample } from './shrink-counterexample.js';
+import { ClusterSearch, RANDOM_ROUNDS } from './cluster-search.js';
+import type { Counterexample } from './confirm-in-simulation.js';
+import type { Stall } from './confirm-stall.js';
+import type { ModelCheckQuery } from './model-check-query.js';
 
-export interface ModelCheckQuery {
-  readonly edits: LineEdits;
-  readonly capabilities: readonly CapabilityName[];
-  /** Sizes of the clusters. The first is the one that coverage and performance refer to. */
-  readonly nodes: readonly number[];
-}
+export type { ModelCheckQuery };
 
 export interface SearchCoverage {
   readonly nodes: readonly number[];
@@ -56,29 +45,7 @@ export const defaultClusterSizesIncluding = (size: number): readonly number[] =>
   ...new Set([...DEFAULT_CLUSTER_SIZES, size].filter(isValidClusterSize)),
 ];
 
-/** The size at which random runs find the most. Runs of larger clusters are slow. */
-const BEST_RANDOM_SIZE = 5;
-
 export const MAX_EXHAUSTIVE_STEPS = 6;
-
-/**
- * The depth of the exhaustive search, indexed by the number of nodes. Each further step takes 5 to 10 times as long.
- */
-const MAX_STEPS_BY_SIZE = [0, 6, 6, 6, 4, 3, 2, 2, 2, 2];
-
-const MAX_STEPS_WITH_DELAYS_BY_SIZE = [0, 5, 5, 5, 3, 3, 1, 1, 1, 1];
-
-/** Some random runs come before the exhaustive search, to find something quickly. The rest come after it. */
-const [INITIAL_RANDOM_RUNS, TOTAL_RANDOM_RUNS] = [500, 10_000];
-
-/** Fixed, so that the same query always has the same result. */
-const SEED = 1;
-
-/**
- * The maximum number of counterexamples to replay in the simulation. Several may be needed, because real timers can
- * make a run of the model impossible.
- */
-const MAX_CONFIRMATION_ATTEMPTS = 60;
 
 /**
  * Searches for the shortest run that breaks a safety property, or crashes a node. On the way, it looks for a majority
@@ -92,123 +59,61 @@ export function* searchForCounterexample(
   return search.result;
 }
 
+/**
+ * Lets the searches of all sizes take turns. They share nothing, and none is cut short until there is a counterexample,
+ * so adding a size cannot lose one.
+ */
 class CounterexampleSearch {
   result: ModelCheckResult;
-  readonly #randomSearches: readonly RandomSearcher[];
-  readonly #exhaustiveSearches: readonly BreadthFirstSearcher[];
-  /**
-   * The number of random runs whose violation the simulation did not reproduce. They are excluded from `randomRuns`.
-   */
-  #unconfirmed = 0;
-  #unconfirmedStalls = 0;
-  readonly #seenMajorities = new Set<string>();
+  readonly #searches: readonly ClusterSearch[];
 
   constructor({ edits, capabilities, nodes }: ModelCheckQuery) {
     this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null, stall: null };
-    const canBeLate = createDelayFilter(Object.keys(edits) as EditableLineName[], capabilities);
-    const clusters = nodes.map((size) => createModelCluster(size, edits, capabilities));
-    // Without capabilities, skip random runs for small clusters, because the exhaustive search already covers them
-    // deeply.
-    const minSize = capabilities.length === 0 ? Math.min(BEST_RANDOM_SIZE, Math.max(...nodes)) : 1;
-    this.#randomSearches = clusters
-      .filter(({ world }) => world.servers.length >= minSize)
-      .map((cluster) => new RandomSearcher(cluster, canBeLate, SEED));
-    this.#exhaustiveSearches = clusters.flatMap((cluster) => {
-      const size = cluster.world.servers.length;
-      const withoutDelays = new BreadthFirstSearcher({
-        cluster,
-        steps: MAX_STEPS_BY_SIZE[size] ?? 1,
-        canBeLate: null,
-      });
-      const withDelays = new BreadthFirstSearcher({
-        cluster,
-        steps: MAX_STEPS_WITH_DELAYS_BY_SIZE[size] ?? 1,
-        canBeLate,
-      });
-      return canBeLate === null ? [withoutDelays] : [withoutDelays, withDelays];
-    });
+    this.#searches = nodes.map((size) => new ClusterSearch(size, edits, capabilities));
   }
 
   *run(): Generator<void, void> {
-    yield* this.#searchRandomly(this.#randomSearches, INITIAL_RANDOM_RUNS);
-    for (const { scope } of this.#exhaustiveSearches)
-      yield* this.#lookForStall({
-        state: initialModelState(scope.cluster),
-        last: null,
-        before: null,
-      });
+    yield* this.#takeTurns((search) => search.playRandomRound());
+    yield* this.#takeTurns((search) => search.playMeasuredRuns());
+    yield* this.#searchExhaustively();
+    for (let round = 1; round < RANDOM_ROUNDS; round++)
+      yield* this.#takeTurns((search) => search.playRandomRound());
+  }
+
+  /** Gives each size a turn, unless there is a counterexample. */
+  *#takeTurns(
+    play: (search: ClusterSearch) => Generator<void, Counterexample | null>,
+  ): Generator<void, void> {
+    for (const search of this.#searches) {
+      if (this.result.broken !== null) return;
+      const broken = yield* play(search);
+      if (broken !== null) this.result = { ...this.result, broken, stall: null };
+      const randomRuns = this.#searches.reduce((sum, one) => sum + one.randomRuns, 0);
+      this.#updateCoverage({ randomRuns });
+    }
+  }
+
+  *#searchExhaustively(): Generator<void, void> {
     // Include the length of the known counterexample, because an equally long run with fewer nodes is easier to follow.
-    const maxSteps = Math.min(MAX_EXHAUSTIVE_STEPS, this.result.broken?.steps.length ?? Infinity);
-    for (let steps = 1; steps <= maxSteps; steps++) {
-      for (const searcher of this.#exhaustiveSearches.filter(({ canGrow }) => canGrow)) {
-        if (yield* this.#searchNextLevel(searcher, steps)) return;
+    // A run of the model is easier to follow than a run by hand, even if it has more steps.
+    const known = this.result.broken?.steps;
+    const knownLength = known?.every((step) => 'move' in step) === true ? known.length : Infinity;
+    for (let steps = 1; steps <= Math.min(MAX_EXHAUSTIVE_STEPS, knownLength); steps++) {
+      for (const search of this.#searches) {
+        const { broken, stall } = this.result;
+        const found = yield* search.searchNextLevel({
+          looksForStall: broken === null && stall === null,
+          // Faults multiply the number of runs, and random runs find such bugs sooner. So they only serve to shorten.
+          withFaults: broken !== null,
+        });
+        if (found.broken !== null) {
+          this.result = { ...this.result, broken: found.broken, stall: null };
+          return;
+        }
+        if (found.stall !== null) this.result = { ...this.result, stall: found.stall };
+        if (search === this.#searches[0]) this.#updateCoverage({ steps: search.clearedSteps });
       }
     }
-    const fast = this.#randomSearches.filter(
-      ({ cluster }) => cluster.world.servers.length <= BEST_RANDOM_SIZE,
-    );
-    yield* this.#searchRandomly(fast.length > 0 ? fast : this.#randomSearches, TOTAL_RANDOM_RUNS);
-  }
-
-  /** Returns true if a run of this length is a counterexample. */
-  *#searchNextLevel(searcher: BreadthFirstSearcher, steps: number): Generator<void, boolean> {
-    let found = 0;
-    for (const path of searcher.searchNextLevel()) {
-      yield;
-      if (path === null) continue;
-      if (path.state.violation === null) {
-        if (searcher.scope.canBeLate === null) yield* this.#lookForStall(path);
-        continue;
-      }
-      if (++found > MAX_CONFIRMATION_ATTEMPTS) continue;
-      const broken = yield* confirmInSimulation(searcher.scope.cluster, movesTo(path));
-      if (broken === null) continue;
-      this.result = { ...this.result, broken, stall: null };
-      return true;
-    }
-    const isCleared = found === 0 && this.result.searched.steps === steps - 1;
-    if (searcher === this.#exhaustiveSearches[0] && isCleared) this.#updateCoverage({ steps });
-    return false;
-  }
-
-  *#lookForStall(path: SearchPath): Generator<void, void> {
-    if (verdictOf(this.result) !== 'nothing-found') return;
-    if (this.#unconfirmedStalls >= MAX_CONFIRMATION_ATTEMPTS) return;
-    for (const majority of findStuckMajorities(path.state, this.#seenMajorities)) {
-      const stall = yield* confirmStall(path.state.cluster, movesTo(path), majority);
-      if (stall !== null) {
-        this.result = { ...this.result, stall };
-        return;
-      }
-      this.#unconfirmedStalls++;
-    }
-  }
-
-  /** Plays random runs until there are `total` in all, or until one is a counterexample. */
-  *#searchRandomly(searchers: readonly RandomSearcher[], total: number): Generator<void, void> {
-    let { randomRuns } = this.result.searched;
-    while (
-      this.result.broken === null &&
-      randomRuns < total &&
-      this.#unconfirmed < MAX_CONFIRMATION_ATTEMPTS
-    ) {
-      yield;
-      const searcher = searchers[
-        (randomRuns + this.#unconfirmed) % searchers.length
-      ] as RandomSearcher;
-      const moves = searcher.next();
-      if (moves === null) {
-        if (++randomRuns % INITIAL_RANDOM_RUNS === 0) this.#updateCoverage({ randomRuns });
-        continue;
-      }
-      const broken = yield* confirmInSimulation(
-        searcher.cluster,
-        yield* shrinkCounterexample(searcher.cluster, moves),
-      );
-      if (broken === null) this.#unconfirmed++;
-      else this.result = { ...this.result, broken, stall: null };
-    }
-    this.#updateCoverage({ randomRuns });
   }
 
   #updateCoverage(progress: Partial<SearchCoverage>): void {

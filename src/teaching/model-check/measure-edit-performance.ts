@@ -2,7 +2,7 @@ import { MEASURED_PERIOD_MS, measureRunInSlices, type RunMetrics } from '../bug-
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
-import type { ModelCheckQuery } from './find-counterexample.js';
+import type { ModelCheckQuery } from './model-check-query.js';
 
 /** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
 export type RunPerformance = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
@@ -17,15 +17,38 @@ export interface EditPerformanceComparison {
 
 const RUN_COUNT = 9;
 
-/** The workload: a request every 100 ms, a crash, a partition and, if supported, a leadership transfer that fails. */
-const WORKLOAD: readonly TimedCommand[] = [
-  { at: 0, command: { do: 'stream', to: 'leader', every: 100 } },
+const WRITE_INTERVAL_MS = 100;
+
+const FAULTS: readonly TimedCommand[] = [
   { at: 3000, command: { do: 'kill', node: 'S1' } },
   { at: 3500, command: { do: 'transfer', to: 'S1' } },
   { at: 4500, command: { do: 'restart', node: 'S1' } },
   { at: 6000, command: { do: 'partition', groups: [['S2']] } },
   { at: 7500, command: { do: 'heal-all' } },
 ];
+
+/** Each write is a command of its own, so that shrinking a counterexample can remove it. */
+const WRITES: readonly TimedCommand[] = Array.from(
+  { length: MEASURED_PERIOD_MS / WRITE_INTERVAL_MS },
+  (_, i) => ({
+    at: (i + 1) * WRITE_INTERVAL_MS,
+    command: { do: 'request', to: 'leader', command: `SET x = ${i + 1}` },
+  }),
+);
+
+/** The workload: regular writes, a crash, a partition and, if supported, a leadership transfer that fails. */
+const WORKLOAD = [...FAULTS, ...WRITES].toSorted((a, b) => a.at - b.at);
+
+/** The runs in which a cluster's performance is measured. The search checks the same runs for violations. */
+export const listMeasuredRuns = (
+  cluster: Pick<Origin, 'nodes' | 'edits' | 'capabilities'>,
+): readonly Origin[] =>
+  Array.from({ length: RUN_COUNT }, (_, i) => ({
+    ...cluster,
+    seed: i + 1,
+    settings: { loss: 0.1 },
+    agenda: WORKLOAD,
+  }));
 
 /** Plays ordinary runs of the first cluster, with the edits and without. Pauses every few ms. */
 export function* measureEditPerformance(
@@ -36,8 +59,7 @@ export function* measureEditPerformance(
     figure2: [],
     edited: [],
   };
-  for (let seed = 1; seed <= RUN_COUNT; seed++) {
-    const origin = { ...cluster, seed, settings: { loss: 0.1 }, agenda: WORKLOAD };
+  for (const origin of listMeasuredRuns(cluster)) {
     samples.figure2.push(yield* measureCost({ ...origin, edits: {} }));
     samples.edited.push(yield* measureCost(origin));
   }

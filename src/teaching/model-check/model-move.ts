@@ -8,6 +8,10 @@ export type ModelAction =
   /** `silence` is a timeout after no node has received anything for an election timeout. */
   | { readonly what: 'time-out' | 'silence' | 'beat' | 'restart' | 'late' }
   | { readonly what: 'request' | 'retry' | 'read' }
+  /** A heartbeat that follows the last move so soon that its entries still count as in flight, and are not sent again. */
+  | { readonly what: 'early-beat' }
+  /** Two writes, of which the second arrives while the first is in flight. */
+  | { readonly what: 'two-requests' }
   | { readonly what: 'transfer'; readonly to: NodeId }
   | { readonly what: 'compact'; readonly index: number }
   | { readonly what: 'reconfigure'; readonly members: TargetMembers };
@@ -38,10 +42,26 @@ interface MessageDelay {
 export const isLocalAction = ({ what }: ModelAction): boolean =>
   what === 'restart' || what === 'compact';
 
+/** True if an action overlaps with entries that are in flight. */
+export const isOverlappingAction = ({ what }: ModelAction): boolean =>
+  what === 'early-beat' || what === 'two-requests';
+
+/** The client requests that an action consists of, if `writes` writes have come before it. */
+export function clientRequestsOf(
+  { what }: ModelAction,
+  writes: number,
+  rules: Rules,
+): readonly ClientRequest[] {
+  if (what === 'two-requests')
+    return [writes, writes + 1].map((count) => modelClientRequest('request', count, rules));
+  const isRequest = what === 'request' || what === 'retry' || what === 'read';
+  return isRequest ? [modelClientRequest(what, writes, rules)] : [];
+}
+
 /**
  * Builds the next client request. It uses ADD where a command could run twice, so that a duplicate changes the result.
  */
-export function modelClientRequest(
+function modelClientRequest(
   what: 'request' | 'retry' | 'read',
   writes: number,
   rules: Rules,

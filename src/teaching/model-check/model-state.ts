@@ -16,7 +16,7 @@ import {
 } from '../../core/server/raft-server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
-import { modelClientRequest, type ModelMove } from './model-move.js';
+import { clientRequestsOf, type ModelAction, type ModelMove } from './model-move.js';
 
 /**
  * A message in flight: the request if `reply` is null, and otherwise the reply. `from` and `to` are the array indexes
@@ -50,8 +50,18 @@ export interface ModelState {
 /** A broken property, or a node that crashes through its own error. */
 export type ModelViolation = SafetyProperty | 'panic';
 
-/** The simulated time per move. It is also the heartbeat interval, after which a leader resends entries. */
+/** The simulated time of most moves. It is also the heartbeat interval, after which a leader resends entries. */
 const MOVE_DURATION_MS = 30;
+
+const DURATION_MS_BY_ACTION: Partial<Record<ModelAction['what'], number>> = {
+  silence: STICKY_TIMEOUT_MS,
+  'early-beat': 0,
+};
+
+const WRITES_BY_ACTION: Partial<Record<ModelAction['what'], number>> = {
+  request: 1,
+  'two-requests': 2,
+};
 
 /** Limits on one move. A move that exceeds them is assumed to be an endless exchange of messages. */
 const [MAX_MESSAGES, MAX_ROUND_TRIPS] = [200, 20];
@@ -108,7 +118,7 @@ class MoveExecution {
     this.#late = before.late;
     const electionTimeouts = before.cluster.world.settings.electionTimeout;
     this.#timing = {
-      now: before.now + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : MOVE_DURATION_MS),
+      now: before.now + (DURATION_MS_BY_ACTION[move.action.what] ?? MOVE_DURATION_MS),
       electionTimeout: electionTimeouts[1],
       heartbeatInterval: MOVE_DURATION_MS,
       electionTimeouts,
@@ -130,7 +140,7 @@ class MoveExecution {
       servers: this.#servers,
       safety: this.#safety,
       late: this.#late,
-      writes: writes + (this.#move.action.what === 'request' ? 1 : 0),
+      writes: writes + (WRITES_BY_ACTION[this.#move.action.what] ?? 0),
       now: this.#timing.now,
       violation: this.#violation,
     };
@@ -144,18 +154,20 @@ class MoveExecution {
         this.#expireElectionTimer(node);
         break;
       case 'beat':
+      case 'early-beat':
         this.#serve(node, { kind: 'deadline' });
         break;
       case 'request':
+      case 'two-requests':
       case 'retry':
-      case 'read': {
-        const request = modelClientRequest(action.what, this.#before.writes, this.#rules);
-        const [call, { id }] = [this.#timing.now, this.#server(node)];
-        if (action.what === 'read')
-          this.#checkFact({ kind: 'client-asked', call, node: id, ...request });
-        this.#serve(node, { kind: 'command', call, forwarded: false, ...request });
+      case 'read':
+        clientRequestsOf(action, this.#before.writes, this.#rules).forEach((request, i) => {
+          const [call, { id }] = [this.#timing.now + i, this.#server(node)];
+          if (action.what === 'read')
+            this.#checkFact({ kind: 'client-asked', call, node: id, ...request });
+          this.#serve(node, { kind: 'command', call, forwarded: false, ...request });
+        });
         break;
-      }
       case 'transfer':
         this.#serve(node, { kind: 'transfer', to: action.to });
         break;

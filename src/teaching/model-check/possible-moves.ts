@@ -4,19 +4,28 @@ import type { RaftNode } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
 import type { Rules } from '../../core/raft/rules.js';
 import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
-import type { DelayFilter } from './message-delay-filter.js';
-import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
-import { messagesOfMove, modelNodeAt, receiverIndexOf, type ModelState } from './model-state.js';
+import {
+  isLocalAction,
+  isOverlappingAction,
+  type ModelAction,
+  type ModelMove,
+} from './model-move.js';
+import {
+  messagesOfMove,
+  modelNodeAt,
+  receiverIndexOf,
+  type ModelMessage,
+  type ModelState,
+} from './model-state.js';
 
-/** Lists all moves from a state. At most one message is delayed at a time. */
-export function listPossibleMoves(
-  state: ModelState,
-  canBeLate: DelayFilter | null,
-): readonly ModelMove[] {
+/** Lists the moves from a state in which no message is delayed. */
+export function listPossibleMoves(state: ModelState, withOverlaps: boolean): readonly ModelMove[] {
   const moves: ModelMove[] = [];
   for (let node = 0; node < state.servers.length; node++) {
     const ownBit = 1 << node;
-    const actions = listPossibleActions(state, node);
+    const actions = listPossibleActions(state, node).filter(
+      (action) => withOverlaps || !isOverlappingAction(action),
+    );
     for (let group = ownBit; group < 1 << state.servers.length; group = (group + 1) | ownBit) {
       for (const action of actions) {
         if (group === ownBit ? action.what === 'beat' : isLocalAction(action)) continue;
@@ -24,9 +33,7 @@ export function listPossibleMoves(
       }
     }
   }
-  return canBeLate === null
-    ? moves
-    : moves.flatMap((move) => [move, ...listFaultyVariants(state, move, canBeLate)]);
+  return moves;
 }
 
 export function listPossibleActions(state: ModelState, position: number): readonly ModelAction[] {
@@ -61,13 +68,22 @@ function timeoutActions({ cluster, servers, now }: ModelState, node: RaftNode): 
 
 function leaderActions(state: ModelState, leader: RaftNode): ModelAction[] {
   const { rules } = state.cluster;
-  const actions: ModelAction[] = [{ what: 'request' }, { what: 'beat' }];
+  const actions: ModelAction[] = [{ what: 'request' }, { what: 'beat' }, { what: 'two-requests' }];
+  if (canBeatEarly(state, leader)) actions.push({ what: 'early-beat' });
   if (state.writes > 0 && rules.readsByIndex()) actions.push({ what: 'read' });
   if (state.writes > 0 && rules.hasSessions()) actions.push({ what: 'retry' });
   if (rules.transfers()) actions.push(...transferActions(state, leader));
   if (rules.hasLearners() || rules.changesVoters() !== null)
     actions.push(...reconfigureActions(state, leader));
   return actions;
+}
+
+/** True if a heartbeat is due, and entries that the leader sent in the last move are still unanswered. */
+function canBeatEarly({ now }: ModelState, { leadership }: RaftNode): boolean {
+  if (leadership === null || leadership.heartbeatTimer.deadline > now) return false;
+  return Object.entries(leadership.sent).some(
+    ([id, { at, upTo }]) => at === now && upTo >= (leadership.nextIndex[id] ?? 1),
+  );
 }
 
 /**
@@ -102,20 +118,23 @@ function reconfigureActions(
   return actions;
 }
 
-/** Variants of a move in which the network fails or delays a message midway. */
-export function listFaultyVariants(
-  state: ModelState,
-  move: ModelMove,
-  canBeLate: DelayFilter,
-): readonly ModelMove[] {
+/** A variant of a move with a fault. `late` is the message that it delays, or null if it cuts the move short. */
+export interface FaultyVariant {
+  readonly move: ModelMove;
+  readonly late: ModelMessage | null;
+}
+
+/** Variants of a move in which the network fails or delays a message midway. Only one message is late at a time. */
+export function listFaultyVariants(state: ModelState, move: ModelMove): readonly FaultyVariant[] {
   if (move.group === 1 << move.node) return [];
-  const trips = countRoundTrips(move.action, state.cluster.rules);
-  const cuts = Array.from({ length: trips - 1 }, (_, i) => ({ ...move, trips: i + 1 }));
-  return state.late === null ? [...cuts, ...delayedVariants(state, move, canBeLate)] : cuts;
+  const length = countRoundTrips(move.action, state.cluster.rules) - 1;
+  const cuts = Array.from({ length }, (_, i) => ({ move: { ...move, trips: i + 1 }, late: null }));
+  return state.late === null ? [...cuts, ...delayedVariants(state, move)] : cuts;
 }
 
 /** Counts the round trips of an action: one per phase, such as pre-vote, election and no-op. */
 function countRoundTrips({ what }: ModelAction, rules: Rules): number {
+  if (what === 'two-requests') return 2;
   if (what === 'reconfigure')
     return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');
   if (what !== 'time-out' && what !== 'silence') return 1;
@@ -123,14 +142,10 @@ function countRoundTrips({ what }: ModelAction, rules: Rules): number {
 }
 
 /** Variants of a move in which one of its messages is delayed or duplicated. */
-function delayedVariants(
-  state: ModelState,
-  move: ModelMove,
-  canBeLate: DelayFilter,
-): readonly ModelMove[] {
-  return messagesOfMove(state, move).flatMap((sent, message) =>
-    (move.group & (1 << receiverIndexOf(sent))) !== 0 && canBeLate(sent)
-      ? [false, true].map((isCopy) => ({ ...move, delay: { message, isCopy } }))
-      : [],
+function delayedVariants(state: ModelState, move: ModelMove): readonly FaultyVariant[] {
+  return messagesOfMove(state, move).flatMap((late, message) =>
+    (move.group & (1 << receiverIndexOf(late))) === 0
+      ? []
+      : [false, true].map((isCopy) => ({ move: { ...move, delay: { message, isCopy } }, late })),
   );
 }

@@ -1,16 +1,28 @@
+import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { Dice } from './dice.js';
 import type { ModelCluster } from './model-cluster.js';
-import { riskScoreOf } from './risk-score.js';
+import { isOccasionalRequest, riskOf, type Risk } from './risk-score.js';
 import { hashModelState } from './state-hash.js';
-import type { DelayFilter } from './message-delay-filter.js';
 import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
-import { listPossibleActions, listFaultyVariants } from './possible-moves.js';
-import { applyMove, initialModelState, receiverIndexOf, type ModelState } from './model-state.js';
+import { listPossibleActions, listFaultyVariants, type FaultyVariant } from './possible-moves.js';
+import {
+  applyMove,
+  initialModelState,
+  receiverIndexOf,
+  type ModelMessage,
+  type ModelState,
+} from './model-state.js';
 
 /** A state and the moves that lead to it. */
 interface SearchPath {
   readonly state: ModelState;
   readonly moves: readonly ModelMove[];
+}
+
+/** The saved paths that end in states with the same signs of risk. */
+interface StartingPoints {
+  readonly score: number;
+  readonly paths: SearchPath[];
 }
 
 /** Probabilities that are drawn once for each run, so that runs differ in character. */
@@ -24,32 +36,47 @@ interface RunBias {
 /** The minimum length of a random run, just beyond the depth of the exhaustive search. */
 const MIN_STEPS = 7;
 
-const MAX_STEPS = 14;
+interface SearchProfile {
+  readonly maxSteps: number;
+  /** The limit for each kind of risky state. Beyond it, shorter paths replace longer ones. */
+  readonly maxSavedPaths: number;
+  readonly followsFigure8: boolean;
+}
+
+/** The hardest bugs in the lines of Figure 2 need long variants of Figure 8. */
+const DEEP_SEARCH: SearchProfile = { maxSteps: 32, maxSavedPaths: 20, followsFigure8: true };
+
+/** Bugs in a capability need short runs, but there are many more kinds of move to choose from. */
+const BROAD_SEARCH: SearchProfile = { maxSteps: 14, maxSavedPaths: 1000, followsFigure8: false };
+
+/** Stands for a state without a sign of risk, in which an edit has just made a difference. */
+const AFFECTED_BY_EDIT: Risk = { signs: -1, score: 4 };
 
 /** Plays seeded random runs. Many of them continue from the riskiest states found so far. */
 export class RandomSearcher {
   readonly cluster: ModelCluster;
-  readonly #canBeLate: DelayFilter | null;
+  /** The kinds of message that the edited rules have handled differently when they came late. */
+  readonly #affectedKinds = new Set<string>();
   readonly #visited = new Set<number>();
-  /** Saved starting points for later runs, indexed by risk score. */
-  readonly #pathsByRisk: readonly SearchPath[][] = [[], [], [], []];
+  /** Saved starting points for later runs, by their signs of risk. */
+  readonly #startsBySigns = new Map<number, StartingPoints>();
   readonly #dice: Dice;
+  readonly #profile: SearchProfile;
 
-  constructor(cluster: ModelCluster, canBeLate: DelayFilter | null, seed: number) {
+  constructor(cluster: ModelCluster, seed: number) {
     this.cluster = cluster;
-    this.#canBeLate = canBeLate;
     this.#dice = new Dice(seed);
+    const editsCapability = capabilitiesNeededByEdits(cluster.world.edits).length > 0;
+    this.#profile = editsCapability ? BROAD_SEARCH : DEEP_SEARCH;
   }
 
   /** Plays the next run. Returns its moves if it ends in a violation. */
   next(): readonly ModelMove[] | null {
-    let risk = 3;
-    while (risk > 0 && (this.#pathsByRisk[risk]?.length === 0 || this.#dice.chance(0.35))) risk--;
-    const candidates = this.#pathsByRisk[risk] ?? [];
-    let path = this.#dice.pick(candidates) ?? { state: initialModelState(this.cluster), moves: [] };
+    let path = this.#pickStart();
     const bias = {
       actionWeights: {
         request: this.#dice.between(0.2, 1.2),
+        'two-requests': this.#dice.between(0, 0.5),
         beat: 0.4,
         restart: this.#dice.chance(0.3) ? 0.2 : 0.02,
         late: 0,
@@ -58,9 +85,9 @@ export class RandomSearcher {
       faultProbability: this.#dice.between(0, 0.5),
     };
     const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#dice.below(5);
-    while (path.moves.length < Math.min(steps, MAX_STEPS)) {
+    while (path.moves.length < Math.min(steps, this.#profile.maxSteps)) {
       const { state, moves } = path;
-      const move = this.#pickMove(state, bias);
+      const move = this.#pickMove(path, bias);
       path = { state: applyMove(state, move), moves: [...moves, move] };
       if (path.state.violation !== null) return path.moves;
       this.#rememberIfRisky(path, state, move);
@@ -68,30 +95,55 @@ export class RandomSearcher {
     return null;
   }
 
+  /** Picks the start of a run. Riskier states are preferred, and so are short paths to them. */
+  #pickStart(): SearchPath {
+    const kinds = [...this.#startsBySigns.values()];
+    const weights = kinds.map(({ score }) => score);
+    const kind = this.#dice.chance(0.3) ? undefined : this.#dice.pickWeighted(kinds, weights);
+    if (kind === undefined) return { state: initialModelState(this.cluster), moves: [] };
+    const [one, other] = [this.#dice.pick(kind.paths)!, this.#dice.pick(kind.paths)!];
+    return one.moves.length <= other.moves.length ? one : other;
+  }
+
   /**
-   * Saves a risky state as a starting point for later runs. `riskScoreOf` cannot cover every capability. So with
+   * Saves a risky state as a starting point for later runs. `riskOf` cannot cover every capability. So with
    * capabilities, a state early in a run is also saved if an edit changed the result of the last move.
    */
   #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
-    if (path.moves.length >= MAX_STEPS - 1) return;
+    const { maxSteps, maxSavedPaths, followsFigure8 } = this.#profile;
+    if (path.moves.length >= maxSteps - 1) return;
     const hasCapabilities = this.cluster.world.capabilities.length > 0;
     const countsAnyEffect = hasCapabilities && path.moves.length < MIN_STEPS;
-    const risk =
-      riskScoreOf(path.state) ||
-      Number(countsAnyEffect && editAffectsMove(before, move, path.state));
-    if (risk === 0) return;
+    const risk = riskOf(path.state, followsFigure8);
+    if (risk.score === 0 && !(countsAnyEffect && editAffectsMove(before, move, path.state))) return;
     const hash = hashModelState(path.state);
     if (this.#visited.has(hash)) return;
     this.#visited.add(hash);
-    this.#pathsByRisk[risk]?.push(path);
+    const { signs, score } = risk.score === 0 ? AFFECTED_BY_EDIT : risk;
+    const { paths } = this.#startsBySigns.get(signs) ?? { paths: [] };
+    this.#startsBySigns.set(signs, { score, paths });
+    const slot = paths.length < maxSavedPaths ? paths.length : this.#dice.below(maxSavedPaths);
+    if (path.moves.length <= (paths[slot]?.moves.length ?? Infinity)) paths[slot] = path;
   }
 
-  #pickMove(state: ModelState, bias: RunBias): ModelMove {
+  #pickMove({ state, moves: earlier }: SearchPath, bias: RunBias): ModelMove {
     const late = this.#pickLateArrival(state, bias);
     if (late !== null) return late;
-    const move = this.#pickAction(state, bias);
-    if (this.#canBeLate === null || !this.#dice.chance(bias.faultProbability)) return move;
-    return this.#dice.pick(listFaultyVariants(state, move, this.#canBeLate)) ?? move;
+    const move = this.#pickSecondAttempt(state, earlier.at(-1)) ?? this.#pickAction(state, bias);
+    if (!this.#dice.chance(bias.faultProbability)) return move;
+    const variants = listFaultyVariants(state, move);
+    const weights = variants.map((variant) => this.#weightOf(variant));
+    const moves = [move, ...variants.map((variant) => variant.move)];
+    return this.#dice.pickWeighted(moves, [1, ...weights]) ?? move;
+  }
+
+  /**
+   * Any message can be late. But most votes and heartbeats are harmless, so these are rarely delayed until that has
+   * made a difference to the edited rules.
+   */
+  #weightOf({ late }: FaultyVariant): number {
+    if (late === null || this.#affectedKinds.has(kindOf(late))) return 10;
+    return isOccasionalRequest(late) ? 10 : 0.05;
   }
 
   /**
@@ -105,8 +157,19 @@ export class RandomSearcher {
     const alone: ModelMove = { action: { what: 'late' }, node, group: 1 << node, delay: null };
     const withoutEffect = this.cluster.world.capabilities.length === 0 ? 0.03 : 0.2;
     const hasEffect = editAffectsMove(state, alone, applyMove(state, alone));
+    if (hasEffect) this.#affectedKinds.add(kindOf(late));
     const probability = hasEffect ? 0.7 : withoutEffect;
     return this.#dice.chance(probability) ? { ...alone, group: this.#pickGroup(node, bias) } : null;
+  }
+
+  /** Often repeats an election that was lost, because the candidate may only have been behind in its term. */
+  #pickSecondAttempt(state: ModelState, last: ModelMove | undefined): ModelMove | null {
+    if (last?.action.what !== 'time-out') return null;
+    const { action, node, group } = last;
+    const canRepeat = listPossibleActions(state, node).some(({ what }) => what === action.what);
+    return canRepeat && this.#profile.followsFigure8 && this.#dice.chance(0.4)
+      ? { action, node, group, delay: null }
+      : null;
   }
 
   #pickAction(state: ModelState, bias: RunBias): ModelMove {
@@ -135,6 +198,12 @@ export class RandomSearcher {
       if (this.#dice.chance(reachProbability)) group |= 1 << i;
     return group;
   }
+}
+
+/** Classifies a message by its RPC and direction, by whether the request has entries, and by whether a reply agrees. */
+function kindOf({ request: { path, body }, reply }: ModelMessage): string {
+  const hasEntries = 'entries' in body && body.entries.length > 0;
+  return `${path} ${hasEntries} ${reply === null ? 'request' : Object.values(reply).includes(true)}`;
 }
 
 /** True if correct Raft would have reached another state with this move. */

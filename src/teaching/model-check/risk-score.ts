@@ -1,34 +1,117 @@
 import type { RaftReply } from '../../core/raft/messages.js';
-import type { RaftNode } from '../../core/raft/node.js';
+import { lastLogTerm, type RaftNode } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
-import type { ModelState } from './model-state.js';
+import type { ModelMessage, ModelState } from './model-state.js';
 
-/** How close a state is to a violation. It guides the random search. */
-export type RiskScore = 0 | 1 | 2 | 3;
+/** Something in a state that can be part of the way to a violation. */
+interface RiskSign {
+  /** How close the sign is to a violation. */
+  readonly score: number;
+  readonly isShownBy: (nodes: readonly RaftNode[], state: ModelState) => boolean;
+}
 
-/**
- * Scores how close a state is to a violation. It mainly checks two invariants of Raft's proof: an acknowledged entry is
- * in the follower's log, and a committed entry is on a majority.
- */
-export function riskScoreOf({ servers, late, safety }: ModelState): RiskScore {
-  const nodes = servers.map(({ node }) => node);
-  const { committed } = safety;
-  if (committed.length > 0) {
-    const last = committed.at(committed.length);
-    const lacking = nodes.filter(({ log }) => !logContainsEntry(log, committed.length, last));
-    const ids = lacking.map(({ id }) => id);
-    if (lacking.some((node) => hasQuorum(voterSetsOf(node), ids))) return 3;
-  }
-  if (nodes.some((leader) => hasWrongMatchIndex(leader, nodes))) return 2;
-  if (nodes.some((one) => nodes.some((other) => areRivals(one, other)))) return 2;
-  const hasStaleMatchIndex = nodes.some(({ rememberedMatch, log }) =>
+/** The stages of the paper's Figure 8, which correct Raft passes through too. */
+const FIGURE_8_SIGNS: readonly RiskSign[] = [
+  { score: 1, isShownBy: (nodes) => somePair(nodes, haveConflict) },
+  {
+    score: 1,
+    isShownBy: (nodes) =>
+      somePair(
+        nodes,
+        (one, other) =>
+          haveConflict(one, other) &&
+          one.log.length > other.log.length &&
+          lastLogTerm(one.log) < lastLogTerm(other.log),
+      ),
+  },
+  { score: 2, isShownBy: (nodes) => nodes.some((node) => canReplaceMajorityEntry(node, nodes)) },
+  { score: 1, isShownBy: (nodes, { late }) => awaitsAcknowledgement(nodes, late) },
+];
+
+/** These mainly break invariants of Raft's proof: an acknowledged entry is stored, and a committed one is on a majority. */
+const DANGER_SIGNS: readonly RiskSign[] = [
+  { score: 5, isShownBy: (_, { late }) => late !== null && isOccasionalRequest(late) },
+  { score: 5, isShownBy: (nodes, { late }) => hasOutdatedAcknowledgement(nodes, late) },
+  { score: 6, isShownBy: (nodes) => nodes.some((leader) => hasWrongMatchIndex(leader, nodes)) },
+  { score: 6, isShownBy: (nodes) => somePair(nodes, areRivals) },
+  { score: 8, isShownBy: lacksCommittedEntryOnMajority },
+];
+
+const ALL_SIGNS = [...DANGER_SIGNS, ...FIGURE_8_SIGNS];
+
+/** The signs of risk in a state, as a bit mask, and the sum of their scores. They guide the random search. */
+export interface Risk {
+  readonly signs: number;
+  readonly score: number;
+}
+
+export function riskOf(state: ModelState, followsFigure8: boolean): Risk {
+  const nodes = state.servers.map(({ node }) => node);
+  let [signs, score] = [0, 0];
+  (followsFigure8 ? ALL_SIGNS : DANGER_SIGNS).forEach((sign, i) => {
+    if (!sign.isShownBy(nodes, state)) return;
+    signs |= 1 << i;
+    score += sign.score;
+  });
+  return { signs, score };
+}
+
+/** True for the requests that are rare, and that change their receiver a lot. */
+export const isOccasionalRequest = ({ request: { path }, reply }: ModelMessage): boolean =>
+  reply === null && (path === '/timeout_now' || path === '/install_snapshot');
+
+const somePair = (
+  nodes: readonly RaftNode[],
+  test: (one: RaftNode, other: RaftNode) => boolean,
+): boolean => nodes.some((one) => nodes.some((other) => one !== other && test(one, other)));
+
+/** True if neither log is a prefix of the other. */
+function haveConflict(one: RaftNode, other: RaftNode): boolean {
+  const index = Math.min(one.log.length, other.log.length);
+  const [term, otherTerm] = [entryTermAt(one, index), entryTermAt(other, index)];
+  return term !== null && otherTerm !== null && term !== otherTerm;
+}
+
+/** True if a majority has entries that conflict with a node's log, and would still vote for that node. */
+function canReplaceMajorityEntry(node: RaftNode, nodes: readonly RaftNode[]): boolean {
+  const outvoted = nodes.filter(
+    (other) => lastLogTerm(other.log) < lastLogTerm(node.log) && haveConflict(node, other),
+  );
+  return 2 * outvoted.length > nodes.length;
+}
+
+/** True if a delayed reply acknowledges entries that another server could still replace. */
+function awaitsAcknowledgement(nodes: readonly RaftNode[], late: ModelMessage | null): boolean {
+  const leader = nodes[late?.from ?? -1];
+  if (leader === undefined || confirmedIndexOf(late?.reply ?? null) <= leader.commitIndex)
+    return false;
+  return nodes.some(
+    (node) => lastLogTerm(node.log) > lastLogTerm(leader.log) && haveConflict(node, leader),
+  );
+}
+
+/** True if a former leader remembers, or will still receive, an acknowledgement of entries that it no longer has. */
+function hasOutdatedAcknowledgement(
+  nodes: readonly RaftNode[],
+  late: ModelMessage | null,
+): boolean {
+  if (late !== null && confirmedIndexOf(late.reply) > (nodes[late.from]?.log.length ?? 0))
+    return true;
+  return nodes.some(({ rememberedMatch, log }) =>
     Object.values(rememberedMatch ?? {}).some((match) => match > log.length),
   );
-  // Detect a delayed acknowledgement of entries that the (former) leader no longer has in its log.
-  const confirmed = late === null ? 0 : confirmedIndexOf(late.reply);
-  const isOutdated = confirmed > (nodes[late?.from ?? 0]?.log.length ?? 0);
-  return hasStaleMatchIndex || isOutdated || late?.request.path === '/timeout_now' ? 1 : 0;
+}
+
+function lacksCommittedEntryOnMajority(
+  nodes: readonly RaftNode[],
+  { safety: { committed } }: ModelState,
+): boolean {
+  if (committed.length === 0) return false;
+  const last = committed.at(committed.length);
+  const lacking = nodes.filter(({ log }) => !logContainsEntry(log, committed.length, last));
+  const ids = lacking.map(({ id }) => id);
+  return lacking.some((node) => hasQuorum(voterSetsOf(node), ids));
 }
 
 /**

@@ -9,7 +9,7 @@ import { applyCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
 import { CLIENT_SENDER_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { createWorld, nextEventAt, type Origin, type World } from '../../core/simulation/world.js';
-import { modelClientRequest, type ModelMove } from './model-move.js';
+import { clientRequestsOf, type ModelMove } from './model-move.js';
 import type { ModelViolation, ModelMessage, ModelState } from './model-state.js';
 
 /** Time for all messages that follow from a move. */
@@ -91,11 +91,17 @@ export class SimulationScriptBuilder {
     const { late } = this.#state;
     switch (action.what) {
       case 'request':
+      case 'two-requests':
       case 'retry':
       case 'read':
-        return this.withCommands(at, [
-          { do: 'request', to: node, ...modelClientRequest(action.what, writes, cluster.rules) },
-        ]);
+        return this.withCommands(
+          at,
+          clientRequestsOf(action, writes, cluster.rules).map((request) => ({
+            do: 'request',
+            to: node,
+            ...request,
+          })),
+        );
       case 'transfer':
         return this.withCommands(at, [{ do: 'transfer', to: action.to }]);
       case 'compact':
@@ -110,6 +116,7 @@ export class SimulationScriptBuilder {
       case 'late':
         return this.withCommands(at, [{ do: 'deliver', exchange: late ?? 0 }]);
       case 'beat':
+      case 'early-beat':
         return this.withCommands(at, [{ do: 'beat', node }]);
       case 'time-out':
       case 'silence':

@@ -10,7 +10,6 @@ import {
 } from '../../../src/core/raft/capabilities.js';
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
 import { measureEditPerformance } from '../../../src/teaching/model-check/measure-edit-performance.js';
-import { createDelayFilter } from '../../../src/teaching/model-check/message-delay-filter.js';
 import { isLocalAction, type ModelMove } from '../../../src/teaching/model-check/model-move.js';
 import {
   confirmInSimulation,
@@ -53,7 +52,7 @@ function expectValidCounterexample(broken: Counterexample | null): void {
   expect(broken.steps.flatMap(({ lines }) => lines)).not.toEqual([]);
   expectEvents(broken);
   let world = createWorld(broken.origin);
-  for (const { move, from, to, results } of broken.steps) {
+  for (const { move, from, to, results } of broken.steps.filter((step) => 'move' in step)) {
     while (nextEventAt(world) <= from) world = advanceWorldOneEvent(world);
     const { servers, cuts } = world;
     const reached = servers.reduce(
@@ -87,9 +86,9 @@ function expectEvents({ origin, steps }: Counterexample): void {
 /** The property that a run violates in the simulation, or `panic`. */
 function violationIn({ origin, steps }: Counterexample): string | undefined {
   let moment = createFirstMoment(origin);
-  const end = steps.at(-1)?.to ?? 0;
+  const end = steps.at(-1)?.event ?? 0;
   const panics = () => moment.world.event.facts.some(({ kind }) => kind === 'panicked');
-  while (moment.safety.violations.length === 0 && !panics() && moment.world.time <= end) {
+  while (moment.safety.violations.length === 0 && !panics() && moment.world.events < end) {
     moment = nextMoment(moment);
   }
   return panics() ? 'panic' : moment.safety.violations[0]?.property;
@@ -107,12 +106,12 @@ const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number,
     'no-bounds-check': [3],
     'commits-blindly': [3],
     'votes-counted-twice': [3, 5],
-    'later-term-wins': [4, 4],
+    'later-term-wins': [3, 4],
     'log-forgotten': [4],
-    'heartbeats-unchecked': [4],
+    'heartbeats-unchecked': [3],
     'late-votes-counted': [4],
     'always-truncates': [4],
-    'match-is-last-index': [4],
+    'match-is-last-index': [3],
     'appends-blindly': [4],
     'longer-log-wins': [5],
     'log-cut-on-stepping-down': [5],
@@ -137,7 +136,8 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     (name, [steps, nodes = 3]) => {
       const { broken } = search(
         { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
-        (found) => (found.broken?.steps.length ?? Infinity) <= steps,
+        ({ broken }) =>
+          broken?.steps.every((step) => 'move' in step) === true && broken.steps.length <= steps,
       );
       expect(broken?.steps).toHaveLength(steps);
       expectValidCounterexample(broken);
@@ -184,18 +184,16 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
 
   it('names the edited line at the step in which it changes the result', () => {
     const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
-    expect(broken?.steps.map(({ move, lines }) => [move.action.what, ...lines])).toEqual([
-      ['time-out'],
-      ['restart', 'disk-vote'],
-      ['time-out'],
-    ]);
+    expect(
+      broken?.steps.map((step) => ['move' in step && step.move.action.what, ...step.lines]),
+    ).toEqual([['time-out'], ['restart', 'disk-vote'], ['time-out']]);
   });
 
   it('finds no counterexample for Figure 2, and reports its coverage', () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,
-      searched: { nodes: [3], steps: 5, randomRuns: 500 },
+      searched: { nodes: [3], steps: 5, randomRuns: 780 },
     });
   });
 
@@ -208,14 +206,64 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
   it.each(lists.map((names) => [withRequiredCapabilities(names)]))(
     'raises no false alarm with %j',
     (capabilities) => {
-      const random = new RandomSearcher(
-        createModelCluster(3, {}, capabilities),
-        createDelayFilter([], capabilities),
-        SEED,
-      );
+      const random = new RandomSearcher(createModelCluster(3, {}, capabilities), SEED);
       for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
     },
   );
+
+  it.each([
+    ['an empty heartbeat', { 'follower-commit': 'leaderCommit' }, 'early-beat'],
+    ['a late reply, for any edited line', { 'newer-reply': 'term ≠ currentTerm' }, 'late'],
+  ])('has a model that includes %s', (_, edits, what) => {
+    const { broken } = search({ edits });
+    expect(broken?.steps.map((step) => 'move' in step && step.move.action.what)).toContain(what);
+    expectValidCounterexample(broken);
+  });
+
+  it('plays a second write while the first is in flight', () => {
+    const commit =
+      'N > 1 and count(matchIndex[i] ≥ N - 1) ≥ majority and log[N].term = currentTerm';
+    const cluster = createModelCluster(3, { commit }, []);
+    const moves: readonly ModelMove[] = [
+      { action: { what: 'time-out' }, node: 0, group: 0b111, delay: null },
+      { action: { what: 'two-requests' }, node: 0, group: 0b011, delay: null, trips: 1 },
+      { action: { what: 'time-out' }, node: 1, group: 0b110, delay: null },
+    ];
+    const broken = runGeneratorToEnd(confirmInSimulation(cluster, moves));
+    expect(broken?.violation).toBe('leader-completeness');
+    expectValidCounterexample(broken);
+  });
+
+  it.each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
+    'finds a long variant of Figure 8 with three servers for %j',
+    (edits) => {
+      const { broken } = search({ edits }, (found) => found.broken !== null);
+      expect(broken?.steps.length).toBeGreaterThan(6);
+      expectValidCounterexample(broken);
+    },
+  );
+
+  it('finds the same counterexample when a size without one is added', () => {
+    // This edit needs a long random run, and is harmless with a single server.
+    const edits = { 'log-after-leading': 'commitIndex + 1' };
+    const firstFound = (nodes: readonly number[]): Counterexample | null =>
+      search({ edits, nodes }, ({ broken }) => broken !== null).broken;
+    const alone = firstFound([3]);
+    expectValidCounterexample(alone);
+    expect(firstFound([1, 3])).toEqual(alone);
+    expect(firstFound([3, 4, 5])).not.toBeNull();
+  });
+
+  it('counts a crash in the runs that measure performance', () => {
+    // No other run of the search has such a long log.
+    const edits = {
+      'log-matches':
+        'prevLogIndex ≤ lastLogIndex and log[prevLogIndex + ⌊prevLogIndex / 60⌋].term = prevLogTerm',
+    };
+    const { broken } = search({ edits }, (found) => found.broken !== null);
+    expect(broken).toMatchObject({ violation: 'panic', origin: { settings: { loss: 0.1 } } });
+    expectValidCounterexample(broken);
+  });
 
   it('finds a bug that needs four nodes only when clusters of four are searched', () => {
     const edits = { majority: '⌊(n + 1) / 2⌋' };

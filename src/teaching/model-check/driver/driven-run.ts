@@ -30,12 +30,20 @@ interface TracedMessage {
   readonly cause: number | undefined;
 }
 
+export interface PlayedStep {
+  readonly step: DriverStep;
+  readonly before: World;
+  readonly after: World;
+  /** A finding ends a wait early. */
+  readonly elapsedMs: number;
+}
+
 /** A run that a program operates as a user would. It stops for good at the judge's first finding. */
 export class DrivenRun<Finding = unknown> {
   readonly #start: Omit<Origin, 'agenda'>;
   readonly #createJudge: (first: World) => RunJudge<Finding>;
   readonly #judge: RunJudge<Finding>;
-  readonly #steps: DriverStep[] = [];
+  readonly #played: PlayedStep[] = [];
   readonly #agenda: TimedCommand[] = [];
   /** The id of the step that began each exchange, by the exchange's id. */
   readonly #causes: number[] = [];
@@ -60,7 +68,11 @@ export class DrivenRun<Finding = unknown> {
   }
 
   get steps(): readonly DriverStep[] {
-    return [...this.#steps];
+    return this.#played.map(({ step }) => step);
+  }
+
+  get playedSteps(): readonly PlayedStep[] {
+    return [...this.#played];
   }
 
   /** The run so far as a script. Playing its first `world.events` events leads to `world`. */
@@ -106,7 +118,7 @@ export class DrivenRun<Finding = unknown> {
   }
 
   get #nextId(): number {
-    return (this.#steps.at(-1)?.id ?? 0) + 1;
+    return (this.#played.at(-1)?.step.id ?? 0) + 1;
   }
 
   #trace(exchange: Exchange): TracedMessage {
@@ -124,6 +136,7 @@ export class DrivenRun<Finding = unknown> {
 
   #play(step: DriverStep): void {
     if (this.#finding !== null) return;
+    const [before, from] = [this.#world, this.#now];
     if ('waitMs' in step) {
       this.#now += step.waitMs;
       // Events at exactly the new time have to wait, because a script's commands come first.
@@ -136,7 +149,8 @@ export class DrivenRun<Finding = unknown> {
       this.#agenda.push(timed);
       this.#moveTo(next, step);
     }
-    this.#steps.push(step);
+    const to = this.#finding === null ? this.#now : this.#world.time;
+    this.#played.push({ step, before, after: this.#world, elapsedMs: to - from });
   }
 
   #moveTo(next: World, step: DriverStep): void {

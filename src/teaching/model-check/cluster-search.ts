@@ -1,0 +1,174 @@
+import type { LineEdits } from '../../core/edits/editable-lines.js';
+import type { CapabilityName } from '../../core/raft/capabilities.js';
+import { MEASURED_PERIOD_MS } from '../bug-lab/measure-run.js';
+import { BreadthFirstSearcher, movesTo, type SearchPath } from './breadth-first-searcher.js';
+import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
+import { confirmStall, type Stall } from './confirm-stall.js';
+import { listMeasuredRuns } from './measure-edit-performance.js';
+import { createModelCluster, type ModelCluster } from './model-cluster.js';
+import { initialModelState } from './model-state.js';
+import { RandomSearcher } from './random-searcher.js';
+import { checkRandomRun, checkScriptedRun } from './search-simulation.js';
+import { shrinkCounterexample } from './shrink-counterexample.js';
+import { findStuckMajorities } from './stuck-majorities.js';
+
+/** How much work a cluster gets. */
+interface SearchBudget {
+  /** The depth of the exhaustive search. Each further step takes 5 to 10 times as long. */
+  readonly steps: number;
+  readonly stepsWithFaults: number;
+  /** The random runs of one round, in the model and on the simulation. */
+  readonly modelRuns: number;
+  readonly simulatedRuns: number;
+}
+
+/** The random runs are divided into rounds, so that no size and no method has to wait long for its turn. */
+export const RANDOM_ROUNDS = 10;
+
+/** Three servers get the most, because nearly every bug shows there. A change of members needs a fourth server. */
+function budgetFor(nodes: number, hasCapabilities: boolean): SearchBudget {
+  if (nodes < 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 950, simulatedRuns: 50 };
+  if (nodes === 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 700, simulatedRuns: 80 };
+  if (nodes === 4)
+    return {
+      steps: 4,
+      stepsWithFaults: 3,
+      modelRuns: hasCapabilities ? 900 : 200,
+      simulatedRuns: 30,
+    };
+  if (nodes === 5) return { steps: 3, stepsWithFaults: 3, modelRuns: 400, simulatedRuns: 20 };
+  return { steps: 2, stepsWithFaults: 1, modelRuns: 90, simulatedRuns: 10 };
+}
+
+/** Fixed, so that the same query always has the same result. */
+const SEED = 1;
+
+/**
+ * The maximum number of counterexamples to replay in the simulation. Several may be needed, because real timers can
+ * make a run of the model impossible.
+ */
+const MAX_CONFIRMATION_ATTEMPTS = 60;
+
+interface LevelOptions {
+  readonly looksForStall: boolean;
+  readonly withFaults: boolean;
+}
+
+interface LevelFindings {
+  readonly broken: Counterexample | null;
+  readonly stall: Stall | null;
+}
+
+/** The search of one cluster size. Its budget and its random choices do not depend on the other sizes of a query. */
+export class ClusterSearch {
+  /** The number of random runs without a violation. */
+  randomRuns = 0;
+  /** The depth up to which no run of the model has a violation. */
+  clearedSteps = 0;
+  readonly #cluster: ModelCluster;
+  readonly #budget: SearchBudget;
+  readonly #random: RandomSearcher;
+  readonly #withoutFaults: BreadthFirstSearcher;
+  readonly #withFaults: BreadthFirstSearcher;
+  readonly #seenMajorities = new Set<string>();
+  #depth = 0;
+  #simulatedRuns = 0;
+  #unconfirmedRuns = 0;
+  #unconfirmedStalls = 0;
+
+  constructor(nodes: number, edits: LineEdits, capabilities: readonly CapabilityName[]) {
+    const cluster = createModelCluster(nodes, edits, capabilities);
+    this.#cluster = cluster;
+    this.#budget = budgetFor(nodes, capabilities.length > 0);
+    const { steps, stepsWithFaults } = this.#budget;
+    this.#random = new RandomSearcher(cluster, SEED);
+    this.#withoutFaults = new BreadthFirstSearcher({ cluster, steps, withFaults: false });
+    this.#withFaults = new BreadthFirstSearcher({
+      cluster,
+      steps: stepsWithFaults,
+      withFaults: true,
+    });
+  }
+
+  /** Plays the next random runs, first in the model and then on the simulation. */
+  *playRandomRound(): Generator<void, Counterexample | null> {
+    return (yield* this.#playModelRuns()) ?? (yield* this.#playSimulatedRuns());
+  }
+
+  /** Checks the runs that measure the performance of a cluster of this size. */
+  *playMeasuredRuns(): Generator<void, Counterexample | null> {
+    const { servers, edits, capabilities } = this.#cluster.world;
+    for (const origin of listMeasuredRuns({ nodes: servers.length, edits, capabilities })) {
+      const broken = yield* checkScriptedRun(origin, MEASURED_PERIOD_MS);
+      if (broken !== null) return broken;
+    }
+    return null;
+  }
+
+  /** Tries all runs of the model that are one step longer than before. */
+  *searchNextLevel({ looksForStall, withFaults }: LevelOptions): Generator<void, LevelFindings> {
+    const start = { state: initialModelState(this.#cluster), last: null, before: null };
+    const stall = ++this.#depth === 1 && looksForStall ? yield* this.#findStall(start) : null;
+    const found = yield* this.#extend(this.#withoutFaults, looksForStall && stall === null);
+    if (found.broken === null && withFaults) return yield* this.#extend(this.#withFaults, false);
+    return { broken: found.broken, stall: stall ?? found.stall };
+  }
+
+  *#extend(searcher: BreadthFirstSearcher, looksForStall: boolean): Generator<void, LevelFindings> {
+    if (!searcher.canGrow) return { broken: null, stall: null };
+    let violations = 0;
+    let stall: Stall | null = null;
+    for (const path of searcher.searchNextLevel()) {
+      yield;
+      if (path === null) continue;
+      if (path.state.violation === null) {
+        if (looksForStall) stall ??= yield* this.#findStall(path);
+      } else if (++violations <= MAX_CONFIRMATION_ATTEMPTS) {
+        const broken = yield* confirmInSimulation(this.#cluster, movesTo(path));
+        if (broken !== null) return { broken, stall: null };
+      }
+    }
+    const isCleared = violations === 0 && this.clearedSteps === this.#depth - 1;
+    if (searcher === this.#withoutFaults && isCleared) this.clearedSteps++;
+    return { broken: null, stall };
+  }
+
+  *#findStall(path: SearchPath): Generator<void, Stall | null> {
+    if (this.#unconfirmedStalls >= MAX_CONFIRMATION_ATTEMPTS) return null;
+    for (const majority of findStuckMajorities(path.state, this.#seenMajorities)) {
+      const stall = yield* confirmStall(this.#cluster, movesTo(path), majority);
+      if (stall !== null) return stall;
+      this.#unconfirmedStalls++;
+    }
+    return null;
+  }
+
+  *#playModelRuns(): Generator<void, Counterexample | null> {
+    for (let i = 0; i < this.#budget.modelRuns; i++) {
+      if (this.#unconfirmedRuns >= MAX_CONFIRMATION_ATTEMPTS) break;
+      yield;
+      const moves = this.#random.next();
+      if (moves === null) {
+        this.randomRuns++;
+        continue;
+      }
+      const needed = yield* shrinkCounterexample(this.#cluster, moves);
+      const broken = yield* confirmInSimulation(this.#cluster, needed);
+      if (broken !== null) return broken;
+      this.#unconfirmedRuns++;
+    }
+    return null;
+  }
+
+  *#playSimulatedRuns(): Generator<void, Counterexample | null> {
+    // Use the page's default timing instead of the model's, so that timers also expire by themselves.
+    const { settings: _, ...start } = this.#cluster.origin;
+    for (let i = 0; i < this.#budget.simulatedRuns; i++) {
+      yield;
+      const broken = yield* checkRandomRun({ ...start, seed: SEED + this.#simulatedRuns++ });
+      if (broken !== null) return broken;
+      this.randomRuns++;
+    }
+    return null;
+  }
+}

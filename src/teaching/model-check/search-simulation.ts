@@ -1,0 +1,59 @@
+/* Looks for violations in runs of the simulation itself, which leaves nothing out, and turns them into counterexamples. */
+import { checkSafety, initialSafetyState } from '../../core/safety/check-safety.js';
+import type { Origin, World } from '../../core/simulation/world.js';
+import type { Counterexample } from './confirm-in-simulation.js';
+import { annotateMovesWithResults } from './counterexample-steps.js';
+import { driveRandomly } from './driver/drive-randomly.js';
+import { DrivenRun, type RunJudge } from './driver/driven-run.js';
+import { listHandMoves } from './driver/hand-moves.js';
+import { shrinkDrivenRun } from './driver/shrink-driven-run.js';
+import type { ModelViolation } from './model-state.js';
+
+type Finding = ModelViolation | 'too-long';
+
+/** Ends a random run in which edited rules flood the network. Correct Raft needs a few hundred events. */
+const MAX_RANDOM_EVENTS = 1500;
+
+function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
+  let safety = initialSafetyState(first);
+  return (before, after) => {
+    safety = checkSafety(safety, before, after);
+    const violation = safety.violations[0];
+    if (violation !== undefined) return violation.property;
+    if (after.event.facts.some(({ kind }) => kind === 'panicked')) return 'panic';
+    return after.events > maxEvents ? 'too-long' : null;
+  };
+}
+
+/** Plays one random run, which the origin's seed determines. */
+export function checkRandomRun(start: Origin): Generator<void, Counterexample | null> {
+  const run = new DrivenRun(start, (first) => createJudge(first, MAX_RANDOM_EVENTS));
+  // An election timer that fires early breaks even a correct lease.
+  const forcesElections = !run.world.capabilities.includes('lease-reads');
+  return toCounterexample(driveRandomly(run, start.seed, { forcesElections }));
+}
+
+/** Plays a run's script, and all events up to and including the time `until`. */
+export function* checkScriptedRun(
+  { agenda = [], ...start }: Origin,
+  until: number,
+): Generator<void, Counterexample | null> {
+  const run = new DrivenRun(start, (first) => createJudge(first, Infinity));
+  let now = 0;
+  for (const { at, command } of agenda) {
+    if (at > now) run.wait(at - now);
+    now = at;
+    run.do(command);
+    yield;
+  }
+  run.wait(until + 1 - now);
+  return yield* toCounterexample(run);
+}
+
+function* toCounterexample(run: DrivenRun<Finding>): Generator<void, Counterexample | null> {
+  const violation = run.finding;
+  if (violation === null || violation === 'too-long') return null;
+  const shrunk = yield* shrinkDrivenRun(run, ({ finding }) => finding === violation);
+  const { origin } = shrunk;
+  return { origin, steps: annotateMovesWithResults(origin, listHandMoves(shrunk)), violation };
+}
