@@ -11,7 +11,7 @@ import { measureLinks } from './link-length.js';
 import { measureLongRuns } from './long-run.js';
 import { measurePage } from './page.js';
 import { measurePhone } from './phone.js';
-import { measureSearch } from './search.js';
+import { measureSafeSearch, measureSearch } from './search.js';
 import { measureStartup } from './startup.js';
 import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
@@ -38,7 +38,7 @@ const groups: Readonly<
   engine: measureEngine,
   history: measureHistory,
   keys: measureKeys,
-  search: measureSearch,
+  search: () => [...measureSearch(), measureSafeSearch()],
   link: measureLinks,
   traces: measureTraces,
   page: () => withBenchBrowser(measurePage),

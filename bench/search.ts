@@ -1,6 +1,7 @@
 import { BUG_EDITS, type BugName } from '../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES } from '../src/core/raft/capabilities.js';
 import { checkedProperties } from '../src/core/safety/safety-state.js';
+import { runGeneratorToEnd } from '../src/core/util/progress-generators.js';
 import { BUG_REPROS } from '../src/teaching/bug-lab/repros.js';
 import {
   searchForCounterexample,
@@ -27,6 +28,16 @@ export function measureSearch(bugs: readonly BugName[] = SAFETY_BUGS): readonly 
     unit: 's',
     ...(isInFigure2(bug) && { atMost: MAX_SEARCH_SECONDS }),
   }));
+}
+
+/** Measures the CPU time of a whole search, which only a safe edit needs. */
+export function measureSafeSearch(): Measurement {
+  const start = cpuTimeMicros();
+  const edits = { 'next-index': '1' };
+  runGeneratorToEnd(
+    searchForCounterexample({ edits, capabilities: [], nodes: DEFAULT_CLUSTER_SIZES }),
+  );
+  return { name: 'search.safe-edit.seconds', value: (cpuTimeMicros() - start) / 1e6, unit: 's' };
 }
 
 const isInFigure2 = (bug: BugName) => (BUG_REPROS[bug].capabilities ?? []).length === 0;

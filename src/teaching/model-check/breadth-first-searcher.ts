@@ -40,6 +40,11 @@ export class BreadthFirstSearcher {
     this.#frontier = [{ state: initialModelState(scope.cluster), last: null, before: null }];
   }
 
+  /** The length of the longest runs that have been tried. */
+  get depth(): number {
+    return this.#depth;
+  }
+
   /** True while there are runs left to extend. */
   get canGrow(): boolean {
     return this.#frontier.length > 0;

@@ -28,16 +28,16 @@ export const RANDOM_ROUNDS = 10;
 /** Three servers get the most, because nearly every bug shows there. A change of members needs a fourth server. */
 function budgetFor(nodes: number, hasCapabilities: boolean): SearchBudget {
   if (nodes < 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 950, simulatedRuns: 50 };
-  if (nodes === 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 700, simulatedRuns: 80 };
+  if (nodes === 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 550, simulatedRuns: 40 };
   if (nodes === 4)
     return {
       steps: 4,
       stepsWithFaults: 3,
-      modelRuns: hasCapabilities ? 900 : 200,
-      simulatedRuns: 30,
+      modelRuns: hasCapabilities ? 600 : 60,
+      simulatedRuns: 10,
     };
-  if (nodes === 5) return { steps: 3, stepsWithFaults: 3, modelRuns: 400, simulatedRuns: 20 };
-  return { steps: 2, stepsWithFaults: 1, modelRuns: 90, simulatedRuns: 10 };
+  if (nodes === 5) return { steps: 3, stepsWithFaults: 3, modelRuns: 150, simulatedRuns: 6 };
+  return { steps: 2, stepsWithFaults: 1, modelRuns: 50, simulatedRuns: 4 };
 }
 
 /** Fixed, so that the same query always has the same result. */
@@ -49,29 +49,20 @@ const SEED = 1;
  */
 const MAX_CONFIRMATION_ATTEMPTS = 60;
 
-interface LevelOptions {
-  readonly looksForStall: boolean;
-  readonly withFaults: boolean;
-}
-
-interface LevelFindings {
-  readonly broken: Counterexample | null;
-  readonly stall: Stall | null;
-}
-
 /** The search of one cluster size. Its budget and its random choices do not depend on the other sizes of a query. */
 export class ClusterSearch {
   /** The number of random runs without a violation. */
   randomRuns = 0;
   /** The depth up to which no run of the model has a violation. */
   clearedSteps = 0;
+  /** The first run found in which a majority gets stuck. */
+  stall: Stall | null = null;
   readonly #cluster: ModelCluster;
   readonly #budget: SearchBudget;
   readonly #random: RandomSearcher;
   readonly #withoutFaults: BreadthFirstSearcher;
   readonly #withFaults: BreadthFirstSearcher;
   readonly #seenMajorities = new Set<string>();
-  #depth = 0;
   #simulatedRuns = 0;
   #unconfirmedRuns = 0;
   #unconfirmedStalls = 0;
@@ -105,32 +96,39 @@ export class ClusterSearch {
     return null;
   }
 
-  /** Tries all runs of the model that are one step longer than before. */
-  *searchNextLevel({ looksForStall, withFaults }: LevelOptions): Generator<void, LevelFindings> {
+  /** Tries all runs of the model with this number of steps and no faults. The shorter runs must have been tried. */
+  *searchLevel(steps: number, looksForStall: boolean): Generator<void, Counterexample | null> {
     const start = { state: initialModelState(this.#cluster), last: null, before: null };
-    const stall = ++this.#depth === 1 && looksForStall ? yield* this.#findStall(start) : null;
-    const found = yield* this.#extend(this.#withoutFaults, looksForStall && stall === null);
-    if (found.broken === null && withFaults) return yield* this.#extend(this.#withFaults, false);
-    return { broken: found.broken, stall: stall ?? found.stall };
+    if (steps === 1 && looksForStall) this.stall = yield* this.#findStall(start);
+    return yield* this.#extend(this.#withoutFaults, steps, looksForStall);
   }
 
-  *#extend(searcher: BreadthFirstSearcher, looksForStall: boolean): Generator<void, LevelFindings> {
-    if (!searcher.canGrow) return { broken: null, stall: null };
+  /** Like `searchLevel`, but also tries the runs with faults. */
+  *searchLevelWithFaults(steps: number): Generator<void, Counterexample | null> {
+    const broken = yield* this.searchLevel(steps, false);
+    return broken ?? (yield* this.#extend(this.#withFaults, steps, false));
+  }
+
+  *#extend(
+    searcher: BreadthFirstSearcher,
+    steps: number,
+    looksForStall: boolean,
+  ): Generator<void, Counterexample | null> {
+    if (!searcher.canGrow || searcher.depth >= steps) return null;
     let violations = 0;
-    let stall: Stall | null = null;
     for (const path of searcher.searchNextLevel()) {
       yield;
       if (path === null) continue;
       if (path.state.violation === null) {
-        if (looksForStall) stall ??= yield* this.#findStall(path);
+        if (looksForStall) this.stall ??= yield* this.#findStall(path);
       } else if (++violations <= MAX_CONFIRMATION_ATTEMPTS) {
         const broken = yield* confirmInSimulation(this.#cluster, movesTo(path));
-        if (broken !== null) return { broken, stall: null };
+        if (broken !== null) return broken;
       }
     }
-    const isCleared = violations === 0 && this.clearedSteps === this.#depth - 1;
-    if (searcher === this.#withoutFaults && isCleared) this.clearedSteps++;
-    return { broken: null, stall };
+    const isCleared = violations === 0 && this.clearedSteps === steps - 1;
+    if (searcher === this.#withoutFaults && isCleared) this.clearedSteps = steps;
+    return null;
   }
 
   *#findStall(path: SearchPath): Generator<void, Stall | null> {

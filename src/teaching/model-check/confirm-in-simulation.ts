@@ -7,6 +7,7 @@ import {
   applyMove,
   initialModelState,
   messagesOfMove,
+  modelNodeAt,
   type ModelViolation,
   type ModelState,
 } from './model-state.js';
@@ -52,11 +53,12 @@ export function* movesToSimulationScript(
   let script = SimulationScriptBuilder.create(cluster.origin);
   let state = initialModelState(cluster);
   for (const move of moves) {
-    const next = yield* scriptMove(
-      move.action.what === 'silence' ? cutAllLinks(script, script.world.time + 1) : script,
-      state,
-      move,
-    );
+    const start: SimulationScriptBuilder =
+      move.action.what === 'silence' ? cutAllLinks(script, script.world.time + 1) : script;
+    const isAtLeader = modelNodeAt(state, move.node).leadership !== null;
+    const next: ScriptedMove | null =
+      (yield* scriptMove(start, state, move, false)) ??
+      (isAtLeader ? yield* scriptMove(start, state, move, true) : null);
     if (next === null) return null;
     steps.push({ move, from: next.from, to: next.script.world.time });
     script = next.script;
@@ -76,11 +78,15 @@ interface ScriptedMove {
   readonly from: number;
 }
 
-/** Looks for a time and a set of cut links with which a move has the same result as in the model. */
+/**
+ * Looks for a time and a set of cut links with which a move has the same result as in the model. `addsBeat` follows the
+ * action with a heartbeat, because a real leader holds new entries back while it waits for lost ones.
+ */
 function* scriptMove(
   script: SimulationScriptBuilder,
   state: ModelState,
   move: ModelMove,
+  addsBeat: boolean,
 ): Generator<void, ScriptedMove | null> {
   const target = applyMove(state, move);
   const messages = move.delay === null ? [] : messagesOfMove(state, move);
@@ -94,7 +100,10 @@ function* scriptMove(
           heartbeat ??
           script.world.time + pause + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : 0);
         const next = script.advanceUntil(from).withCommands(from, links);
-        const started = isAutomatic ? next : next.startMove(move, state, from);
+        const acted = isAutomatic ? next : next.startMove(move, state, from);
+        const started = addsBeat
+          ? acted.startMove({ ...move, action: { what: 'beat' } }, state, from)
+          : acted;
         const settled =
           move.trips === undefined
             ? started.settle(move, messages, next.world.nextExchangeId)

@@ -3,7 +3,7 @@
  *
  * It runs the real server code in a simplified model (model-state.ts), where one move is an action plus the messages
  * that follow from it. The model leaves some behaviour out, so the search also plays random runs on the simulation itself.
- * A few random runs come first, then a breadth-first search of short runs, then the remaining random runs.
+ * Rounds of random runs alternate with the levels of a breadth-first search of short runs.
  * A counterexample is reported only if it occurs in the simulation, with real timers.
  * The search is bounded, so finding nothing does not prove that the edits are safe.
  */
@@ -73,11 +73,19 @@ class CounterexampleSearch {
   }
 
   *run(): Generator<void, void> {
-    yield* this.#takeTurns((search) => search.playRandomRound());
-    yield* this.#takeTurns((search) => search.playMeasuredRuns());
-    yield* this.#searchExhaustively();
-    for (let round = 1; round < RANDOM_ROUNDS; round++)
+    for (let round = 1; round <= RANDOM_ROUNDS; round++) {
       yield* this.#takeTurns((search) => search.playRandomRound());
+      if (round === 1) yield* this.#takeTurns((search) => search.playMeasuredRuns());
+      const { broken } = this.result;
+      // Include the length of this counterexample, because an equally long run with fewer nodes is easier to follow.
+      // A run of the model is easier to follow than a run by hand, even if it has more steps.
+      if (broken !== null) {
+        const isOfModel = broken.steps.every((step) => 'move' in step);
+        return yield* this.#shorten(isOfModel ? broken.steps.length : Infinity);
+      }
+      yield* this.#takeTurns((search) => search.searchLevel(round, this.result.stall === null));
+      if (this.result.broken !== null) return yield* this.#shorten(round - 1);
+    }
   }
 
   /** Gives each size a turn, unless there is a counterexample. */
@@ -87,36 +95,28 @@ class CounterexampleSearch {
     for (const search of this.#searches) {
       if (this.result.broken !== null) return;
       const broken = yield* play(search);
-      if (broken !== null) this.result = { ...this.result, broken, stall: null };
-      const randomRuns = this.#searches.reduce((sum, one) => sum + one.randomRuns, 0);
-      this.#updateCoverage({ randomRuns });
+      const searched = {
+        nodes: this.result.searched.nodes,
+        steps: this.#searches[0]?.clearedSteps ?? 0,
+        randomRuns: this.#searches.reduce((sum, { randomRuns }) => sum + randomRuns, 0),
+      };
+      const stall = broken === null ? (this.result.stall ?? search.stall) : null;
+      this.result = { searched, broken, stall };
     }
   }
 
-  *#searchExhaustively(): Generator<void, void> {
-    // Include the length of the known counterexample, because an equally long run with fewer nodes is easier to follow.
-    // A run of the model is easier to follow than a run by hand, even if it has more steps.
-    const known = this.result.broken?.steps;
-    const knownLength = known?.every((step) => 'move' in step) === true ? known.length : Infinity;
-    for (let steps = 1; steps <= Math.min(MAX_EXHAUSTIVE_STEPS, knownLength); steps++) {
+  /**
+   * Replaces the counterexample with the shortest one of up to `maxSteps` steps. Only this search tries all faults,
+   * because they multiply the number of runs, and random runs find such bugs sooner.
+   */
+  *#shorten(maxSteps: number): Generator<void, void> {
+    for (let steps = 1; steps <= Math.min(MAX_EXHAUSTIVE_STEPS, maxSteps); steps++) {
       for (const search of this.#searches) {
-        const { broken, stall } = this.result;
-        const found = yield* search.searchNextLevel({
-          looksForStall: broken === null && stall === null,
-          // Faults multiply the number of runs, and random runs find such bugs sooner. So they only serve to shorten.
-          withFaults: broken !== null,
-        });
-        if (found.broken !== null) {
-          this.result = { ...this.result, broken: found.broken, stall: null };
-          return;
-        }
-        if (found.stall !== null) this.result = { ...this.result, stall: found.stall };
-        if (search === this.#searches[0]) this.#updateCoverage({ steps: search.clearedSteps });
+        const broken = yield* search.searchLevelWithFaults(steps);
+        if (broken === null) continue;
+        this.result = { ...this.result, broken };
+        return;
       }
     }
-  }
-
-  #updateCoverage(progress: Partial<SearchCoverage>): void {
-    this.result = { ...this.result, searched: { ...this.result.searched, ...progress } };
   }
 }

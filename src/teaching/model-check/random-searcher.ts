@@ -1,10 +1,10 @@
 import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { Dice } from './dice.js';
 import type { ModelCluster } from './model-cluster.js';
-import { isOccasionalRequest, riskOf, type Risk } from './risk-score.js';
+import { isOccasionalRequest, riskOf } from './risk-score.js';
 import { hashModelState } from './state-hash.js';
 import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
-import { listPossibleActions, listFaultyVariants, type FaultyVariant } from './possible-moves.js';
+import { listPossibleActions, listFaultyVariants } from './possible-moves.js';
 import {
   applyMove,
   initialModelState,
@@ -17,6 +17,8 @@ import {
 interface SearchPath {
   readonly state: ModelState;
   readonly moves: readonly ModelMove[];
+  /** True if an edit is known to have changed the result of a move. */
+  readonly isAffected: boolean;
 }
 
 /** The saved paths that end in states with the same signs of risk. */
@@ -47,10 +49,7 @@ interface SearchProfile {
 const DEEP_SEARCH: SearchProfile = { maxSteps: 32, maxSavedPaths: 20, followsFigure8: true };
 
 /** Bugs in a capability need short runs, but there are many more kinds of move to choose from. */
-const BROAD_SEARCH: SearchProfile = { maxSteps: 14, maxSavedPaths: 1000, followsFigure8: false };
-
-/** Stands for a state without a sign of risk, in which an edit has just made a difference. */
-const AFFECTED_BY_EDIT: Risk = { signs: -1, score: 4 };
+const BROAD_SEARCH: SearchProfile = { maxSteps: 14, maxSavedPaths: 100, followsFigure8: false };
 
 /** Plays seeded random runs. Many of them continue from the riskiest states found so far. */
 export class RandomSearcher {
@@ -59,7 +58,7 @@ export class RandomSearcher {
   readonly #affectedKinds = new Set<string>();
   readonly #visited = new Set<number>();
   /** Saved starting points for later runs, by their signs of risk. */
-  readonly #startsBySigns = new Map<number, StartingPoints>();
+  readonly #startsBySigns = new Map<string, StartingPoints>();
   readonly #dice: Dice;
   readonly #profile: SearchProfile;
 
@@ -86,11 +85,9 @@ export class RandomSearcher {
     };
     const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#dice.below(5);
     while (path.moves.length < Math.min(steps, this.#profile.maxSteps)) {
-      const { state, moves } = path;
-      const move = this.#pickMove(path, bias);
-      path = { state: applyMove(state, move), moves: [...moves, move] };
+      path = extendPath(path, this.#pickMove(path, bias));
       if (path.state.violation !== null) return path.moves;
-      this.#rememberIfRisky(path, state, move);
+      this.#rememberIfRisky(path);
     }
     return null;
   }
@@ -100,28 +97,25 @@ export class RandomSearcher {
     const kinds = [...this.#startsBySigns.values()];
     const weights = kinds.map(({ score }) => score);
     const kind = this.#dice.chance(0.3) ? undefined : this.#dice.pickWeighted(kinds, weights);
-    if (kind === undefined) return { state: initialModelState(this.cluster), moves: [] };
+    if (kind === undefined)
+      return { state: initialModelState(this.cluster), moves: [], isAffected: false };
     const [one, other] = [this.#dice.pick(kind.paths)!, this.#dice.pick(kind.paths)!];
     return one.moves.length <= other.moves.length ? one : other;
   }
 
-  /**
-   * Saves a risky state as a starting point for later runs. `riskOf` cannot cover every capability. So with
-   * capabilities, a state early in a run is also saved if an edit changed the result of the last move.
-   */
-  #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
+  /** Saves a path as a starting point for later runs, if its state is risky or an edit has affected it. */
+  #rememberIfRisky(path: SearchPath): void {
     const { maxSteps, maxSavedPaths, followsFigure8 } = this.#profile;
     if (path.moves.length >= maxSteps - 1) return;
-    const hasCapabilities = this.cluster.world.capabilities.length > 0;
-    const countsAnyEffect = hasCapabilities && path.moves.length < MIN_STEPS;
     const risk = riskOf(path.state, followsFigure8);
-    if (risk.score === 0 && !(countsAnyEffect && editAffectsMove(before, move, path.state))) return;
+    const score = path.isAffected ? 3 * risk.score + 2 : risk.score;
+    if (score === 0) return;
     const hash = hashModelState(path.state);
     if (this.#visited.has(hash)) return;
     this.#visited.add(hash);
-    const { signs, score } = risk.score === 0 ? AFFECTED_BY_EDIT : risk;
-    const { paths } = this.#startsBySigns.get(signs) ?? { paths: [] };
-    this.#startsBySigns.set(signs, { score, paths });
+    const key = `${risk.signs} ${path.isAffected}`;
+    const { paths } = this.#startsBySigns.get(key) ?? { paths: [] };
+    this.#startsBySigns.set(key, { score, paths });
     const slot = paths.length < maxSavedPaths ? paths.length : this.#dice.below(maxSavedPaths);
     if (path.moves.length <= (paths[slot]?.moves.length ?? Infinity)) paths[slot] = path;
   }
@@ -132,7 +126,7 @@ export class RandomSearcher {
     const move = this.#pickSecondAttempt(state, earlier.at(-1)) ?? this.#pickAction(state, bias);
     if (!this.#dice.chance(bias.faultProbability)) return move;
     const variants = listFaultyVariants(state, move);
-    const weights = variants.map((variant) => this.#weightOf(variant));
+    const weights = variants.map(({ late }) => this.#weightOf(late));
     const moves = [move, ...variants.map((variant) => variant.move)];
     return this.#dice.pickWeighted(moves, [1, ...weights]) ?? move;
   }
@@ -141,7 +135,7 @@ export class RandomSearcher {
    * Any message can be late. But most votes and heartbeats are harmless, so these are rarely delayed until that has
    * made a difference to the edited rules.
    */
-  #weightOf({ late }: FaultyVariant): number {
+  #weightOf(late: ModelMessage | null): number {
     if (late === null || this.#affectedKinds.has(kindOf(late))) return 10;
     return isOccasionalRequest(late) ? 10 : 0.05;
   }
@@ -155,6 +149,8 @@ export class RandomSearcher {
     if (late === null) return null;
     const node = receiverIndexOf(late);
     const alone: ModelMove = { action: { what: 'late' }, node, group: 1 << node, delay: null };
+    // Trying the message out is costly, so do it less often for a kind that has never had an effect.
+    if (this.#weightOf(late) < 1 && this.#dice.chance(0.6)) return null;
     const withoutEffect = this.cluster.world.capabilities.length === 0 ? 0.03 : 0.2;
     const hasEffect = editAffectsMove(state, alone, applyMove(state, alone));
     if (hasEffect) this.#affectedKinds.add(kindOf(late));
@@ -198,6 +194,20 @@ export class RandomSearcher {
       if (this.#dice.chance(reachProbability)) group |= 1 << i;
     return group;
   }
+}
+
+/**
+ * Adds a move to a path. `riskOf` cannot cover every capability. So with capabilities, the early moves are also
+ * compared with correct Raft, which doubles their cost.
+ */
+function extendPath({ state: before, moves, isAffected }: SearchPath, move: ModelMove): SearchPath {
+  const state = applyMove(before, move);
+  const isCompared = before.cluster.world.capabilities.length > 0 && moves.length < MIN_STEPS;
+  return {
+    state,
+    moves: [...moves, move],
+    isAffected: isAffected || (isCompared && editAffectsMove(before, move, state)),
+  };
 }
 
 /** Classifies a message by its RPC and direction, by whether the request has entries, and by whether a reply agrees. */

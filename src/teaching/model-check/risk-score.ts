@@ -38,7 +38,14 @@ const DANGER_SIGNS: readonly RiskSign[] = [
   { score: 8, isShownBy: lacksCommittedEntryOnMajority },
 ];
 
-const ALL_SIGNS = [...DANGER_SIGNS, ...FIGURE_8_SIGNS];
+/** Most bugs in reads, leases and membership changes need an old leader that has not noticed its successor. */
+const TWO_LEADERS: RiskSign = {
+  score: 1,
+  isShownBy: (nodes) => nodes.filter(({ leadership }) => leadership !== null).length > 1,
+};
+
+const SIGNS_WITH_FIGURE_8 = [...DANGER_SIGNS, ...FIGURE_8_SIGNS];
+const SIGNS_WITHOUT_FIGURE_8 = [...DANGER_SIGNS, TWO_LEADERS];
 
 /** The signs of risk in a state, as a bit mask, and the sum of their scores. They guide the random search. */
 export interface Risk {
@@ -49,7 +56,7 @@ export interface Risk {
 export function riskOf(state: ModelState, followsFigure8: boolean): Risk {
   const nodes = state.servers.map(({ node }) => node);
   let [signs, score] = [0, 0];
-  (followsFigure8 ? ALL_SIGNS : DANGER_SIGNS).forEach((sign, i) => {
+  (followsFigure8 ? SIGNS_WITH_FIGURE_8 : SIGNS_WITHOUT_FIGURE_8).forEach((sign, i) => {
     if (!sign.isShownBy(nodes, state)) return;
     signs |= 1 << i;
     score += sign.score;

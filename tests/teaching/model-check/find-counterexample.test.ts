@@ -114,8 +114,8 @@ const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number,
     'match-is-last-index': [3],
     'appends-blindly': [4],
     'longer-log-wins': [5],
-    'log-cut-on-stepping-down': [5],
-    'tail-kept': [5],
+    'log-cut-on-stepping-down': [4],
+    'tail-kept': [4],
     'commits-own-tail': [5],
     'reply-success-ignored': [5],
     'commits-old-terms': [6],
@@ -128,6 +128,7 @@ const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
   'leader-counts-late-answers': 3,
   'sessions-not-in-snapshot': 3,
   'no-joint': 3,
+  'single-without-no-op': 4,
 };
 
 describe('The search for a counterexample', { timeout: 120_000 }, () => {
@@ -193,7 +194,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,
-      searched: { nodes: [3], steps: 5, randomRuns: 780 },
+      searched: { nodes: [3], steps: 5, randomRuns: 2950 },
     });
   });
 
