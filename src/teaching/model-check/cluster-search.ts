@@ -83,7 +83,7 @@ export class ClusterSearch {
 
   /** Plays the next random runs, first in the model and then on the simulation. */
   *playRandomRound(): Generator<void, Counterexample | null> {
-    return (yield* this.#playModelRuns()) ?? (yield* this.#playSimulatedRuns());
+    return (yield* this.playModelRuns()) ?? (yield* this.#playSimulatedRuns());
   }
 
   /** Checks the runs that measure the performance of a cluster of this size. */
@@ -141,7 +141,8 @@ export class ClusterSearch {
     return null;
   }
 
-  *#playModelRuns(): Generator<void, Counterexample | null> {
+  /** Plays the model's share of a round, up to the first counterexample. */
+  *playModelRuns(): Generator<void, Counterexample | null> {
     for (let i = 0; i < this.#budget.modelRuns; i++) {
       if (this.#unconfirmedRuns >= MAX_CONFIRMATION_ATTEMPTS) break;
       yield;

@@ -47,6 +47,9 @@ export const defaultClusterSizesIncluding = (size: number): readonly number[] =>
 
 export const MAX_EXHAUSTIVE_STEPS = 6;
 
+/** How often the random search goes on after a counterexample that is too long for the exhaustive search. */
+const MAX_SHORTENING_ROUNDS = 12;
+
 /**
  * Searches for the shortest run that breaks a safety property, or crashes a node. On the way, it looks for a majority
  * that gets stuck. Yields the state of the search every few ms.
@@ -76,13 +79,7 @@ class CounterexampleSearch {
     for (let round = 1; round <= RANDOM_ROUNDS; round++) {
       yield* this.#takeTurns((search) => search.playRandomRound());
       if (round === 1) yield* this.#takeTurns((search) => search.playMeasuredRuns());
-      const { broken } = this.result;
-      // Include the length of this counterexample, because an equally long run with fewer nodes is easier to follow.
-      // A run of the model is easier to follow than a run by hand, even if it has more steps.
-      if (broken !== null) {
-        const isOfModel = broken.steps.every((step) => 'move' in step);
-        return yield* this.#shorten(isOfModel ? broken.steps.length : Infinity);
-      }
+      if (this.result.broken !== null) return yield* this.#shortenRandomRun(this.result.broken);
       yield* this.#takeTurns((search) => search.searchLevel(round, this.result.stall === null));
       if (this.result.broken !== null) return yield* this.#shorten(round - 1);
     }
@@ -103,6 +100,21 @@ class CounterexampleSearch {
       const stall = broken === null ? (this.result.stall ?? search.stall) : null;
       this.result = { searched, broken, stall };
     }
+  }
+
+  /** Looks for a shorter counterexample than one that was found at random. */
+  *#shortenRandomRun(first: Counterexample): Generator<void, void> {
+    const search = this.#searches[this.result.searched.nodes.indexOf(first.origin.nodes ?? 0)]!;
+    let best = first;
+    for (let i = 0; i < MAX_SHORTENING_ROUNDS && best.steps.length > MAX_EXHAUSTIVE_STEPS; i++) {
+      const other = yield* search.playModelRuns();
+      if (other === null || other.steps.length >= best.steps.length) continue;
+      best = other;
+      this.result = { ...this.result, broken: best };
+    }
+    // Include the known length, because an equally long run with fewer nodes is easier to follow.
+    // A run of the model is easier to follow than a run by hand, even if it has more steps.
+    yield* this.#shorten(best.steps.every((step) => 'move' in step) ? best.steps.length : Infinity);
   }
 
   /**

@@ -3,7 +3,7 @@ import type { ModelMove } from './model-move.js';
 import { listPossibleActions } from './possible-moves.js';
 import { applyMove, initialModelState } from './model-state.js';
 
-/** Removes moves, delays and receivers as long as a violation still occurs. */
+/** Removes moves, overlaps, delays and receivers as long as a violation still occurs. */
 export function* shrinkCounterexample(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
@@ -39,6 +39,10 @@ function* simplerVariantsOf(moves: readonly ModelMove[]): Generator<readonly Mod
     for (let k = 0; k < i; k++) yield moves.toSpliced(i, 1).toSpliced(k, 1);
   }
   for (const [i, move] of moves.entries()) {
+    if (move.action.what === 'two-requests')
+      yield moves.with(i, { ...move, action: { what: 'request' } });
+    if (move.action.what === 'early-beat')
+      yield moves.with(i, { ...move, action: { what: 'beat' } });
     const { trips, ...uncut } = move;
     if (move.delay !== null || trips !== undefined) yield moves.with(i, { ...uncut, delay: null });
     for (let bit = 1; bit <= move.group; bit *= 2) {
