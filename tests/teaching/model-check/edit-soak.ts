@@ -4,7 +4,7 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
-import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
+import { createWorld } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { printLine } from '../../../src/node/terminal/terminal-output.js';
 import type { Counterexample } from '../../../src/teaching/model-check/confirm-in-simulation.js';
@@ -103,11 +103,11 @@ function findOrAskOracle(
   return result;
 }
 
-/** Replays a counterexample to the end of its last step. Returns the size of its cluster if the judge finds a failure. */
+/** Replays a counterexample up to the event at which it claims to fail. Returns the size of its cluster if the judge finds a failure. */
 function confirm({ origin, steps }: Counterexample): number | null {
   const judge = createFigure3Judge();
   let world = createWorld(origin);
-  while (nextEventAt(world) <= (steps.at(-1)?.to ?? 0)) {
+  while (world.events < (steps.at(-1)?.event ?? 0)) {
     const before = world;
     world = advanceWorldOneEvent(before);
     if (judge(before, world) !== null) return world.servers.length;
@@ -121,6 +121,16 @@ function askSearch({ line, text }: MechanicalEdit, nodes: readonly number[]): Se
   const { broken } = result;
   const confirmedSize = broken === null ? null : confirm(broken);
   return { verdict: verdictOf(result), confirmedSize, isAccused: broken !== null };
+}
+
+/**
+ * Returns the outcome for each configuration. If all sizes together find no counterexample, three servers alone are not
+ * searched again. That saves a third of the time, and can only overstate their misses.
+ */
+function askSearches(edit: MechanicalEdit): readonly SearchOutcome[] {
+  const [threeServers, allSizes] = CONFIGURATIONS;
+  const outcome = askSearch(edit, allSizes.nodes);
+  return [outcome.isAccused ? askSearch(edit, threeServers.nodes) : outcome, outcome];
 }
 
 /** Prints the misses and false accusations of each configuration. Returns true if all of them meet their targets. */
@@ -155,7 +165,7 @@ export function soakEdits(options: EditSoakOptions): boolean {
   const edits = mechanicalEdits().filter((_, i) => i < count && i % parts === part - 1);
   const comparisons = edits.map((edit): Comparison => {
     const oracle = findOrAskOracle(edit, options);
-    const searches = isOracleOnly ? [] : CONFIGURATIONS.map(({ nodes }) => askSearch(edit, nodes));
+    const searches = isOracleOnly ? [] : askSearches(edit);
     const verdicts = searches.map(({ verdict }) => verdict);
     printLine([nameOf(edit), describeOracleResult(oracle), ...verdicts].join('\t'));
     return { oracle, searches };
