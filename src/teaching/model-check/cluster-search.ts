@@ -8,7 +8,7 @@ import { listMeasuredRuns } from './measure-edit-performance.js';
 import { createModelCluster, type ModelCluster } from './model-cluster.js';
 import { initialModelState } from './model-state.js';
 import { RandomSearcher } from './random-searcher.js';
-import { checkRandomRun, checkScriptedRun } from './search-simulation.js';
+import { checkScriptedRun, playRandomRun, toCounterexample } from './search-simulation.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 import { findStuckMajorities } from './stuck-majorities.js';
 
@@ -39,6 +39,12 @@ function budgetFor(nodes: number, hasCapabilities: boolean): SearchBudget {
   if (nodes === 5) return { steps: 3, stepsWithFaults: 3, modelRuns: 150, simulatedRuns: 6 };
   return { steps: 2, stepsWithFaults: 1, modelRuns: 50, simulatedRuns: 4 };
 }
+
+/**
+ * A run that commits nothing tests little, so it uses less of the budget. This matters for an edit that nearly always
+ * prevents progress, and is unsafe in the few runs in which it does not.
+ */
+const COST_OF_RUN_WITHOUT_COMMIT = 0.25;
 
 /** Fixed, so that the same query always has the same result. */
 const SEED = 1;
@@ -162,9 +168,12 @@ export class ClusterSearch {
   *#playSimulatedRuns(): Generator<void, Counterexample | null> {
     // Use the page's default timing instead of the model's, so that timers also expire by themselves.
     const { settings: _, ...start } = this.#cluster.origin;
-    for (let i = 0; i < this.#budget.simulatedRuns; i++) {
+    for (let spent = 0; spent < this.#budget.simulatedRuns;) {
       yield;
-      const broken = yield* checkRandomRun({ ...start, seed: SEED + this.#simulatedRuns++ });
+      const run = playRandomRun({ ...start, seed: SEED + this.#simulatedRuns++ });
+      const hasCommitted = run.world.servers.some(({ node }) => node.commitIndex > 0);
+      spent += hasCommitted ? 1 : COST_OF_RUN_WITHOUT_COMMIT;
+      const broken = yield* toCounterexample(run);
       if (broken !== null) return broken;
       this.randomRuns++;
     }

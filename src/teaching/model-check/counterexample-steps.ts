@@ -63,6 +63,8 @@ export function annotateMovesWithResults(
     }
     if (isBroken || event === undefined) event = world.events;
     annotated.push({ ...step, results, event, lines: [...lines] });
+    // A timer that expires as a step ends can cause the violation before the remaining steps begin.
+    if (isBroken) break;
   }
   return annotated;
 }

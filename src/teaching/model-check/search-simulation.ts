@@ -26,11 +26,11 @@ function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
 }
 
 /** Plays one random run, which the origin's seed determines. */
-export function checkRandomRun(start: Origin): Generator<void, Counterexample | null> {
+export function playRandomRun(start: Origin): DrivenRun<Finding> {
   const run = new DrivenRun(start, (first) => createJudge(first, MAX_RANDOM_EVENTS));
   // An election timer that fires early breaks even a correct lease.
   const forcesElections = !run.world.capabilities.includes('lease-reads');
-  return toCounterexample(driveRandomly(run, start.seed, { forcesElections }));
+  return driveRandomly(run, start.seed, { forcesElections });
 }
 
 /** Plays a run's script, and all events up to and including the time `until`. */
@@ -50,7 +50,8 @@ export function* checkScriptedRun(
   return yield* toCounterexample(run);
 }
 
-function* toCounterexample(run: DrivenRun<Finding>): Generator<void, Counterexample | null> {
+/** Shrinks a run that has failed. Returns null for any other run. */
+export function* toCounterexample(run: DrivenRun<Finding>): Generator<void, Counterexample | null> {
   const violation = run.finding;
   if (violation === null || violation === 'too-long') return null;
   const shrunk = yield* shrinkDrivenRun(run, ({ finding }) => finding === violation);

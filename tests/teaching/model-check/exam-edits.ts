@@ -23,6 +23,7 @@ export const EXAM_EDITS: readonly (readonly [edits: LineEdits, answer: Answer, s
   [{ 'vote-after-yielding': 'null' }, 'nothing-found', 3],
   [{ 'next-index': '1' }, 'nothing-found', 3],
   [{ 'up-to-date': 'lastLogTerm ≥ myLastTerm and lastLogIndex ≥ myLastIndex' }, 'no-leader', 3],
+  [{ 'vote-reply': 'requestTerm < currentTerm' }, 'unsafe', 3],
   [{ majority: '3' }, 'unsafe', 7],
   [{ commit: 'count(matchIndex[i] ≥ N) ≥ n and log[N].term = currentTerm' }, 'no-commit', 3],
   [{ 'log-matches': 'log[prevLogIndex].term = prevLogTerm' }, 'crash', 3],

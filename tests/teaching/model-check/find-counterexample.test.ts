@@ -194,7 +194,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,
-      searched: { nodes: [3], steps: 5, randomRuns: 2950 },
+      searched: { nodes: [3], steps: 5, randomRuns: 2978 },
     });
   });
 

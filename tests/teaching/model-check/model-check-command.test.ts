@@ -27,7 +27,7 @@ it('exits with 0 and prints the coverage and the cost when an edit is safe but g
     survives: true,
     verdict: 'stall',
     stall: { kind: 'no-leader', majority: ['S1', 'S2'] },
-    searched: { nodes: [2], steps: 6, randomRuns: 10_000 },
+    searched: { nodes: [2], steps: 6, randomRuns: 11_500 },
     cost: { edited: { committed: 0 } },
   });
 });

@@ -13,7 +13,10 @@ import type { Counterexample } from '../../../src/teaching/model-check/confirm-i
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { listHandMoves } from '../../../src/teaching/model-check/driver/hand-moves.js';
-import { checkRandomRun } from '../../../src/teaching/model-check/search-simulation.js';
+import {
+  playRandomRun,
+  toCounterexample,
+} from '../../../src/teaching/model-check/search-simulation.js';
 import { randomCluster } from '../../support/driven-runs.js';
 import { sampleSize } from '../../support/sample.js';
 
@@ -23,7 +26,7 @@ function findByHand(bug: BugName): Counterexample {
   const { capabilities = [] } = BUG_REPROS[bug];
   for (let seed = 1; seed <= 1000; seed++) {
     const start = { seed, nodes: 3, edits: BUG_EDITS[bug], capabilities };
-    const broken = runGeneratorToEnd(checkRandomRun(start));
+    const broken = runGeneratorToEnd(toCounterexample(playRandomRun(start)));
     if (broken !== null) return broken;
   }
   throw new Error(`no run shows the bug ${bug}`);
@@ -55,7 +58,7 @@ describe('random runs on the simulation', { timeout: 60_000 }, () => {
   it.each(CAPABILITY_NAMES)('never accuse correct Raft with %s', (name) => {
     const capabilities = withRequiredCapabilities([name]);
     for (let seed = 1; seed <= sampleSize(60); seed++)
-      expect(runGeneratorToEnd(checkRandomRun({ seed, capabilities }))).toBeNull();
+      expect(runGeneratorToEnd(toCounterexample(playRandomRun({ seed, capabilities })))).toBeNull();
   });
 
   it('have a sentence in both languages for every move', () => {
