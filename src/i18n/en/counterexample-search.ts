@@ -65,7 +65,8 @@ const byHand = {
   freeze: (node: string) => `${node} is paused.`,
   thaw: (node: string) => `${node} resumes.`,
   cut: (from: string, to: string) => `The link from ${from} to ${to} is cut.`,
-  partition: (nodes: readonly string[]) => `The network is split, with ${and(nodes)} on one side.`,
+  partition: (nodes: readonly string[]) =>
+    `The network is partitioned, with ${and(nodes)} on one side.`,
   heal: 'All links work again.',
   transfer: (to: string) => `The leader starts transferring leadership to ${to}.`,
   exchange: (node: string, others: readonly string[]) =>

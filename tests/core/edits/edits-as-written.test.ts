@@ -87,7 +87,7 @@ describe('each line decides alone:', () => {
     ).toMatchObject({ from: 3, to: 2 });
   });
 
-  it('nextIndex follows a hint, whatever it would be without one', () => {
+  it('nextIndex follows a hint even if next-index is edited', () => {
     const disks = [diskWithTerms(1, 1, 1, 1, 1), diskWithTerms(1, 1)];
     const run = new StillRun(['fast-backup'], { edits: { 'next-index': '1' }, nodes: 2, disks });
     expect(run.factsOfKind('next-index-lowered')).toMatchObject([{ before: 6, nextIndex: 3 }]);

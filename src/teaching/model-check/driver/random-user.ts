@@ -10,7 +10,7 @@ import type { DrivenRun } from './driven-run.js';
 interface DeliveryHabits {
   /** The servers stay divided as they were in the previous move. */
   readonly keepsSides: number;
-  /** When they are divided anew, a server is on the same side as the server that acts. */
+  /** When they are divided again, a server is on the same side as the server that acts. */
   readonly reaches: number;
   /** The user stops after a few hops, for example before the replies arrive. */
   readonly stopsEarly: number;
@@ -72,7 +72,7 @@ export class RandomUser {
     return this.pickServer(({ node }) => isAnyServer || node.leadership !== null);
   }
 
-  /** Returns the servers on the side of `id`, after perhaps dividing the servers anew. */
+  /** Returns the servers on the side of `id`, after perhaps dividing the servers again. */
   pickSideOf(id: NodeId): readonly NodeId[] {
     const { dice, ids } = this;
     if (!dice.chance(this.#habits.keepsSides))
