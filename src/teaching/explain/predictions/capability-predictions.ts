@@ -133,6 +133,8 @@ function readDecision(
   const hasReplied = nodesConfirmingRead(nodeBefore, read).includes(follower);
   if (hasReplied && !confirmed) return null;
   const isSentAfterRead = (exchange.request.readRound ?? 0) >= read.round;
+  // An older reply can release the read by committing the no-op, but the question would not show that reason.
+  if (confirmed && !isSentAfterRead) return null;
   const given = { follower, command: read.command, isSentAfterRead };
   const outcome = confirmed ? 'answers' : 'read-waits';
   return makeDecision('confirmation', outcome, confirmed ?? reply, given);
