@@ -1,4 +1,4 @@
-import { nextDeadline, type NodeId, type Timer } from '../raft/node.js';
+import { nextDeadline, type NodeId, type RaftNode, type Timer } from '../raft/node.js';
 import { mapRememberedTimes } from '../raft/remembered-times.js';
 import type { RaftServer } from '../server/raft-server.js';
 import type { ForcedTimerCommand, SimulationCommand } from './command.js';
@@ -15,7 +15,7 @@ export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerComm
     if (electionTimer === null) return draft.refuse(reason, id);
     draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
     setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
-    const ms = msToSkip(draft, electionTimer, command);
+    const ms = msSkippedBy(command, node, draft.now);
     // A server without a timer, such as a learner, has nothing that the user could fire. Its clock follows along, or it
     // would stay loyal to a crashed leader for good.
     draft.servers.forEach((server, i) => {
@@ -28,17 +28,21 @@ export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerComm
 /** Makes a leader send its heartbeats, and a candidate ask again. */
 export function forceHeartbeat(draft: WorldDraft, command: ForcedTimerCommand): void {
   runOnActiveServer(draft, command.node, (index, { id, node }) => {
-    const timer = node.leadership?.heartbeatTimer ?? node.candidacy?.retryTimer;
-    if (timer === undefined) return draft.refuse('no-heartbeat-timer', id);
+    if (heartbeatTimerOf(node) === null) return draft.refuse('no-heartbeat-timer', id);
     draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
-    skipClock(draft, index, msToSkip(draft, timer, command));
+    skipClock(draft, index, msSkippedBy(command, node, draft.now));
     draft.stepServer(index, { kind: 'deadline' });
   });
 }
 
-/** The server's own clock skips to the deadline of a forced timer, so that the server acts as it would have acted then. */
-const msToSkip = ({ now }: WorldDraft, { deadline }: Timer, command: ForcedTimerCommand): number =>
-  command.keepsClock === true ? 0 : Math.max(0, deadline - now);
+const heartbeatTimerOf = ({ leadership, candidacy }: RaftNode): Timer | null =>
+  leadership?.heartbeatTimer ?? candidacy?.retryTimer ?? null;
+
+/** Returns how far a forced timer moves its node's clock: to the deadline, so that the node acts as it would then. */
+export function msSkippedBy(command: ForcedTimerCommand, node: RaftNode, now: number): number {
+  const timer = command.do === 'beat' ? heartbeatTimerOf(node) : node.electionTimer;
+  return command.keepsClock === true || timer === null ? 0 : Math.max(0, timer.deadline - now);
+}
 
 /**
  * Lets time pass for one server alone. All servers share the run's clock, so the server's past moves back instead:
