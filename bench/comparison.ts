@@ -4,11 +4,23 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
 import { getMimeType } from 'hono/utils/mime';
 import { reportProgress } from './measurements.js';
 
 /** Makes a laptop's CPU about as slow as a cheap phone's. */
 export const CPU_SLOWDOWN = 4;
+
+/** An emulated network. Throughput is in bytes per second, and latency in ms. */
+type Network = Readonly<Record<'downloadThroughput' | 'uploadThroughput' | 'latency', number>>;
+
+/** Slows a page's CPU and its network. */
+export async function throttle(page: Page, network: Network): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Network.enable');
+  await session.send('Network.emulateNetworkConditions', { offline: false, ...network });
+  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+}
 
 /** A value for the working tree's page, and one for the page that it is compared with. */
 export type Compared<T> = Readonly<Record<'page' | 'release', T>>;

@@ -5,11 +5,11 @@ import {
   type ScenarioDocument,
 } from '../src/teaching/scenarios/scenario-document.js';
 import type { BenchBrowser } from './bench-browser.js';
-import { CPU_SLOWDOWN, serveCompressed, urlOf, visitInTurn } from './comparison.js';
+import { serveCompressed, throttle, urlOf, visitInTurn } from './comparison.js';
 import { buildRunWithCommands } from './link-length.js';
 import { median, type Measurement } from './measurements.js';
 
-/** A slow phone's network. Throughput is in bytes per second, and latency in ms. */
+/** A slow phone's network. */
 const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 1.5e6 / 8, latency: 150 };
 const PHONE = { viewport: { width: 390, height: 664 }, serviceWorkers: 'block' } as const;
 const MAX_RATIO = 1.25;
@@ -81,10 +81,7 @@ function buildLesson(): ScenarioDocument {
 
 async function waitUntilShown(browser: Browser, url: string, isLesson: boolean): Promise<Shown> {
   const page = await browser.newPage(PHONE);
-  const session = await page.context().newCDPSession(page);
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', { offline: false, ...NETWORK });
-  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  await throttle(page, NETWORK);
   await page.addInitScript(watchPage, isLesson);
   await page.goto(url, { waitUntil: 'commit' });
   const shown = await page.waitForFunction((): unknown => Reflect.get(window, 'shown'), null, {

@@ -1,10 +1,9 @@
 import type { Browser } from '@playwright/test';
 import type { BenchBrowser } from './bench-browser.js';
-import { CPU_SLOWDOWN, measureInTurn } from './comparison.js';
+import { measureInTurn, throttle } from './comparison.js';
 import { median, type Measurement } from './measurements.js';
 
 const CHANGED_FRAMES = 10;
-/** The emulated network. Throughput is in bytes per second, and latency in ms. */
 const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latency: 60 };
 
 /** Measures the time from navigation to the tenth frame in which the drawing has changed, with an empty cache. */
@@ -25,10 +24,7 @@ export async function measureStartup(
 
 async function msUntilMoving(browser: Browser, url: string): Promise<number> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
-  const session = await page.context().newCDPSession(page);
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', { offline: false, ...NETWORK });
-  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  await throttle(page, NETWORK);
   await page.addInitScript(watchDrawing, CHANGED_FRAMES);
   await page.goto(url, { waitUntil: 'commit' });
   const movingAt = await page.waitForFunction(
