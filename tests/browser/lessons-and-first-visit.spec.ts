@@ -193,6 +193,18 @@ test('The cluster stays in place when a lesson introduces the logs, the actions 
   expect(await edges()).toEqual(place);
 });
 
+test('A screen reader hears nothing of commits in the logs until a lesson has explained them', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/write/');
+  const row = page.locator('.log-row').first();
+  await expect(row).toBeVisible();
+  expect(await row.ariaSnapshot()).not.toMatch(/commit/);
+  await switchLesson(page, 'two-leaders');
+  await expect.poll(() => row.ariaSnapshot()).toMatch(/commit/);
+});
+
 test('A teacher picks a moment in the lesson editor, and shares the lesson from there', async ({
   app,
   page,

@@ -50,7 +50,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   await page.keyboard.press('u');
   await expect(app.node(follower)).toHaveAccessibleName(nodeName(follower, 'follower', 0));
   await expect(app.logRow(follower)).toHaveAccessibleName(
-    words.page.log.row(follower, words.page.roles.follower, 0, 0),
+    words.page.log.row(follower, words.page.roles.follower, 0),
   );
 });
 

@@ -1,7 +1,11 @@
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { roleOrStatusOf, type RaftServer } from '../../../src/core/server/raft-server.js';
+import {
+  isServerRunning,
+  roleOrStatusOf,
+  type RaftServer,
+} from '../../../src/core/server/raft-server.js';
 import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
@@ -27,6 +31,8 @@ export interface FrameText {
   /** For each node: the kind of its countdown with the remaining ms, or `none`. */
   readonly countdowns: readonly string[];
   readonly logs: readonly string[];
+  /** For each node: what its log says about commits, which is nothing if it is down. */
+  readonly commits: readonly string[];
   /** The time of the newest line in the list of events. */
   readonly newest: string;
 }
@@ -59,6 +65,7 @@ export function recordFrames(): void {
         return `${kind} ${one.querySelector('.ms')?.textContent}`;
       }),
       logs: namesOf('.log-row'),
+      commits: all('.log-row').map((row) => row.querySelector('.log-commit')?.textContent ?? ''),
       newest: textOf('.story [aria-current] time').replace(' ms', ''),
     });
     // The page has asked for the next frame already, so it draws first.
@@ -113,7 +120,9 @@ function mismatchesAt(
     const { id, node } = server;
     const role = en.roles[roleOrStatusOf(server)];
     check('disc', frame.nodes[i], [nodeAriaLabel(server, en)]);
-    check('log', frame.logs[i], [en.log.row(id, role, node.log.length, node.commitIndex)]);
+    check('log', frame.logs[i], [en.log.row(id, role, node.log.length)]);
+    const commit = isServerRunning(server) ? en.log.committedUpTo(node.commitIndex) : '';
+    check('commit', frame.commits[i], [commit]);
     const possible = later.flatMap((one, at) => {
       const until = Math.min(time + margin, later[at + 1]?.world.time ?? Infinity);
       return possibleCountdowns(one, i, Math.max(time, one.world.time), until);

@@ -71,7 +71,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     <li
       ref={motion}
       className={`log-row ${role} ${classes.filter(Boolean).join(' ')}`}
-      aria-label={words.log.row(id, words.roles[role], log.length - log.start, commitIndex)}
+      aria-label={words.log.row(id, words.roles[role], log.length - log.start)}
     >
       <RowHeading
         server={server}
@@ -113,7 +113,7 @@ export const LogRow = memo(function LogRow(props: Props) {
         {isServerRunning(server) ? knownCommitIndex : <small>–</small>}
       </div>
       {isServerRunning(server) && knownCommitIndex !== '?' && (
-        <span className="log-label">{words.log.committedUpTo(commitIndex)}</span>
+        <span className="log-label log-commit">{words.log.committedUpTo(commitIndex)}</span>
       )}
     </li>
   );
