@@ -32,6 +32,8 @@ export interface Grammar {
   readonly list: (items: readonly string[]) => string;
   /** Post-processes a formatted text, for example to fix the spaces around inserted values. */
   readonly tidy?: (text: string) => string;
+  /** Adds a full stop to a title, in a language whose titles have none. */
+  readonly endSentence?: (text: string) => string;
 }
 
 /** A language's templates for a topic, by key: `{node} leads term {term}.` */
@@ -87,11 +89,11 @@ export const formatPhrases = (table: PhraseTemplates, phrases: readonly Phrase[]
     .filter((text) => text !== '')
     .join(table.grammar.gap);
 
-/** Joins titles and reasons. A Chinese title has no full stop, but needs one among other sentences. */
+/** Joins titles and reasons as sentences. */
 export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly string[]): string =>
   texts
     .filter((text) => text !== '')
-    .map((text) => (/\p{sc=Han}[^。？]*$/u.test(text) ? `${text}。` : text))
+    .map((text) => grammar.endSentence?.(text) ?? text)
     .join(grammar.gap);
 
 /** Formats the first phrase as the headline's title, and the others as its reasons. */

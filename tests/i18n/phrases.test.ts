@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defineEnglishTemplates } from '../../src/i18n/en/grammar.js';
 import {
   formatPhrase,
+  joinSentences,
   phrase,
   formatHeadline,
   type Phrase,
@@ -90,4 +91,18 @@ function missingPlaceholders(
 it('The Chinese headlines use every placeholder that the English ones use', () => {
   const { en, zh } = languages;
   expect(missingPlaceholders(en.facts, zh.facts)).toEqual([]);
+});
+
+describe('Joined sentences', () => {
+  it('get a full stop after a Chinese title', () => {
+    const texts = defineChineseTemplates<never>()({});
+    expect(joinSentences(texts, ['S1 提交了 SET x', '', '它有多数。'])).toBe(
+      'S1 提交了 SET x。它有多数。',
+    );
+  });
+
+  it('stay English if they quote a Chinese key', () => {
+    const texts = defineEnglishTemplates<never>()({});
+    expect(joinSentences(texts, ['S1 reads 名字.', 'It leads.'])).toBe('S1 reads 名字. It leads.');
+  });
 });

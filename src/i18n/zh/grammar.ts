@@ -11,4 +11,5 @@ export const defineChineseTemplates: DefinePhraseTemplates = createTemplateDefin
   list: (items) =>
     items.length < 2 ? items.join('') : `${items.slice(0, -1).join('、')} 和 ${items.at(-1)}`,
   tidy: (text) => text.trim().replaceAll(new RegExp(`(?<=[${CHINESE}]) (?=[${CHINESE}])`, 'g'), ''),
+  endSentence: (text) => (/\p{sc=Han}[^。？]*$/u.test(text) ? `${text}。` : text),
 });
