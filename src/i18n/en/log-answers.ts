@@ -148,6 +148,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '{written} was read as one entry. Put spaces between the terms of several entries.',
   'header-skipped': 'The row 1 2 … was read as indexes. If it is a log, give it a server’s name.',
   'header-kept': '“{written}” was read as a log. If it lists the indexes, start it with “index:”.',
+  'crashed-as-log': '“{written}” was read as a log. If it lists servers, put S before each number.',
   'first-column-as-names': 'The first number of each row was read as the server’s number.',
   'first-column-as-terms':
     'The first number of each row was read as a term. If it belongs to the name, put a colon after it.',

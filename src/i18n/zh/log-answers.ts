@@ -134,6 +134,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'read-as-one-term': '{written} 按一个条目读取。如果是多个条目，请用空格分隔。',
   'header-skipped': '1 2 … 这一行按索引读取。如果它是日志，请在行首加上服务器的名称。',
   'header-kept': '“{written}”按日志读取。如果它是索引，请在行首加上“index:”。',
+  'crashed-as-log': '“{written}”按日志读取。如果它列出的是服务器，请在每个数字前加上 S。',
   'first-column-as-names': '每行的第一个数字按服务器编号读取。',
   'first-column-as-terms': '每行的第一个数字按任期读取。如果它是名称的一部分，请在它后面加上冒号。',
   'named-by-order': '这里把第一份日志当作 S1，第二份当作 S2，依此类推。',

@@ -232,6 +232,8 @@ export type LogParseNote =
   | { readonly kind: 'header-skipped' }
   /** A row 1 2 3 … was read as a log. */
   | { readonly kind: 'header-kept'; readonly text: string }
+  /** A row such as `crashed: 2 3` was read as a log, although it could list servers. */
+  | { readonly kind: 'crashed-as-log'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
   | { readonly kind: 'pairs-as-logs' | 'outer-empty-log' | 'margin-skipped' }
   /**

@@ -4,6 +4,7 @@ import {
   CRASHED_KEYWORD_PATTERN,
   containsKeyword,
   LEADER_KEYWORD_PATTERN,
+  matchesWholeText,
   normalizeServerLabel,
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
@@ -69,11 +70,26 @@ function findServer(name: string, setting: Row, names: readonly string[]): numbe
   throw new LogParseError('unknown-server', setting, name);
 }
 
-export function settingNotes({ settings, names }: Table): readonly LogParseNote[] {
+/** True for a last log such as `crashed: 2 3`, whose terms could also be the numbers of the other servers. */
+function mayListCrashedServers(row: Row, logs: readonly Row[]): boolean {
+  const numbers = wordsOf(row).map(Number);
+  return (
+    row === logs.at(-1) &&
+    matchesWholeText(CRASHED_KEYWORD_PATTERN, row.label) &&
+    numbers.length > 0 &&
+    numbers.every((number, i) => number < logs.length && numbers.indexOf(number) === i)
+  );
+}
+
+export function settingNotes({ logs, settings, names }: Table): readonly LogParseNote[] {
   const listed = settings
     .filter((row) => !hasInLabel(TERM_KEYWORD_PATTERN, row))
     .flatMap((row) => namesIn(row, names));
-  return listed.some((name) => indexOfName(name, names) < 0) ? [{ kind: 'named-by-order' }] : [];
+  const notes = logs
+    .filter((row) => mayListCrashedServers(row, logs))
+    .map(({ text }): LogParseNote => ({ kind: 'crashed-as-log', text }));
+  const isByOrder = listed.some((name) => indexOfName(name, names) < 0);
+  return isByOrder ? [...notes, { kind: 'named-by-order' }] : notes;
 }
 
 const TERM_IN_LABEL = new RegExp(String.raw`${TERM_KEYWORD_PATTERN}\D*(\d+)`, 'i');

@@ -188,3 +188,17 @@ describe('Logs that differ only in a command', () => {
     },
   );
 });
+
+describe('A row named “crashed” among followers', () => {
+  const logs = 'leader: 1 2\nfollower: 1\nfollower: 2\n';
+
+  it.each([
+    ['crashed: 2 3', '2 3 | leader: S1 | crashed: S4; crashed-as-log'],
+    ['down: 2', '2 | leader: S1 | crashed: S4; crashed-as-log'],
+    ['crashed: 1 1', '1 1 | leader: S1 | crashed: S4'],
+    ['crashed: 1 4', '1 4 | leader: S1 | crashed: S4'],
+    ['crashed: S2 S3', 'leader: S1 | crashed: S2 S3'],
+  ])('has a note only if it is read as a log and could list servers: %s', (row, expected) => {
+    expect(read(logs + row)).toBe(`1 2 | 1 | 2 | ${expected}`);
+  });
+});
