@@ -58,7 +58,7 @@ export type Divergence =
       readonly commitIndex: number;
     }
   | {
-      readonly kind: 'commit-untold';
+      readonly kind: 'commit-unsent';
       readonly follower: NodeId;
       readonly leaderCommit: number;
       readonly commitIndex: number;
@@ -276,7 +276,7 @@ const LOWER_SEVERITIES: { readonly [Kind in Divergence['kind']]?: FindingSeverit
   'entries-unsent': 'time',
   'leader-commit-overdue': 'time',
   'follower-commit-overdue': 'time',
-  'commit-untold': 'time',
+  'commit-unsent': 'time',
   'apply-overdue': 'time',
   'commit-lowered': 'time',
   'restarted-as-leader': 'time',
@@ -391,7 +391,7 @@ const RULE_BY_KIND: Readonly<
   'entries-unsent': 'leaders-3',
   'leader-commit-overdue': 'leaders-4',
   'follower-commit-overdue': 'append-entries-5',
-  'commit-untold': 'append-entries-5',
+  'commit-unsent': 'append-entries-5',
   'commit-lowered-by-rule': 'append-entries-5',
   'apply-overdue': 'all-servers-1',
 };

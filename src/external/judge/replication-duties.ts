@@ -135,25 +135,25 @@ export class ReplicationDuties {
     const { log, commitIndex = 0 } = step.state;
     const { recordedFields, timeouts } = this.#habits;
     this.#pending.update(`back ${follower}`, step, null);
-    const unsent: DueAction = {
+    const sendEntries: DueAction = {
       divergence: { kind: 'entries-unsent', follower, index: matchIndex + 1 },
       stuckAt: matchIndex,
       patienceMs: timeouts.typical,
     };
     const confirmed = Math.max(matchIndex, body.prevLogIndex + body.entries.length);
     const lacksEntries = body.entries.length === 0 && confirmed < (log?.length ?? 0);
-    this.#pending.update(`send ${follower}`, step, lacksEntries ? unsent : null);
+    this.#pending.update(`send ${follower}`, step, lacksEntries ? sendEntries : null);
     const progress = this.#progressOf(follower);
     const leaderCommit = Math.max(progress.toldCommit, body.leaderCommit);
     progress.toldCommit = leaderCommit;
-    const untold: DueAction = {
-      divergence: { kind: 'commit-untold', follower, leaderCommit, commitIndex },
+    const sendCommitIndex: DueAction = {
+      divergence: { kind: 'commit-unsent', follower, leaderCommit, commitIndex },
       stuckAt: leaderCommit,
       patienceMs: timeouts.typical,
     };
-    const isUntold =
+    const lacksCommitIndex =
       recordedFields.has('leaderCommit') && leaderCommit < Math.min(commitIndex, matchIndex);
-    this.#pending.update(`tell ${follower}`, step, isUntold ? untold : null);
+    this.#pending.update(`tell ${follower}`, step, lacksCommitIndex ? sendCommitIndex : null);
   }
 
   /** Checks that a leader tries an earlier entry after a rejection (Leaders, rule 3). */

@@ -229,7 +229,7 @@ const findings: DivergenceWords = {
     `${node} knows that a majority has entry ${index}, which is from its own term, but leaves its commitIndex at ${commitIndex}.`,
   'follower-commit-overdue': ({ index, commitIndex }, node) =>
     `${node} accepts requests which show that entry ${index} is committed, but leaves its commitIndex at ${commitIndex}. Every accepted request can advance commitIndex, even a heartbeat.`,
-  'commit-untold': ({ follower, leaderCommit, commitIndex }, node) =>
+  'commit-unsent': ({ follower, leaderCommit, commitIndex }, node) =>
     `${node}’s commitIndex is ${commitIndex}, but its requests keep giving ${follower} a leaderCommit of at most ${leaderCommit}. So ${follower} does not learn that the later entries are committed.`,
   'apply-overdue': ({ lastApplied, commitIndex }, node) =>
     `${node} has committed its entries up to ${commitIndex}, but leaves lastApplied at ${lastApplied} for a long time. It must apply every committed entry.`,

@@ -163,7 +163,7 @@ const findings: DivergenceWords = {
     `${node} 已知多数派存有本任期的条目 ${index}，它的 commitIndex 却一直是 ${commitIndex}。`,
   'follower-commit-overdue': ({ index, commitIndex }, node) =>
     `${node} 接受的请求表明条目 ${index} 已提交，它的 commitIndex 却一直是 ${commitIndex}。每个被接受的请求都可能推进 commitIndex，心跳也不例外。`,
-  'commit-untold': ({ follower, leaderCommit, commitIndex }, node) =>
+  'commit-unsent': ({ follower, leaderCommit, commitIndex }, node) =>
     `${node} 的 commitIndex 是 ${commitIndex}，但它发给 ${follower} 的 leaderCommit 一直不超过 ${leaderCommit}。因此 ${follower} 无法得知之后的条目已提交。`,
   'apply-overdue': ({ lastApplied, commitIndex }, node) =>
     `${node} 已提交到索引 ${commitIndex}，lastApplied 却长时间停在 ${lastApplied}。每个已提交的条目都必须应用。`,

@@ -63,8 +63,8 @@ export async function playAttempt(
       timeouts,
     };
   // While the checker stalls, the node's timers go on. An election can then hide a mistake, or look like one.
-  const longestHarmless = Math.max(OWN_WORK_MS, node.shortestTimeout / 2);
-  const hasStalled = electionTimeouts.length > 0 && link.longestStall() > longestHarmless;
+  const toleratedStallMs = Math.max(OWN_WORK_MS, node.shortestTimeout / 2);
+  const hasStalled = electionTimeouts.length > 0 && link.longestStall() > toleratedStallMs;
   const { verdict } = ofPlay.outcome;
   const isInDoubt = verdict === 'passed' || (verdict === 'broken' && !ofPlay.isFinal);
   const stalled = { outcome: withoutVerdict(checkTexts.stalled), isFinal: false };

@@ -29,7 +29,7 @@ const MISTAKES: readonly (readonly [Mistake, Divergence['kind'], seed: number])[
   ['rejects-conflicts', 'refused-needlessly', 1],
   ['commit-needs-all', 'leader-commit-overdue', 1],
   ['heartbeat-keeps-commit', 'follower-commit-overdue', 1],
-  ['heartbeat-omits-commit', 'commit-untold', 1],
+  ['heartbeat-omits-commit', 'commit-unsent', 1],
   ['commit-follows-leader', 'commit-lowered', 1],
   ['sends-only-on-command', 'entries-unsent', 1],
   ['goes-forward', 'refused-again', 1],

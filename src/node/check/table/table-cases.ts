@@ -212,7 +212,7 @@ export const TABLE_CASES: readonly Case[] = [
     ...GENERATED,
     name: 'reply-orders',
     stage: 'leader',
-    title: 'Commits the right entries, in whatever order replies arrive',
+    title: 'Commits the right entries, even if replies arrive out of order',
     rule: 'Leaders 3 and 4',
     needs: [...PREREQUISITES, 'heartbeats', 'commits', 'match-index'],
     options: ['--submit'],
