@@ -10,7 +10,7 @@ import {
   layOutColumns,
   type LogColumns,
 } from '../../../src/app/diagrams/log/log-columns.js';
-import { cellWidthForCommands, layOutCell } from '../../../src/app/diagrams/log/log-cell.js';
+import { cellWidthForCommands, layOutCell } from '../../../src/app/diagrams/log/cell-layout.js';
 import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
 import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/is-repairing-follower-log.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
@@ -195,6 +195,7 @@ it('A repair lasts from the restart of a follower that is behind until the leade
 it.each([true, false])(
   'A picture collapses entries until the newest command fits (tall: %s)',
   (isTall) => {
+    const height = { isTall, maxLines: isTall ? 2 : 1 };
     const empty = withLog([]);
     const log = Log.of(repeat(1, 30).map((term, i) => ({ term, command: `SET x = ${i + 1}` })));
     const servers = [{ ...empty, node: { ...empty.node, log } }];
@@ -203,17 +204,17 @@ it.each([true, false])(
       WIDTH.laptop,
       EM,
       null,
-      cellWidthForCommands(servers, isTall),
+      cellWidthForCommands(servers, height),
     );
     const widthEm = indexRangePixelBounds(columns, { from: 30, to: 30 }).width / EM;
-    const { className, text } = layOutCell('x=30', 1, { widthEm, isTall });
+    const { className, lines } = layOutCell('x=30', 1, { ...height, widthEm });
     expect(className).not.toContain('term-only');
-    expect(text).toBe('x=30');
+    expect(lines).toEqual(['x=30']);
   },
 );
 
 it('A narrow cell leaves out the “t” of a term that would not fit with it', () => {
-  const room = { widthEm: CELL_WIDTH_EM.besideFolds, isTall: true };
+  const room = { widthEm: CELL_WIDTH_EM.besideFolds, isTall: true, maxLines: 2 };
   expect(layOutCell('x=5000', 16, room).className).toBe('term-only');
   expect(layOutCell('x=5000', 1685, room).className).toBe('term-only number-only');
 });

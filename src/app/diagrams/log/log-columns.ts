@@ -1,4 +1,4 @@
-import { bisector, pairs, range, scaleBand, sort, sum } from 'd3';
+import { bisector, cumsum, pairs, range, sort, sum } from 'd3';
 
 export interface IndexRange {
   readonly from: number;
@@ -10,6 +10,8 @@ export interface LogColumns {
   readonly ranges: readonly IndexRange[];
   /** Returns the right edge of an index, in px. Collapsed entries share the width of their column. */
   readonly x: (index: number) => number;
+  /** The commands at each index at which the logs disagree, if they may have to be shortened. */
+  readonly rivals?: ReadonlyMap<number, readonly string[]>;
   /** A string that identifies the layout, so that a row can skip rendering if it is unchanged. */
   readonly key: string;
 }
@@ -73,23 +75,30 @@ export function layOutColumns(
   );
 }
 
-const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
+export const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
+
+/** Divides the logs into ranges that end at the given indexes. The snapshot is always one range. */
+export function rangesBetween(
+  { length, compacted }: ImportantLogIndexes,
+  edges: readonly number[],
+): readonly IndexRange[] {
+  return pairs(
+    sort(new Set([0, compacted, length, ...edges.filter((i) => i > compacted && i < length)])),
+    (before, to) => ({ from: before + 1, to }),
+  );
+}
 
 /**
  * Chooses which entries to collapse. It starts with those that must be visible, and adds detail while there is room.
  */
 function foldToFit(
-  { length, compacted, pinned, breaks }: ImportantLogIndexes,
+  landmarks: ImportantLogIndexes,
   opened: number | null,
   capacity: number,
   slotsOf: (column: IndexRange) => number,
 ): readonly IndexRange[] {
-  const rangesBetween = (edges: readonly number[]): readonly IndexRange[] =>
-    pairs(
-      sort(new Set([0, compacted, length, ...edges.filter((i) => i > compacted && i < length)])),
-      (before, to) => ({ from: before + 1, to }),
-    );
-  const required = [...pinned, ...(opened === null ? [] : [opened, opened + 1])];
+  const { length, compacted, pinned, breaks } = landmarks;
+  const required = [1, ...pinned, ...(opened === null ? [] : [opened, opened + 1])];
   let edges = required.flatMap((index) => [index - 1, index]);
   const wanted = [
     ...(opened === null ? [] : range(opened + 2, opened + capacity)),
@@ -97,32 +106,35 @@ function foldToFit(
     ...range(length - 1, length - capacity, -1),
   ];
   for (const edge of wanted) {
-    if (sum(rangesBetween([...edges, edge]), slotsOf) <= capacity) edges = [...edges, edge];
+    if (sum(rangesBetween(landmarks, [...edges, edge]), slotsOf) <= capacity)
+      edges = [...edges, edge];
   }
   // Collapsing two entries would save no space.
-  return rangesBetween(edges).flatMap((column) =>
+  return rangesBetween(landmarks, edges).flatMap((column) =>
     column.to === column.from + 1 && column.to > compacted
       ? [singleIndex(column.from), singleIndex(column.to)]
       : column,
   );
 }
 
-function placeColumns(
+/** Divides `width` px among the ranges, in proportion to their weights. */
+export function placeColumns(
   ranges: readonly IndexRange[],
-  slotsOf: (column: IndexRange) => number,
+  weightOf: (column: IndexRange) => number,
   width: number,
 ): LogColumns {
-  const slots = ranges.flatMap((column) => range(slotsOf(column)).map((i) => column.from + i));
-  const band = scaleBand(slots, [0, width]);
+  const weights = ranges.map(weightOf);
+  const [ends, scale] = [cumsum(weights), width / sum(weights)];
   const byEnd = bisector(({ to }: IndexRange) => to);
   return {
     ranges,
-    key: `${width} ${slots.join()} ${ranges.map(({ to }) => to).join()}`,
+    key: `${width} ${weights.join()} ${ranges.map(({ to }) => to).join()}`,
     x(index) {
-      const column = ranges[byEnd.left(ranges, index)];
+      const i = byEnd.left(ranges, index);
+      const column = ranges[i];
       if (column === undefined) return width;
       const share = Math.max(0, index - column.from + 1) / (column.to - column.from + 1);
-      return (band(column.from) ?? 0) + share * slotsOf(column) * band.step();
+      return ((ends[i - 1] ?? 0) + share * (weights[i] ?? 0)) * scale;
     },
   };
 }

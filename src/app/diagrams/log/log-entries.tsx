@@ -15,13 +15,13 @@ import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangePixelBounds, type IndexRange, type LogColumns } from './log-columns.js';
 import { CollapsedEntries } from './collapsed-entries.js';
 import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
+import type { CellHeight } from './row-layout.js';
 import { SnapshotBlock } from './snapshot-block.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
 
-interface Props {
+interface Props extends CellHeight {
   readonly server: RaftServer;
   readonly columns: LogColumns;
-  readonly isTall: boolean;
   /**
    * `log` and `stateAt` override the server's real log and cell states, to show what another server knows about this
    * log.
@@ -38,8 +38,8 @@ interface Props {
 
 /** Renders a log in its columns: the snapshot, then single and collapsed entries. */
 export function LogEntries(props: Props) {
-  const { server, columns, isTall, log = server.node.log, renderMissing, onOpenFold } = props;
-  const { moving = [], struck = [] } = props;
+  const { server, columns, log = server.node.log, renderMissing, onOpenFold } = props;
+  const { isTall, maxLines, moving = [], struck = [] } = props;
   const isAfterCheck = moving.some(({ kind }) => ['compare', 'count', 'strike'].includes(kind));
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
@@ -88,7 +88,8 @@ export function LogEntries(props: Props) {
           state={state}
           entry={log.at(to)}
           index={to}
-          room={{ widthEm, isTall }}
+          room={{ widthEm, isTall, maxLines }}
+          rivals={columns.rivals?.get(to)}
           appearance={appearanceOf?.(to)}
         />
       );

@@ -25,11 +25,10 @@ export function findImportantLogIndexes(
     length,
     compacted: min(logs, ({ start }) => start) ?? 0,
     pinned: [
-      1,
       length - 1,
       length,
       ...logs.filter((log) => log.length > log.start).map((log) => log.length),
-      min(conflicts) ?? 1,
+      min(conflicts) ?? length,
       ...mentioned,
     ],
     breaks: [

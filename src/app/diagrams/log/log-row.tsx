@@ -40,7 +40,7 @@ interface Props extends LogRowProps {
 
 /** One server's persistent state, as in Figure 2, and its commitIndex. */
 export const LogRow = memo(function LogRow(props: Props) {
-  const { server, leader, columns, isTall, onOpenFold, behind = 0 } = props;
+  const { server, leader, columns, isTall, maxLines, onOpenFold, behind = 0 } = props;
   const { length, isSpotted = false, moving, strike } = props;
   const words = useWords();
   const { LogCauseHighlights } = useDiagramLayers();
@@ -85,7 +85,7 @@ export const LogRow = memo(function LogRow(props: Props) {
           )}
         </Suspense>
         <LogEntries
-          {...{ server, columns, isTall, onOpenFold }}
+          {...{ server, columns, isTall, maxLines, onOpenFold }}
           moving={annotations}
           struck={struck}
           renderMissing={({ from }) => hasDot(from) && <i className="missing-dot" />}

@@ -1,16 +1,24 @@
 import type { CSSProperties } from 'react';
 
+/** What the height of a row leaves room for. */
+export interface CellHeight {
+  /** True if a cell has ample room for two lines of text, and the gap under the cells has room for one line. */
+  readonly isTall: boolean;
+  /** The number of densely packed lines that fit into a cell. */
+  readonly maxLines: number;
+}
+
 /** The heights of a log's row, in px. */
-export interface RowLayout {
+export interface RowLayout extends CellHeight {
   readonly row: number;
   readonly cell: number;
-  /** True if a cell has room for two lines of text, and the gap under the cells has room for one line. */
-  readonly isTall: boolean;
 }
 
 /* Row heights in em. Below `min`, the text would not fit, so the rows scroll instead. */
 const ROW_EM = { min: 1.1, tall: 3.3, max: 5.2 } as const;
 const CELL_EM = { twoLines: 2.1, max: 2.9 } as const;
+/** The cell heights from which one, two and three dense lines fit. */
+const DENSE_LINES_EM = [0, 1.7, 2.85];
 /** The gap of a tall row in em, and the largest share of a short row that its cell takes. */
 const [TEXT_GAP_EM, CELL_SHARE] = [1.2, 0.78];
 
@@ -24,7 +32,8 @@ export function layOutRows(height: number, em: number, servers: number): RowLayo
   const cell = isTall
     ? Math.min(CELL_EM.max, row - TEXT_GAP_EM)
     : Math.min(CELL_EM.twoLines, Math.max(1, row * CELL_SHARE));
-  return { row: row * em, cell: cell * em, isTall };
+  const maxLines = DENSE_LINES_EM.filter((needed) => needed <= cell).length;
+  return { row: row * em, cell: cell * em, isTall, maxLines };
 }
 
 export const rowCssVariables = ({ row, cell }: RowLayout): CSSProperties => ({

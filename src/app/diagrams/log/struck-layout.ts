@@ -1,8 +1,11 @@
 import type { Entry } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
+import { shortestCommand, isLongCommand, shortenCommand } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import type { CellWidths } from './cell-layout.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import type { CellHeight } from './row-layout.js';
 
 export interface PlacedStruckOutEntry {
   readonly index: number;
@@ -11,9 +14,9 @@ export interface PlacedStruckOutEntry {
   readonly box: { readonly left: number; readonly width: number };
   /**
    * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `hanging` under the
-   * new entry, is a `tag` before the new entry, or is only a red `corner`.
+   * new entry, takes `half` of the slot, is a `tag` with its term before the new entry, or is only a red `corner`.
    */
-  readonly form: 'in-slot' | 'hanging' | 'tag' | 'corner';
+  readonly form: 'in-slot' | 'hanging' | 'half' | 'tag' | 'corner';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */
   readonly taken: number;
@@ -28,6 +31,36 @@ export interface PlacedStruckOutEntry {
 const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
+
+/** Widens a column, so that a deleted command fits under or beside the entry that has replaced it. */
+export function widthsWithStruckEntry(
+  widths: CellWidths,
+  command: string,
+  { isTall }: CellHeight,
+): CellWidths {
+  if (!isLongCommand(command)) return widths;
+  const widen = (widthEm: number, text: string) =>
+    isTall
+      ? Math.max(widthEm, widthEmOf(text) + ROOM_EM.gaps)
+      : 2 * Math.max(widthEm, widthEmOf(text));
+  return {
+    value: widen(widths.value, shortestCommand(command)),
+    command: widen(widths.command, shortestCommand(command)),
+    entry: widen(widths.entry, command),
+  };
+}
+
+/** Fits a long command into `widthEm`. Returns undefined for other commands, and if the value would not be whole. */
+function fitLongCommand(
+  command: string,
+  widthEm: number,
+  rivals: readonly string[] | undefined,
+): string | undefined {
+  const fits = (text: string) => widthEmOf(text) <= widthEm;
+  return isLongCommand(command) && fits(shortestCommand(command))
+    ? shortenCommand(command, fits, rivals)
+    : undefined;
+}
 
 interface StruckRow {
   readonly columns: LogColumns;
@@ -54,8 +87,11 @@ export function layOutStruckOutEntries(
     const box = indexRangePixelBounds(columns, column);
     const term = `t${entry.term}`;
     const spareEmOf = (text: string): number => box.width / em - widthEmOf(text) - ROOM_EM.gaps;
-    const fitting = [`${shortCommand(entry.command)} ${term}`, term].find(
-      (text) => spareEmOf(text) >= 0,
+    const command = shortCommand(entry.command);
+    const commandIn = (widthEm: number) =>
+      fitLongCommand(command, widthEm, columns.rivals?.get(index));
+    const fitting = [`${command} ${term}`, commandIn(box.width / em - ROOM_EM.gaps), term].find(
+      (text) => text !== undefined && spareEmOf(text) >= 0,
     );
     const placed = { index, entry, box, text: fitting ?? `${entry.term}`, taken: 0, spared: 0 };
     if (index > length) return { ...placed, form: 'in-slot' };
@@ -63,6 +99,9 @@ export function layOutStruckOutEntries(
       const sharesSlot = index === next && spareEmOf(placed.text) >= ROOM_EM.triangle;
       return { ...placed, form: 'hanging', spared: sharesSlot ? ROOM_EM.triangle * em : 0 };
     }
+    const half = commandIn(box.width / em / 2);
+    if (half !== undefined)
+      return { ...placed, form: 'half', text: half, taken: widthEmOf(half) * em };
     const tagEm = textWidth(term, SMALL_TEXT_EM, 'bold') + ROOM_EM.frame;
     if (tagEm + ROOM_EM.cell > box.width / em) return { ...placed, form: 'corner' };
     return { ...placed, form: 'tag', text: term, taken: tagEm * em };

@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp } from '../../ui/app-context.js';
-import { layOutCell, type CellSpace } from './log-cell.js';
+import { layOutCell, type CellSpace } from './cell-layout.js';
 
 /**
  * Sets `cellsShowCommands` in the store, so that the headline names entries as the cells do. `space` is the size of the

@@ -1,6 +1,11 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { RaftNode } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { shortenCommand } from '../../ui/shorten-command.js';
+import { textWidth } from '../../ui/text-width.js';
+
+/** The room for a write in a server's disc, as a multiple of the font size. */
+const MAX_WIDTH = 4.8;
 
 /**
  * The last write in a server's log, for lessons that have not introduced logs yet. It ends with a question mark until
@@ -16,5 +21,6 @@ export function latestWriteLabel({ log, commitIndex }: RaftNode, { safety }: Mom
   const { applied } = safety;
   const isConfirmed =
     index <= commitIndex || (index <= applied.length && applied.at(index).entry.term === term);
-  return `${shortCommand(command)}${isConfirmed ? '' : '?'}`;
+  const fits = (text: string) => textWidth(text, 1, 'mono') <= MAX_WIDTH;
+  return `${shortenCommand(shortCommand(command), fits)}${isConfirmed ? '' : '?'}`;
 }

@@ -39,6 +39,7 @@ export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Prop
           <LogEntries
             server={server}
             isTall={false}
+            maxLines={1}
             columns={withCompactSnapshot(scale, server.node.log.start, em)}
           />
         </div>

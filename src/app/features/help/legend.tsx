@@ -232,6 +232,7 @@ function LogSection({ words }: Props) {
               columns={columns}
               length={landmarks.length}
               isTall
+              maxLines={2}
             />
           ))}
         </ul>

@@ -4,7 +4,8 @@ import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { roleOrStatusOf } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useWords } from '../../ui/app-context.js';
-import { layOutCell, type CellSpace } from '../../diagrams/log/log-cell.js';
+import { layOutCell, type CellSpace } from '../../diagrams/log/cell-layout.js';
+import { CellText } from '../../diagrams/log/log-cell.js';
 import type { IndexRange } from '../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../diagrams/log/log-entries.js';
 import { RowHeading } from '../../diagrams/log/log-row.js';
@@ -27,6 +28,7 @@ export function NodeViewLogRow({
   columns,
   length,
   isTall,
+  maxLines,
   onOpenFold,
 }: Props) {
   const pageWords = useWords();
@@ -45,12 +47,12 @@ export function NodeViewLogRow({
       />
       <div className="log-cells">
         <LogEntries
-          {...{ server, columns, isTall, onOpenFold }}
+          {...{ server, columns, isTall, maxLines, onOpenFold }}
           log={known.log}
           stateAt={(index) => (index <= (known.commitIndex ?? 0) ? 'committed' : 'stored')}
           renderMissing={(column, widthEm) =>
             column.from <= length && (
-              <UnknownEntries {...{ known, server, column }} room={{ widthEm, isTall }} />
+              <UnknownEntries {...{ known, server, column }} room={{ widthEm, isTall, maxLines }} />
             )
           }
         />
@@ -92,11 +94,10 @@ function UnknownEntries({
     );
   }
   const { command, term } = node.log.at(from);
-  const { className, text } = layOutCell(shortCommand(command), term, room);
+  const { className, lines } = layOutCell(shortCommand(command), term, room);
   return (
     <span className={`cell stored pale ${className}`} aria-hidden="true">
-      <code>{text}</code>
-      <small>t{term}</small>
+      <CellText lines={lines} term={term} />
     </span>
   );
 }

@@ -2,6 +2,7 @@ import type { TrackedClientRequest } from '../../../../core/history/tracked-clie
 import type { ClientStatusWords } from '../../../../i18n/en/client-status.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../../core/kv/command.js';
+import { commandLines, isLongCommand, shortenCommand } from '../../../ui/shorten-command.js';
 
 /** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
 export function clientLetter({ number, name }: TrackedClientRequest): string {
@@ -34,21 +35,30 @@ export function describeClientStatus(
   return error === 'not-leader' ? words[error](leader) : words[error];
 }
 
+/** Returns a client's command in its short form or, after a read, its result in the same form. */
+export function clientShortText(client: TrackedClientRequest): string {
+  const value = clientResultValue(client);
+  return value === null ? shortCommand(client.command) : `${value[0]}=${value[1] ?? '∅'}`;
+}
+
 /**
- * Returns the possible texts of a client's bubble, from long to short: its command or, after a success, its result. A
- * value is never truncated, because it would look like another value.
+ * Returns the lines of a client's bubble: its command or, after a success, its result. It takes the longest wording
+ * that `fits`, and splits a long command into two lines before it shortens the command.
  */
-export function clientBubbleTexts(
+export function clientBubbleLines(
   client: TrackedClientRequest,
   words: ClientStatusWords,
+  fits: (lines: readonly string[]) => boolean,
 ): readonly string[] {
   const { command, end } = client;
   const value = clientResultValue(client);
-  const short = shortCommand(command);
-  if (value !== null)
-    return [words.value(...value), `${value[0]}=${value[1] ?? '∅'}`, `${value[0]}=…`, '…'];
-  const longest = end?.answer === 'done' ? words.doneCommand(short) : command;
-  return [longest, short, short.replace(/=.*/, '=…'), '…'];
+  const short = clientShortText(client);
+  const request = end?.answer === 'done' ? words.doneCommand(short) : command;
+  const longest = value === null ? request : words.value(...value);
+  if (fits([longest])) return [longest];
+  const linesOf = (text: string) =>
+    [[text], ...(isLongCommand(short) ? [commandLines(text)] : [])].find(fits);
+  return linesOf(shortenCommand(short, (text) => linesOf(text) !== undefined)) ?? [''];
 }
 
 /** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */

@@ -2,10 +2,12 @@ import { max } from 'd3';
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { isLongCommand, shortestCommand } from '../../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { useHighlight, useHighlightAnimation } from '../../../ui/use-highlight.js';
 import {
-  clientBubbleTexts,
+  clientBubbleLines,
+  clientShortText,
   clientLetter,
   clientDisplayStatus,
   clientStatusTextOptions,
@@ -29,6 +31,8 @@ const [FIGURE_PITCH_EM, BUBBLE_GAP_EM] = [1.55, 0.42];
 const [COMMAND_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.95, 0.9, 0.95];
 /** Height of a bubble, without and with its remark. */
 const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_REMARK_EM] = [1.65, 2.8];
+/** The height that a second line adds to a bubble. */
+const LINE_HEIGHT_EM = 1.05;
 const MAX_QUEUE_SLOTS = 4;
 /** The minimum width for a speech bubble. With less, only the client's figure is drawn. */
 const MIN_BUBBLE_WIDTH_EM = 5;
@@ -58,8 +62,31 @@ interface Props {
 
 const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
 
-const bubbleWidthEm = (text: string, hasSign: boolean) =>
-  textWidth(text, COMMAND_EM, 'mono') + BUBBLE_PADDING_EM + (hasSign ? SIGN_SIZE_EM : 0);
+const bubbleWidthEm = (lines: readonly string[], hasSign: boolean) =>
+  (max(lines, (line) => textWidth(line, COMMAND_EM, 'mono')) ?? 0) +
+  BUBBLE_PADDING_EM +
+  (hasSign ? SIGN_SIZE_EM : 0);
+
+const extraHeightEm = (lines: readonly string[]) => (lines.length - 1) * LINE_HEIGHT_EM;
+
+/**
+ * Divides a label's width between the bubble's text, its result sign and the figures. Without a figure, the bubble may
+ * seem to belong to the server. The last figure, and then the sign, are given up only to keep a long value whole.
+ */
+function divideWidth(
+  client: TrackedClientRequest,
+  waiting: number,
+  widthEm: number,
+): { readonly minSlots: number; readonly maxBubbleEm: number; readonly fitsSign: boolean } {
+  const text = clientShortText(client);
+  const neededEm = isLongCommand(text) ? bubbleWidthEm([shortestCommand(text)], true) : 0;
+  const restEm = (slots: number) => widthEm - BUBBLE_GAP_EM - slots * FIGURE_PITCH_EM;
+  const choices = waiting > 1 && widthEm >= MIN_QUEUE_WIDTH_EM ? [2, 1, 0] : [1, 0];
+  const minSlots = choices.find((slots) => neededEm <= restEm(slots));
+  return minSlots === undefined
+    ? { minSlots: 0, maxBubbleEm: widthEm, fitsSign: false }
+    : { minSlots, maxBubbleEm: restEm(minSlots), fitsSign: true };
+}
 
 /**
  * Draws the clients beside a node. The first client has a speech bubble, and the others queue behind. If they do not
@@ -91,25 +118,37 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
 
   const waiting = clients.filter(({ end }) => end === null).length;
   const roomEm = room.width / em - BUBBLE_GAP_EM;
-  // Keep room for at least one figure, or the bubble would seem to belong to the server.
-  const minSlots = waiting > 1 && room.width >= MIN_QUEUE_WIDTH_EM * em ? 2 : 1;
-  const maxBubbleEm = roomEm - minSlots * FIGURE_PITCH_EM;
-  const textOf = (client: TrackedClientRequest) =>
-    clientBubbleTexts(client, words).find(
-      (text) => bubbleWidthEm(text, client.end !== null) <= maxBubbleEm,
-    ) ?? '';
+  const { minSlots, maxBubbleEm, fitsSign } = divideWidth(first, waiting, room.width / em);
+  const isHigh = room.height >= HEIGHT_WITH_REMARK_EM * em;
+  const remark =
+    isHigh &&
+    clientStatusTextOptions(first, words).find(
+      (text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width,
+    );
+  const maxLines = isHigh && !remark ? 2 : 1;
+  const widthOf = (client: TrackedClientRequest, lines: readonly string[]) =>
+    bubbleWidthEm(lines, fitsSign && client.end !== null);
+  const linesOf = (client: TrackedClientRequest) =>
+    clientBubbleLines(
+      client,
+      words,
+      (lines) => lines.length <= maxLines && widthOf(client, lines) <= maxBubbleEm,
+    );
   const asked = { ...first, end: null };
   const answered = { ...first, end: first.end ?? ({ at: 0, answer: 'done' } as const) };
   // The bubble keeps its size when the reply arrives.
-  const bubbleEm =
-    max([asked, answered], (client) => bubbleWidthEm(textOf(client), client.end !== null)) ?? 0;
+  const bubbleEm = max([asked, answered], (client) => widthOf(client, linesOf(client))) ?? 0;
+  const extraEm = max([asked, answered], (client) => extraHeightEm(linesOf(client))) ?? 0;
   const slots = Math.min(MAX_QUEUE_SLOTS, Math.floor((roomEm - bubbleEm) / FIGURE_PITCH_EM));
-  const queue = clients.slice(0, Math.max(1, waiting > slots ? slots - 1 : slots));
+  const queue = clients.slice(
+    0,
+    slots > 1 && waiting > slots ? slots - 1 : Math.max(minSlots, slots),
+  );
   const others = waiting - queue.length;
   const isCountOnFigure = others > 0 && slots <= 1;
   const away = boxCenterOf(room).x > spot.x ? 1 : -1;
   // The bubble takes the corner that is nearest to the server.
-  const [width, height] = [bubbleEm * em, BUBBLE_HEIGHT_EM * em];
+  const [width, height] = [bubbleEm * em, (BUBBLE_HEIGHT_EM + extraEm) * em];
   const bubble = {
     x: room.x + (away === 1 ? 0 : room.width - width),
     y: room.y + (boxCenterOf(room).y < spot.y ? room.height - height : 0),
@@ -120,21 +159,28 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const middle = bubble.y + bubble.height / 2;
   const slotX = (slot: number) =>
     near + away * (bubbleEm + BUBBLE_GAP_EM + (slot + 0.5) * FIGURE_PITCH_EM) * em;
-  const remark =
-    room.height >= HEIGHT_WITH_REMARK_EM * em &&
-    clientStatusTextOptions(first, words).find(
-      (text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width,
-    );
   return (
     <g className={`client ${status}`} ref={motion} aria-hidden="true">
       {status !== 'gone' && <ClientConnection box={bubble} spot={spot} geometry={geometry} />}
       {isJustAnswered && (
         <g className="before-reply phase">
-          <Bubble client={asked} text={textOf(asked)} box={bubble} tail={away} em={em} />
+          <Bubble
+            client={asked}
+            lines={linesOf(asked)}
+            box={bubble}
+            tail={away}
+            {...{ em, fitsSign }}
+          />
         </g>
       )}
       <g className={isJustAnswered ? 'after-reply phase' : undefined}>
-        <Bubble client={first} text={textOf(first)} box={bubble} tail={away} em={em} />
+        <Bubble
+          client={first}
+          lines={linesOf(first)}
+          box={bubble}
+          tail={away}
+          {...{ em, fitsSign }}
+        />
         {remark && (
           <text
             className="remark"
@@ -172,35 +218,40 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
  */
 function Bubble({
   client,
-  text,
+  lines,
   box: { x, y, width, height },
   tail,
   em,
+  fitsSign,
 }: {
   readonly client: TrackedClientRequest;
-  readonly text: string;
+  readonly lines: readonly string[];
   readonly box: Box;
   readonly tail: 1 | -1;
   readonly em: number;
+  readonly fitsSign: boolean;
 }) {
   const status = clientDisplayStatus(client);
-  const hasSign = status !== 'waits';
+  const hasSign = fitsSign && status !== 'waits';
   return (
     <g className={`speech ${status}`}>
       {client.tries > 1 && (
         <path
           className="bubble before"
-          d={bubblePath(x + 0.3 * em, y - 0.2 * em, width, height, tail)}
+          d={bubblePath(x + 0.3 * em, y - 0.2 * em, width, height, tail, em)}
         />
       )}
-      <path className="bubble" d={bubblePath(x, y, width, height, tail)} />
-      <text
-        className="command"
-        x={x + (width - (hasSign ? SIGN_SIZE_EM * em : 0)) / 2}
-        y={y + height / 2 + 0.33 * em}
-      >
-        {text}
-      </text>
+      <path className="bubble" d={bubblePath(x, y, width, height, tail, em)} />
+      {lines.map((line, i) => (
+        <text
+          key={i === 0 ? 'first' : 'second'}
+          className="command"
+          x={x + (width - (hasSign ? SIGN_SIZE_EM * em : 0)) / 2}
+          y={y + height / 2 + (0.33 + i * LINE_HEIGHT_EM - extraHeightEm(lines) / 2) * em}
+        >
+          {line}
+        </text>
+      ))}
       {hasSign && (
         <path
           className="sign"
@@ -251,10 +302,17 @@ function ClientFigure({
 }
 
 /** The outline of a speech bubble, with its tail on the right (1) or on the left (-1). */
-function bubblePath(x: number, y: number, width: number, height: number, to: 1 | -1): string {
-  const r = 0.28 * height;
+function bubblePath(
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  to: 1 | -1,
+  em: number,
+): string {
+  const r = 0.28 * BUBBLE_HEIGHT_EM * em;
   const [near, far] = to === 1 ? [x, x + width] : [x + width, x];
-  const [tail, middle] = [0.2 * height, y + 0.55 * height];
+  const [tail, middle] = [0.2 * BUBBLE_HEIGHT_EM * em, y + 0.55 * height];
   const sweep = to === 1 ? 1 : 0;
   const corner = (dx: number, dy: number) => `a${r},${r} 0 0 ${sweep} ${dx * r},${dy * r}`;
   return [

@@ -45,7 +45,8 @@ const SIGN_PX = { whole: 12, compact: 9 };
 /** With less room than this, in px, signs are compact. */
 const AMPLE_ROOM_PX = 80;
 const MAX_ENTRIES_IN_ROW = 4;
-const MAX_COMMAND_CHARS = 8;
+/** A command may have this many characters even where there is less room, so that an ordinary value stays whole. */
+const MIN_COMMAND_CHARS = 8;
 
 export function isHeartbeat(exchange: Exchange): boolean {
   return exchange.path === '/append_entries' && exchange.request.entries.length === 0;
@@ -78,7 +79,7 @@ export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
     }
     case '/request': {
       const { command, sequence } = exchange.request;
-      const text = (sequence === undefined ? '' : `#${sequence} `) + commandText(command);
+      const text = (sequence === undefined ? '' : `#${sequence} `) + commandText(command, room);
       return { kind: 'command', text, size: sizeOf(glyphTextWidth(text) / 2 + 15, 12, 8) };
     }
   }
@@ -92,7 +93,7 @@ const dot = (radius: number): MessageGlyph => ({
 function entriesGlyph(request: AppendEntries, room: number): MessageGlyph {
   const { length } = request.entries;
   for (let count = Math.min(length, MAX_ENTRIES_IN_ROW); count > 0; count--) {
-    const row = rowOf(request, count);
+    const row = rowOf(request, count, room);
     if (length === 1 || 2 * row.size.halfWidth <= room) return row;
   }
   const top = carriedEntry(request, 0, `${length}`);
@@ -107,11 +108,11 @@ function entriesGlyph(request: AppendEntries, room: number): MessageGlyph {
   };
 }
 
-function rowOf(request: AppendEntries, count: number): MessageGlyph {
+function rowOf(request: AppendEntries, count: number, room: number): MessageGlyph {
   const { gap, halfHeight } = ENTRY_PX;
   const shown = request.entries
     .slice(0, count)
-    .map(({ command }, i) => carriedEntry(request, i, commandText(command)));
+    .map(({ command }, i) => carriedEntry(request, i, commandText(command, room)));
   const more = count < request.entries.length ? `+${request.entries.length - count}` : '';
   const width = sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (glyphTextWidth(more) || -gap);
   let left = -width / 2;
@@ -141,7 +142,10 @@ function carriedEntry(
   };
 }
 
-const commandText = (command: string) => shortenCommand(shortCommand(command), MAX_COMMAND_CHARS);
+function commandText(command: string, room: number): string {
+  const width = Math.max(room - 2 * ENTRY_PX.padding, MIN_COMMAND_CHARS * glyphTextWidth('0'));
+  return shortenCommand(shortCommand(command), (text) => glyphTextWidth(text) <= width);
+}
 
 export const glyphTextWidth = (text: string): number => textWidth(text, GLYPH_FONT_PX, 'mono');
 

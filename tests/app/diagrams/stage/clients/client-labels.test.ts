@@ -5,7 +5,7 @@ import type {
 } from '../../../../../src/core/history/tracked-client-requests.js';
 import { enClientStatus as words } from '../../../../../src/i18n/en/client-status.js';
 import {
-  clientBubbleTexts,
+  clientBubbleLines,
   clientStatusTextOptions,
   clientLetter,
   clientDisplayStatus,
@@ -43,17 +43,21 @@ describe('A client’s label', () => {
 
   it('says that a write is done, and never truncates its value', () => {
     const end = { at: 150, answer: 'done' } as const;
-    expect(clientBubbleTexts({ ...waitingClient, command: 'SET x = 201', end }, words)).toEqual([
-      words.doneCommand('x=201'),
-      'x=201',
-      'x=…',
-      '…',
-    ]);
+    const client = { ...waitingClient, command: 'SET x = 201', end };
+    expect(
+      [20, 5, 4, 2].flatMap((max) =>
+        clientBubbleLines(client, words, (lines) => lines.join('').length <= max),
+      ),
+    ).toEqual([words.doneCommand('x=201'), 'x=201', '201', '…']);
   });
 
   it('shows the value of a read', () => {
     const end = { at: 150, answer: 'done', result: '7' } as const;
-    const [text] = clientBubbleTexts({ ...waitingClient, command: 'GET x', end }, words);
+    const [text] = clientBubbleLines(
+      { ...waitingClient, command: 'GET x', end },
+      words,
+      () => true,
+    );
     expect(text).toBe(words.value('x', '7'));
   });
 

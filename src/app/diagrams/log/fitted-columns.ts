@@ -1,0 +1,93 @@
+import { range, sum } from 'd3';
+import { MEASURED_ENTRIES, type CellWidths } from './cell-layout.js';
+import {
+  CELL_WIDTH_EM,
+  placeColumns,
+  rangesBetween,
+  singleIndex,
+  type ImportantLogIndexes,
+  type IndexRange,
+  type LogColumns,
+} from './log-columns.js';
+
+/** What the entries need in order to be read. */
+export interface ColumnNeeds {
+  /** The indexes whose commands matter most, the most important first. */
+  readonly featured: readonly number[];
+  readonly widthsAt: (index: number) => CellWidths;
+}
+
+/** Asks that some indexes get columns of their own, each with at least a width in em. All get it, or none does. */
+type WidthRequest = readonly (readonly [index: number, widthEm: number])[];
+
+/** Up to this many entries are all shown whole if they fit, even if their terms then have no room. */
+const SHORT_LOG_LENGTH = 4;
+/** The smallest widths of collapsed entries and of a snapshot, and the padding around a command, in em. */
+const ROOM_EM = { fold: 2.3, snapshot: 3.5, padding: 0.8 } as const;
+
+/**
+ * Lays out columns of different widths, for logs with long commands. It starts with as many entries collapsed as
+ * possible, and then grants requests for room in order of importance while they fit into `width` px.
+ */
+export function layOutFittedColumns(
+  landmarks: ImportantLogIndexes,
+  needs: ColumnNeeds,
+  width: number,
+  em: number,
+): LogColumns {
+  const { length, compacted, pinned, breaks } = landmarks;
+  const roomEm = width / em;
+  let granted = new Map<number, number>(pinned.map((index) => [index, 0]));
+  let extraEdges: readonly number[] = [];
+
+  const rangesOf = (widths: typeof granted, edges: readonly number[]) =>
+    rangesBetween(landmarks, [...edges, ...[...widths.keys()].flatMap((i) => [i - 1, i])]);
+  function widthOf({ from, to }: IndexRange, widths: typeof granted): number {
+    if (to <= compacted) return ROOM_EM.snapshot;
+    return from < to ? ROOM_EM.fold : Math.max(CELL_WIDTH_EM.min, widths.get(to) ?? 0);
+  }
+  function grantIfFits(request: WidthRequest, edges = extraEdges): boolean {
+    const widths = new Map(granted);
+    for (const [index, widthEm] of request)
+      widths.set(index, Math.max(widthEm, widths.get(index) ?? 0));
+    const fits = sum(rangesOf(widths, edges), (column) => widthOf(column, widths)) <= roomEm;
+    if (fits) [granted, extraEdges] = [widths, edges];
+    return fits;
+  }
+
+  const { featured, widthsAt } = needs;
+  const paddedWidthAt = (index: number) => widthsAt(index).entry + ROOM_EM.padding;
+  const newestFirst = range(length, Math.max(compacted, length - MEASURED_ENTRIES), -1);
+  const isShortAndWhole =
+    newestFirst.length <= SHORT_LOG_LENGTH &&
+    grantIfFits(newestFirst.map((index) => [index, widthsAt(index).command]));
+  for (const detail of ['value', 'command', 'entry'] as const) {
+    for (const index of isShortAndWhole ? newestFirst : featured)
+      grantIfFits([[index, widthsAt(index)[detail]]]);
+  }
+  grantIfFits(newestFirst.map((index) => [index, widthsAt(index).entry]));
+  for (const edge of breaks) grantIfFits([], [...extraEdges, edge]);
+  for (const index of newestFirst) if (!grantIfFits([[index, paddedWidthAt(index)]])) break;
+
+  // The columns share the rest of the room. What they cannot use becomes empty columns.
+  const ranges = rangesOf(granted, extraEdges);
+  function growthOf(column: IndexRange): number {
+    const wanted =
+      column.from === column.to
+        ? Math.max(CELL_WIDTH_EM.max, paddedWidthAt(column.to))
+        : ROOM_EM.snapshot;
+    return wanted - widthOf(column, granted);
+  }
+  const restEm = Math.max(0, roomEm - sum(ranges, (column) => widthOf(column, granted)));
+  const growthEm = sum(ranges, growthOf);
+  const share = restEm < growthEm ? restEm / growthEm : 1;
+  const emptyCount = Math.max(0, Math.round((restEm - growthEm) / CELL_WIDTH_EM.max));
+  return placeColumns(
+    [...ranges, ...range(length + 1, length + emptyCount + 1).map(singleIndex)],
+    (column) =>
+      column.from > length
+        ? (restEm - growthEm) / emptyCount
+        : widthOf(column, granted) + share * growthOf(column),
+    width,
+  );
+}

@@ -1,0 +1,118 @@
+import { max, range } from 'd3';
+import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { isSameEntry, type Entry } from '../../../core/raft/log.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
+import { isLongCommand } from '../../ui/shorten-command.js';
+import {
+  cellWidthForCommands,
+  cellWidthsFor,
+  MEASURED_ENTRIES,
+  type CellWidths,
+} from './cell-layout.js';
+import { layOutFittedColumns } from './fitted-columns.js';
+import { layOutColumns, type LogColumns } from './log-columns.js';
+import { findImportantLogIndexes } from './log-landmarks.js';
+import type { CellHeight } from './row-layout.js';
+import { widthsWithStruckEntry } from './struck-layout.js';
+
+/** What the log panel shows. */
+export interface LogPanelContent {
+  readonly servers: readonly RaftServer[];
+  /** The indexes that the current event or its causes are about. */
+  readonly mentioned: readonly number[];
+  readonly strikes: readonly DeletionAnnotation[];
+  /** The first index of the collapsed range that the user expanded. */
+  readonly opened: number | null;
+}
+
+export interface LogPanelSpace extends CellHeight {
+  /** The width of a row's cells, in px. */
+  readonly width: number;
+  readonly em: number;
+  /** True if nobody can hover over a cell to see its command. */
+  readonly isPicture: boolean;
+}
+
+/** Keeps rounding errors from making a cell too narrow for the text that it was measured for. */
+const TOLERANCE_EM = 0.01;
+
+/**
+ * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
+ * visible is long.
+ */
+export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpace): LogColumns {
+  const { servers, mentioned, strikes, opened } = content;
+  const { width, em, isPicture } = space;
+  const struck = strikes.map(({ index }) => index);
+  const landmarks = findImportantLogIndexes(servers, [...mentioned, ...struck]);
+  const { length, pinned } = landmarks;
+  const expanded = opened === null ? [] : [opened, opened + 1];
+  const newest = range(Math.max(0, length - MEASURED_ENTRIES) + 1, length + 1);
+  const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
+  const textsAt = (index: number) =>
+    [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) => textOf(one, index));
+  if (!indexes.some((index) => textsAt(index).some(isLongCommand))) {
+    const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
+    return layOutColumns(landmarks, width, em, opened, minCellEm);
+  }
+
+  const disputed = indexes.filter((index) => textsAt(index).length > 1);
+  const featured = [
+    ...expanded,
+    ...disputed.slice(0, 1),
+    length,
+    length - 1,
+    ...disputed,
+    ...mentioned,
+  ].filter((index) => textsAt(index).length > 0);
+  const measured = new Map<number, CellWidths>();
+  function widthsAt(index: number): CellWidths {
+    const widths = measured.get(index) ?? measureColumn(content, index, space);
+    measured.set(index, widths);
+    return widths;
+  }
+  const columns = layOutFittedColumns(
+    { ...landmarks, pinned: [...pinned, ...expanded] },
+    { featured, widthsAt },
+    width,
+    em,
+  );
+  const rivals = new Map(disputed.map((index) => [index, textsAt(index)]));
+  return { ...columns, rivals, key: `${columns.key} ${JSON.stringify([...rivals])}` };
+}
+
+/** Returns the different entries that the logs have at an index. */
+function storedAt(servers: readonly RaftServer[], index: number): readonly Entry[] {
+  const entries = servers.flatMap(({ node: { log } }) => (log.has(index) ? [log.at(index)] : []));
+  return entries.filter((entry, i) => entries.findIndex((one) => isSameEntry(one, entry)) === i);
+}
+
+const deletedAt = (strikes: readonly DeletionAnnotation[], index: number): readonly Entry[] =>
+  strikes.flatMap((strike) =>
+    index === strike.index ? strike.entry : (strike.following[index - strike.index - 1] ?? []),
+  );
+
+/** Returns the command in an entry's cell. An entry that was specified only by its term has none. */
+const textOf = ({ command, term }: Entry, index: number): string =>
+  command === placeholderCommandFor(index, term) ? '' : shortCommand(command);
+
+function measureColumn(
+  { servers, strikes }: LogPanelContent,
+  index: number,
+  height: CellHeight,
+): CellWidths {
+  const stored = widestOf(
+    storedAt(servers, index).map((one) => cellWidthsFor(textOf(one, index), one.term, height)),
+  );
+  const withDeleted = deletedAt(strikes, index).map((entry) =>
+    widthsWithStruckEntry(stored, textOf(entry, index), height),
+  );
+  return widestOf([stored, ...withDeleted]);
+}
+
+function widestOf(all: readonly CellWidths[]): CellWidths {
+  const widest = (detail: keyof CellWidths) => (max(all, (one) => one[detail]) ?? 0) + TOLERANCE_EM;
+  return { value: widest('value'), command: widest('command'), entry: widest('entry') };
+}
