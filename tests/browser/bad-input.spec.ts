@@ -6,7 +6,7 @@ import { expect, test } from './support/fixtures.js';
 const INVALID_COMMANDS = [
   ['a key without a value', 'SET x', words.page.client.errors['no-value']],
   ['a verb without a key', 'GET', words.page.client.errors['no-key']],
-  ['an unknown verb', 'INCR x', words.page.client.errors['unknown-verb']],
+  ['an unknown verb', 'APPEND x 1', words.page.client.errors['unknown-verb']],
   ['two values', 'SET x = 5 6', words.page.client.errors.extra],
   ['10,000 characters', `SET x = ${'5'.repeat(9992)}`, words.page.client.errors['too-long']],
 ] as const;

@@ -143,7 +143,7 @@ test('The action buttons keep their positions, and an unavailable action explain
   await expect(page.locator('main .primary')).toHaveText([words.page.actions.restart(leader)]);
   expect(await places()).toEqual(atStart);
 
-  await app.commandField.fill('PUT x');
+  await app.commandField.fill('APPEND x 1');
   await app.commandField.press('Enter');
   const error = app.actions.getByText(words.page.client.errors['unknown-verb']);
   const [above, field] = [await error.boundingBox(), await app.commandField.boundingBox()];

@@ -3,12 +3,7 @@ import {
   findUnansweredSession,
   nextClientSequence,
 } from '../../../core/history/tracked-client-requests.js';
-import {
-  formatKvCommand,
-  parseKvCommand,
-  toHalfWidth,
-  type KvCommand,
-} from '../../../core/kv/command.js';
+import { formatKvCommand, type KvCommand } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
@@ -16,6 +11,7 @@ import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
+import { parseTypedRequest } from './typed-request.js';
 
 /** How long an error is shown. It must disappear, because it covers part of the page. */
 const ERROR_DISPLAY_MS = 8000;
@@ -57,11 +53,11 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
   });
   const firstSuggestion = rules.hasSessions() ? 'ADD x 1' : words.placeholder;
   const suggestion = lastSent === undefined ? firstSuggestion : nextSuggestion(lastSent);
-  const request = toHalfWidth(text.trim() === '' ? suggestion : text);
-  const parsed = parseKvCommand(request);
+  const request = text.trim() === '' ? suggestion : text;
+  const parsed = parseTypedRequest(request);
   const problem = parsed.ok ? obstacle : words.errors[parsed.error];
   if (hasFailed && problem === null) setFailed(false);
-  const isRead = /^\s*GET\b/i.test(request);
+  const isRead = parsed.ok ? parsed.command.do === 'GET' : /^\s*GET\b/i.test(request);
   const readModes =
     isRead && rules.readsByIndex()
       ? READ_MODES.filter((mode) => supportsReadMode(mode, rules))
@@ -97,7 +93,7 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
       setFailed(false);
     },
     suggestion,
-    label: parsed.ok ? labelOf(parsed.command, request) : '',
+    label: parsed.ok ? labelOf(parsed.command) : '',
     readModes,
     readMode: chooseReadMode('GET x', read, rules),
     setReadMode: (readMode) => setInput({ ...input, readMode }),
@@ -107,10 +103,11 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
   };
 }
 
-function labelOf(command: KvCommand, typed: string): string {
+/** Returns the button's label, which shows how the typed text was understood. */
+function labelOf(command: KvCommand): string {
   return command.do === 'ADD'
     ? shortCommand(formatKvCommand(command))
-    : typed.trim().replace(/^SET /i, '');
+    : formatKvCommand(command).replace(/^SET /, '');
 }
 
 /** Returns the command to suggest next, such as `SET x = 6` after `SET x = 5`. */
