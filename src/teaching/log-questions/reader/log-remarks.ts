@@ -51,6 +51,12 @@ export const TRAILING_REMARK_FORMS: readonly (readonly RegExp[])[] = [
 const MENTION =
   /\b(?:by|from|with|than|to|behind|matches) (?:the )?(?:new )?leader|leaders\b|from term \d+|[与和比被]领导者/gi;
 
+/** True if a remark gives a role, a failure or a term, and therefore must not be skipped. */
+export function mayChangeAnswers(remark: string): boolean {
+  const state = `(?:${FAILURE}|${LEADER_KEYWORD_PATTERN}|leads|${TERM_KEYWORD_PATTERN}[ :=]*\\d+)`;
+  return containsKeyword(state, remark.replaceAll(MENTION, ''));
+}
+
 /**
  * True if a row states a fact about the cluster, as `Assume Node 2 is down` does and `Can S1 become leader?` does not.
  */
@@ -135,9 +141,7 @@ export function splitOffTrailingRemarks(
     const body = log.body.slice(0, match.index);
     if (TRAILING_ROLES_REGEX.test(`(${text})`))
       return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}(${text})` };
-    const state = `(?:${FAILURE}|${LEADER_KEYWORD_PATTERN}|leads|${TERM_KEYWORD_PATTERN}[ :=]*\\d+)`;
-    if (containsKeyword(state, text.replaceAll(MENTION, '')))
-      throw new LogParseError('after-terms', log, text);
+    if (mayChangeAnswers(text)) throw new LogParseError('after-terms', log, text);
     // The rows that tell a follower's number from its first term were compared before the remark was removed.
     if (/^follower \d+[ ,]+\d/i.test(log.text)) throw new LogParseError('no-name', log);
     // Different single words after the same entries may be commands, which would make the logs impossible.

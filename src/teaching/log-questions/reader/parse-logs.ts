@@ -3,7 +3,8 @@
  * 1. Choose a format and split the text into rows (log-formats.ts).
  * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
  * 3. Parse the logs as one table, with their names and settings.
- * If that fails, the text is read again without the remarks after its logs, or with pairs as entries (log-pairs.ts).
+ * If that fails, the text is read again without the remarks after its logs, with pairs as entries (log-pairs.ts),
+ * or with named entries (log-named-entries.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
 import { findDifferentCommands, readLogs } from './log-entries.js';
@@ -12,8 +13,10 @@ import { countLeadingLayoutCells } from './log-gaps.js';
 import { splitOffHeading } from './log-heading.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
 import { linesOf } from './log-lines.js';
+import { readNamedEntries } from './log-named-entries.js';
 import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
 import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
+import { findPointerLines } from './log-pointers.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogParseNote,
@@ -43,14 +46,18 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const parsed = readText(text);
-  const hasEntries = 'question' in parsed && parsed.question.logs.some((log) => log.length > 0);
+  const lines = linesOf(text);
+  const parsed = readWithoutPointers(lines);
+  if ('question' in parsed && parsed.question.logs.some((log) => log.length > 0)) return parsed;
+  // If all logs are empty, rows of named entries may have been skipped as titles.
+  const named = readNamedEntries(lines, readWithoutPointers);
   const entry = OBJECT_IN_LIST.exec(text)?.groups?.['entry'];
-  if (entry !== undefined && !hasEntries) {
+  if (entry !== undefined) {
     const line = text.slice(0, text.indexOf(entry)).split('\n').length;
-    return { problem: { kind: 'entries-as-objects', line, text: entry } };
+    return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
-  return 'problem' in parsed ? (readWithVariablesAsNames(text) ?? parsed) : parsed;
+  if ('problem' in parsed) return readWithVariablesAsNames(text) ?? named ?? parsed;
+  return named !== null && 'question' in named ? named : parsed;
 }
 
 /**
@@ -60,7 +67,7 @@ export function parseLogs(text: string): ParsedLogs {
 function readWithVariablesAsNames(text: string): ParsedLogs | null {
   const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');
   if (withColons === text) return null;
-  const parsed = readText(withColons);
+  const parsed = readWithoutPointers(linesOf(withColons));
   if ('problem' in parsed) return null;
   const { names = [] } = parsed.question;
   // Require the first server's name to be a letter from u to z. After a name such as S1 or A, `x=1` is a stray command.
@@ -68,8 +75,17 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
   return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
 }
 
-function readText(text: string): ParsedLogs {
-  const lines = linesOf(text);
+/** Reads the lines, and skips with a note those that only point at an entry. */
+function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
+  const pointers = findPointerLines(lines);
+  const parsed = readTermsOrPairs(lines.filter((line) => !pointers.includes(line)));
+  if ('problem' in parsed) return parsed;
+  const skipped = new Set(pointers.map(({ text }) => text.trim()));
+  const notes = [...skipped].map((text): LogParseNote => ({ kind: 'line-skipped', text }));
+  return { ...parsed, notes: [...notes, ...parsed.notes] };
+}
+
+function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
   const plain = readWithRemarks(lines, null);
   const paired = findPairs(lines);
   if (paired === null) return plain;

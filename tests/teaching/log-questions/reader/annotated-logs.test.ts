@@ -202,3 +202,120 @@ describe('A row named “crashed” among followers', () => {
     expect(read(logs + row)).toBe(`1 2 | 1 | 2 | ${expected}`);
   });
 });
+
+describe('Entries with a name', () => {
+  it.each([
+    'eI(term=T)',
+    'eI(tT)',
+    'a (term: T)',
+    'a[term T]',
+    'a{t=T}',
+    'a<tT>',
+    'eI:tT',
+    'a: term T',
+    'a@tT',
+    'add/tT',
+    'no-op(tT)',
+    '(a, term=T)',
+    '<term T, a>',
+    'x←7 (term T)',
+    'set x=7@tT',
+    '存款（任期T）',
+    '甲【任期：T】',
+  ])('reads %j in any layout', (form) => {
+    const texts = [
+      ...[' ', ', ', '，', '\t'].map((separator) => written(form, separator)),
+      written(form).toUpperCase(),
+      written(form).replaceAll('\n', ' | '),
+      written(form, ', ', ['S1: [', 'S2: [', 'S3: [']).replaceAll(/$/gm, ']'),
+      written(form, ' | ', ['| S1 | ', '| S2 | ', '| S3 | ']),
+      written(form, ' ', ['A: ', 'B: ', 'C: ']),
+      written(form, ' ', ['', '', '']),
+    ];
+    expect(texts.map((text) => [text, read(text)])).toEqual(
+      texts.map((text) => [text, '1 1 2 | 1 1 | 1 3']),
+    );
+  });
+
+  it.each(['S1(term=4)', 'A(term=4):', 'Node A (term 4)'])('reads %j as a server', (label) => {
+    expect(questionOf(`${label} a(term=1)`).logs).toEqual([[1], [], []]);
+  });
+
+  it('does not take rows without a server’s name for titles or commands', () => {
+    expect(read('a@t1 b@t1\na@t1 c@t3\na@t1 b@t1')).toBe('1 1 | 1 3 | 1 1');
+    expect(read('add(term=1) mov(term=3)\nadd(term=1)\n-')).toBe('1 3 | 1 | -');
+  });
+
+  it('finds two names with the same index and term', () => {
+    const { differentCommands } = questionOf('S1: a@t1 b@t1\nS2: a@t1 c@t1');
+    expect(differentCommands).toEqual({ index: 2, servers: [0, 1] });
+  });
+
+  it.each([
+    'S1: a(1) b(2)',
+    'Example (term 3)\na(t1) b(t1)\na(t1)',
+    'Logs | A(t1) x(t1) | B(t2) x(t2)',
+    'S1: a@1 b@2',
+    'S1: a(t1) b c(t2)',
+    'S1: a(t1) 2',
+    'S1: a@t1.5',
+    'S1: i1(t1) i3(t1)',
+    'S1: snapshot(t2) a(t3)',
+    'S1: a(t1) candidate(t3)',
+    'S1: a(t1) <- is now (term 3)',
+    'A(t1) x(t1)\nB(t2) x(t2)',
+  ])('refuses %j', (text) => {
+    expect(parseLogs(text)).toHaveProperty('problem');
+  });
+
+  it('quotes a faulty line as it was written', () => {
+    const text = 'S2: [a(term=1), -, b(term=2)]';
+    expect(parseLogs(`S1: [a(term=1)]\n${text}`)).toEqual({
+      problem: { kind: 'hole', line: 2, text },
+    });
+  });
+});
+
+const withLine = (line: string, form = 'T') => written(form).replace('\n', `\n    ${line}\n`);
+
+describe('Lines that point at an entry', () => {
+  it.each([
+    '^',
+    '^^^',
+    '^ ^',
+    '↓',
+    '⬆️',
+    ',,^,',
+    '| | ▲ |',
+    '↑ committed',
+    '^--- conflict at index 3',
+    '^ commitIndex = 2',
+    'committed ↑',
+    '↑ 已提交',
+  ])('skips %j with a note', (text) => {
+    for (const form of ['T', '(I,T)', 'eI(term=T)']) {
+      expect(formatLogs(questionOf(withLine(text, form)))).toBe('1 1 2 | 1 1 | 1 3');
+      expect(parseLogs(withLine(text, form))).toHaveProperty('notes.0', {
+        kind: 'line-skipped',
+        text,
+      });
+    }
+  });
+
+  it('skips a caption under the pointer', () => {
+    expect(read(withLine('↑\n committed'))).toBe('1 1 2 | 1 1 | 1 3; line-skipped; line-skipped');
+  });
+
+  it.each([
+    '↑ leader',
+    '^ crashed here',
+    '↑ term 4',
+    '^ 2',
+    '^ Bob: 1',
+    'S4: ^',
+    'S4 ↓',
+    'committed',
+  ])('refuses %j, which may say more', (line) => {
+    expect(read(withLine(line))).toMatch(/in line 2$/);
+  });
+});
