@@ -106,7 +106,7 @@ describe('A run that starts with a leader', () => {
   it('shows its election in the votes and the timeline', () => {
     const { votes, timeline } = new Run(continuedOrigin(FIGURE_7)).at(0, 0);
     expect(votes.last()?.ballots.map(({ voter }) => voter)).toEqual(['S1', 'S2', 'S3', 'S6', 'S7']);
-    expect(timeline.termPeriods.last()).toEqual({ from: 0, term: 8, leader: 'S1' });
+    expect(timeline.termPeriods.last()).toEqual({ from: 0, event: 0, term: 8, leader: 'S1' });
   });
 
   it('reports a second leader of its term', () => {

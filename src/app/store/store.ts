@@ -42,13 +42,18 @@ export function createRaftarium(
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(controller, viewActions, recorder);
   const playbackActions = createPlaybackActions(controller, viewActions);
+  const { tryAnimateFrom, ...stepActions } = createStepActions(
+    controller,
+    viewActions,
+    branchActions,
+  );
   const actions = {
     ...viewActions,
     ...branchActions,
     ...playbackActions,
     ...createSeekActions(controller),
-    ...createStepActions(controller, viewActions, branchActions),
-    ...createCommandActions(controller, recorder, playbackActions.play),
+    ...stepActions,
+    ...createCommandActions(controller, recorder, playbackActions.play, tryAnimateFrom),
     ...createOpenRunActions(controller, recorder),
   };
   return {

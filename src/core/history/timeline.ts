@@ -10,9 +10,14 @@ import {
 } from '../server/raft-server.js';
 import { findAllLeaders, startsNewCluster, type World } from '../simulation/world.js';
 
-/** A period in which a node kept its term and role. It lasts until that node's next period. */
-export interface RolePeriod {
+/** The start of a period: its time in ms, and the number of its first event. */
+export interface PeriodStart {
   readonly from: number;
+  readonly event: number;
+}
+
+/** A period in which a node kept its term and role. It lasts until that node's next period. */
+export interface RolePeriod extends PeriodStart {
   readonly term: number;
   /** The node's role or status, or `absent` if the current cluster has no such node. */
   readonly role: RoleOrStatus | 'absent';
@@ -22,8 +27,7 @@ export interface RolePeriod {
  * A span of time in which the cluster's term and leader stayed the same. The cluster's term is the highest term that a
  * majority has reached.
  */
-export interface TermPeriod {
-  readonly from: number;
+export interface TermPeriod extends PeriodStart {
   readonly term: number;
   readonly leader: NodeId | null;
 }
@@ -37,7 +41,7 @@ export interface RunTimeline {
 export function createTimeline(world: World): RunTimeline {
   const empty: RunTimeline = {
     lanes: world.servers.map(() => PersistentList.empty),
-    termPeriods: PersistentList.of([{ from: 0, term: 0, leader: null }]),
+    termPeriods: PersistentList.of([{ from: 0, event: 0, term: 0, leader: null }]),
   };
   return updateTimeline(empty, world);
 }
@@ -60,7 +64,7 @@ function extendLanes(lanes: RunTimeline['lanes'], world: World): RunTimeline['la
     const term = server?.node.currentTerm ?? 0;
     const last = lane.last();
     if (last?.term === term && last.role === role) continue;
-    const longer = lane.append({ from: world.time, term, role });
+    const longer = lane.append({ from: world.time, event: world.events, term, role });
     extended = [...extended.slice(0, i), longer, ...extended.slice(i + 1)];
   }
   return extended;
@@ -74,7 +78,7 @@ function extendTermPeriods(
   periods: PersistentList<TermPeriod>,
   world: World,
 ): PersistentList<TermPeriod> {
-  const { servers, time } = world;
+  const { servers, time, events: event } = world;
   const last = periods.at(periods.length);
   const isNewCluster = startsNewCluster(world);
   // Count every leader's term as reached, because a majority voted in it, even if the servers disagree about who the
@@ -88,13 +92,13 @@ function extendTermPeriods(
     .filter(({ node }) => node.currentTerm === term)
     .map(({ id }) => id);
   const leader = leaders.find((id) => id === last.leader) ?? leaders[0] ?? null;
-  if (term > last.term || isNewCluster) return periods.append({ from: time, term, leader });
+  if (term > last.term || isNewCluster) return periods.append({ from: time, event, term, leader });
   if (leader === last.leader) return periods;
   // Record the term's first winner in the period that began with the election. Any later change starts a new period.
   const isFirst = periods.length === 1 || periods.at(periods.length - 1).term < term;
   return last.leader === null && isFirst
     ? periods.truncate(periods.length - 1).append({ ...last, leader })
-    : periods.append({ from: time, term, leader });
+    : periods.append({ from: time, event, term, leader });
 }
 
 /** The highest term that a majority of the known voters has reached. An isolated node may be in a later one. */

@@ -1,5 +1,6 @@
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/moment.js';
+import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
@@ -83,6 +84,9 @@ export function isItemReached(
 ): boolean {
   return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
 }
+
+export const storyItemPosition = (item: StoryItem, axis: RunAxis): number =>
+  axis.positionOf(item.at, item.kind === 'stop' ? undefined : item.event);
 
 /** Converts a single fact to a Story event. */
 export function storyEventOf(timedFact: TimedFact): StoryEvent {

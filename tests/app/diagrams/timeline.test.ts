@@ -34,6 +34,7 @@ import type { Fact } from '../../../src/core/simulation/facts.js';
 import { textWidth } from '../../../src/app/ui/text-width.js';
 
 const roleRange = (from: number, term: number, role: RolePeriod['role']): RolePeriod => ({
+  event: from,
   from,
   term,
   role,
@@ -120,7 +121,7 @@ describe('The band of terms', () => {
   it('has at most one segment for each pixel, however long the run is', () => {
     const terms = upTo(100_000);
     const termPeriods = PersistentList.of(
-      terms.map((term) => ({ from: term, term, leader: 'S1' })),
+      terms.map((term) => ({ from: term, event: term, term, leader: 'S1' })),
     );
     const lanes = [PersistentList.of(terms.map((term) => roleRange(term, term, 'leader')))];
     const scale = createTimeScale([0, terms.length], [0, 1000]);
@@ -176,6 +177,7 @@ describe('The visible spans of a lane', () => {
     let read = 0;
     const lane = PersistentList.of(
       upTo(100_000).map((from) => ({
+        event: 0,
         get from() {
           read++;
           return from;

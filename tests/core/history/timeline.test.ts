@@ -73,7 +73,7 @@ const terms = ({ world }: Moment) =>
 describe('the term periods', () => {
   it('begin with term 0 and no leader', () => {
     expect([...createFirstMoment({ seed: 1 }).timeline.termPeriods]).toEqual([
-      { from: 0, term: 0, leader: null },
+      { from: 0, event: 0, term: 0, leader: null },
     ]);
   });
 

@@ -1,3 +1,4 @@
+import { axisOf } from '../../../core/history/run-axis.js';
 import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
@@ -128,8 +129,12 @@ export function describeShortcutEffects(
     hasHighlight(before) && !hasHighlight(now) && aloud.none,
     now.timeWindow !== before.timeWindow &&
       aloud.timeline(
-        formatMs(now.timeWindow?.[0] ?? 0),
-        formatMs(now.timeWindow?.[1] ?? now.branch.tip.world.time),
+        formatMs(axisOf(now.branch).pointAt(now.timeWindow?.[0] ?? 0).time),
+        formatMs(
+          now.timeWindow
+            ? axisOf(now.branch).pointAt(now.timeWindow[1]).time
+            : now.branch.tip.world.time,
+        ),
       ),
   ].filter((sentence) => typeof sentence === 'string');
 }

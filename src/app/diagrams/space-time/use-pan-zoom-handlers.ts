@@ -2,7 +2,7 @@ import { pointer } from 'd3';
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { panTimeWindow, fullTimelineLengthMs, zoomTimeWindow } from '../timeline/time-window.js';
+import { panTimeWindow, fullTimelineLength, zoomTimeWindow } from '../timeline/time-window.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import { windowAroundPlayhead } from './visible-window.js';
 
@@ -125,6 +125,6 @@ function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): vo
   if (before === null || raftarium.store.getState().timeWindow !== null) return;
   raftarium.setTimeWindow([
     0,
-    fullTimelineLengthMs(raftarium.store.getState(), raftarium.playhead().time),
+    fullTimelineLength(raftarium.store.getState(), raftarium.playhead().time),
   ]);
 }

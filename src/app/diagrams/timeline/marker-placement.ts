@@ -1,8 +1,15 @@
 import { bisector } from 'd3';
-import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
+import { CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
+import {
+  storyItemPosition,
+  type StoryEvent,
+  type StoryItem,
+  type StoryStop,
+} from '../../../teaching/story/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
 import { MARKER_KIND_BY_EVENT, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';
+import { timeTicks } from './time-ticks.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
 /** Returns the label under an item's marker, which can be empty. */
@@ -37,33 +44,38 @@ export function placeTimelineEvents(
   labelOf: MarkerLabelGetter,
   scale: TimeScale,
   layout: TimelineLayout,
+  axis: RunAxis = CLOCK_AXIS,
 ): readonly PlacedTimelineMarker[] {
   const markers = new Row(layout.width, 0);
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
   const radius = (MARKER_WIDTH_EM * layout.fontSize) / 2;
   // Thin out the events first, because a long run has far more than the timeline can show.
   const candidates = spacedEvents(
-    itemsInView(events, scale),
+    itemsInView(events, scale, axis),
     scale.invert(radius) - scale.invert(0),
+    axis,
   );
   return MARKER_KINDS_BY_PRIORITY.flatMap((kind) =>
     candidates[kind].flatMap((item) => {
-      const x = scale(item.at);
+      const x = scale(storyItemPosition(item, axis));
       if (markers.claim(x, radius, 0) === null) return [];
       return [{ item, kind, x, label: placeLabel(labelOf(item), x, labels, layout) }];
     }),
   ).toSorted((a, b) => a.x - b.x);
 }
 
-/** Groups events by kind of marker, keeping only those that are at least `gapMs` apart. */
+/** Groups events by kind of marker, keeping only those that are at least `gap` apart on the axis. */
 function spacedEvents(
   events: readonly StoryEvent[],
-  gapMs: number,
+  gap: number,
+  axis: RunAxis,
 ): Record<MarkerKind, readonly StoryEvent[]> {
   const kept: Record<MarkerKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
   for (const event of events) {
     const kind = MARKER_KIND_BY_EVENT[event.kind];
-    if (kind !== null && event.at >= (kept[kind].at(-1)?.at ?? -Infinity) + gapMs)
+    if (kind === null) continue;
+    const last = kept[kind].at(-1);
+    if (!last || storyItemPosition(event, axis) >= storyItemPosition(last, axis) + gap)
       kept[kind].push(event);
   }
   return kept;
@@ -79,10 +91,11 @@ export function placeTimelineStops(
   labelOf: MarkerLabelGetter,
   scale: TimeScale,
   layout: TimelineLayout,
+  axis: RunAxis = CLOCK_AXIS,
 ): readonly PlacedTimelineMarker[] {
-  const visible = itemsInView(stops, scale);
+  const visible = itemsInView(stops, scale, axis);
   const positions = spreadWithoutOverlap(
-    visible.map(({ at }) => scale(at)),
+    visible.map((stop) => scale(storyItemPosition(stop, axis))),
     layout.hasMarkerRow ? stopMarkerWidthPx(layout) : MARKER_WIDTH_EM * layout.fontSize,
     layout.width,
   );
@@ -109,6 +122,7 @@ export function placeTicks(
   placed: readonly PlacedTimelineMarker[],
   scale: TimeScale,
   { width, fontSize }: TimelineLayout,
+  axis: RunAxis = CLOCK_AXIS,
 ): readonly PlacedTimelineLabel[] {
   const labels = new Row(width, 2 * LABEL_GAP_EM * fontSize);
   const claim = ({ text, x }: PlacedTimelineLabel) =>
@@ -116,20 +130,20 @@ export function placeTicks(
   for (const { label } of placed) {
     if (label !== null) labels.add(label.x, textWidth(label.text, fontSize, 'bold') / 2);
   }
-  return scale
-    .ticks(width / (TICK_GAP_EM * fontSize))
-    .map((time) => ({ text: `${formatMs(time)} ms`, x: scale(time) }))
+  const [from = 0, to = 0] = scale.domain();
+  return timeTicks(axis, [from, to], width / (TICK_GAP_EM * fontSize))
+    .map(({ time, position }) => ({ text: `${formatMs(time)} ms`, x: scale(position) }))
     .filter(claim);
 }
-
-const byTime = bisector(({ at }: StoryItem) => at);
 
 function itemsInView<Item extends StoryItem>(
   items: readonly Item[],
   scale: TimeScale,
+  axis: RunAxis,
 ): readonly Item[] {
+  const byPosition = bisector((item: StoryItem) => storyItemPosition(item, axis));
   const [from = 0, to = 0] = scale.domain();
-  return items.slice(byTime.left(items, from), byTime.right(items, to));
+  return items.slice(byPosition.left(items, from), byPosition.right(items, to));
 }
 
 /**

@@ -1,11 +1,12 @@
 import { group } from 'd3';
 import { memo, useCallback, useId } from 'react';
+import { axisOf } from '../../../core/history/run-axis.js';
 import { wasNeverReached } from '../../../core/server/raft-server.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { termHueClass } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
 import { SEGMENT_PADDING_EM, termSegmentLabels, type TermSegment } from './term-segments.js';
-import { revealedUntilMs } from './time-window.js';
+import { revealedUntil } from './time-window.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 
@@ -63,12 +64,15 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   const { bandTop, bandHeight, fontSize } = layout;
   const end = usePlayheadValue(
     useCallback(
-      (state, time) =>
-        Math.floor(scale(revealedUntilMs(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+      (state, position) =>
+        Math.floor(scale(revealedUntil(state, position)) / LABEL_STEP_PX) * LABEL_STEP_PX,
       [scale],
     ),
   );
-  const violationAt = useAppState(({ branch }) => branch.tip.safety.violations[0]?.at ?? null);
+  const violationAt = useAppState(({ branch }) => {
+    const [violation] = branch.tip.safety.violations;
+    return violation ? axisOf(branch).positionOf(violation.at, violation.event) : null;
+  });
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
   // Label a segment as leaderless only if the page has reached every server, because an unreached server may have been
   // the leader.

@@ -1,9 +1,15 @@
+import { CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
 import type { RolePeriod, RunTimeline, TermPeriod } from '../../../core/history/timeline.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { textWidth } from '../../ui/text-width.js';
 import type { HorizontalBounds, TimeScale } from './timeline-layout.js';
-import { firstIndexAtOrAfter, visiblePixelSpans } from './visible-spans.js';
+import {
+  firstIndexAtOrAfter,
+  periodsOnAxis,
+  visiblePixelSpans,
+  type PeriodList,
+} from './visible-spans.js';
 
 /** A part of the band of terms, from `x` to `until` in px. */
 export type TermSegment = { readonly x: number; readonly until: number } & (
@@ -12,21 +18,26 @@ export type TermSegment = { readonly x: number; readonly until: number } & (
   | { readonly kind: 'leaderless'; readonly term: 0; readonly isNewCluster: boolean }
 );
 
+type Lane = PeriodList<RolePeriod>;
+
 /** The minimum width in px at which a term's election is drawn as a separate segment. */
 const MIN_DIVIDED_PX = 4;
 
 /** The band from left to right, without gaps. The last segment reaches the right edge, as if nothing else happened. */
 export function layOutTermSegments(
-  { termPeriods, lanes }: Pick<RunTimeline, 'termPeriods' | 'lanes'>,
+  timeline: RunTimeline,
   scale: TimeScale,
   edges: HorizontalBounds,
+  axis: RunAxis = CLOCK_AXIS,
 ): readonly TermSegment[] {
+  const termPeriods = periodsOnAxis(timeline.termPeriods, axis);
+  const lanes = timeline.lanes.map((lane) => periodsOnAxis(lane, axis));
   const spans = visiblePixelSpans(termPeriods, scale.invert(edges[1]), scale, edges, termPriority);
   const segments: TermSegment[] = [];
   for (const { item, x, until } of spans) {
     const { term, leader } = item;
     const isDivided = until - x >= MIN_DIVIDED_PX;
-    const winX = () => (isDivided ? scale(winTime(lanes, item)) : x);
+    const winX = () => (isDivided ? scale(winPosition(lanes, item)) : x);
     const ledFrom = leader === null ? until : Math.max(x, Math.min(until, winX()));
     const elections = isDivided && ledFrom > x ? electionSegments(lanes, scale, [x, ledFrom]) : [];
     const isNewCluster = term === 0 && item.from > 0;
@@ -60,10 +71,10 @@ function append(segments: TermSegment[], segment: TermSegment): void {
 }
 
 /**
- * Returns the time at which a term's election was won. It is read from the servers' role histories, because a
+ * Returns the position at which a term's election was won. It is read from the servers' role histories, because a
  * `TermPeriod` names its leader from the start.
  */
-function winTime(lanes: RunTimeline['lanes'], { from, term }: TermPeriod): number {
+function winPosition(lanes: readonly Lane[], { from, term }: TermPeriod): number {
   for (const lane of lanes) {
     for (let i = firstIndexAtOrAfter(lane, from); i <= lane.length; i++) {
       const period = lane.at(i);
@@ -79,7 +90,7 @@ function winTime(lanes: RunTimeline['lanes'], { from, term }: TermPeriod): numbe
  * term is shown.
  */
 function electionSegments(
-  lanes: RunTimeline['lanes'],
+  lanes: readonly Lane[],
   scale: TimeScale,
   edges: HorizontalBounds,
 ): readonly TermSegment[] {
@@ -98,7 +109,7 @@ function electionSegments(
 }
 
 /** Returns true if a candidate is only asking for pre-votes. A real election would have begun a new term. */
-function isPreVote(lane: RunTimeline['lanes'][number], { from, term }: RolePeriod): boolean {
+function isPreVote(lane: Lane, { from, term }: RolePeriod): boolean {
   const before = firstIndexAtOrAfter(lane, from) - 1;
   return before > 0 && lane.at(before).term === term;
 }

@@ -4,19 +4,19 @@ import type { TimeWindow } from '../../store/state/app-state.js';
 
 import type { Size } from '../../ui/use-element-size.js';
 
-/** Converts times in ms to positions in px, and back. */
+/** Converts positions on the run's axis to px, and back. */
 export type TimeScale = ScaleLinear<number, number>;
 
 /** The left and right edge of a drawing, in px. */
 export type HorizontalBounds = readonly [left: number, right: number];
 
-/** Minimum length of the timeline, in ms. */
-const MIN_LENGTH_MS = 1000;
+/** Minimum length of the timeline. A run by hand has no idle time, so it is much shorter. */
+const MIN_LENGTH = { byClock: 1000, byHand: 300 } as const;
 
 /** The end of the timeline. It grows in steps of a quarter, so the picture rarely shifts. */
-export function timelineLengthFor(time: number): number {
-  let span = MIN_LENGTH_MS;
-  while (time > span * 0.97) span *= 1.25;
+export function timelineLengthFor(position: number, isByHand = false): number {
+  let span: number = isByHand ? MIN_LENGTH.byHand : MIN_LENGTH.byClock;
+  while (position > span * 0.97) span *= 1.25;
   return Math.ceil(span / 100) * 100;
 }
 

@@ -1,7 +1,9 @@
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
+import { axisOf } from '../../../core/history/run-axis.js';
+import { playheadPositionOn } from '../../store/state/playhead.js';
 import { useApp } from '../../ui/app-context.js';
 import { skipUnchangedWrites } from '../../ui/frame-loop.js';
-import { revealedUntilMs } from './time-window.js';
+import { revealedUntil } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 import { useKeepPlayheadInView } from './use-keep-playhead-in-view.js';
 
@@ -38,12 +40,14 @@ export function TimelinePlayhead({
     const writePlayhead = writer(playhead, (x) =>
       x < left - 1 || x > right + 1 ? '' : playheadPoints(x, bandTop, bandHeight, fontSize / 2),
     );
-    return frames.add(({ time }) => {
-      keepInView(time);
-      const end = revealedUntilMs(raftarium.store.getState(), time);
-      const x = Math.round(scale(time));
+    return frames.add((drawn) => {
+      const state = raftarium.store.getState();
+      const position = playheadPositionOn(axisOf(state.branch), drawn);
+      keepInView(position);
+      const end = revealedUntil(state, position);
+      const x = Math.round(scale(position));
       writePlayhead(x);
-      writeVeil(end > time ? x : right);
+      writeVeil(end > position ? x : right);
       writeCover(Math.round(scale(end)));
     });
   }, [bandHeight, bandTop, edges, fontSize, frames, keepInView, raftarium, scale]);

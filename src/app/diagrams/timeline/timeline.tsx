@@ -1,4 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
+import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { storyReachedUntilMs } from '../../store/playback/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
@@ -14,7 +15,7 @@ import {
   type MarkerLabelGetter,
 } from './marker-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
-import { fullTimelineLengthMs } from './time-window.js';
+import { fullTimelineLength } from './time-window.js';
 import { describeTimeline } from './timeline-description.js';
 import {
   createTimeScale,
@@ -42,30 +43,33 @@ interface DrawingProps {
   readonly layout: TimelineLayout;
 }
 
+const useAxis = (): RunAxis => useAppState(({ branch }) => axisOf(branch));
+
 /** Shows the whole run as one band of terms, with markers under it. It is also the slider that moves the playhead. */
 export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutTimeline(size, textSize), [size, textSize]);
   const zoomedWindow = useAppState((state) => state.timeWindow);
-  const length = usePlayheadValue(fullTimelineLengthMs);
+  const length = usePlayheadValue(fullTimelineLength);
   const scale = useMemo(
     () => createTimeScale(zoomedWindow ?? [0, length], layout.edges),
     [layout, length, zoomedWindow],
   );
+  const axis = useAxis();
   const hasStops = stops.length > 0;
   const current = useAppState((state) =>
     stops.findLast(({ at }) => at <= storyReachedUntilMs(state)),
   );
   const placed = useMemo(() => {
-    if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout);
-    return layout.hasMarkerRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
-  }, [current, events, hasStops, labelOf, layout, scale, stops]);
+    if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout, axis);
+    return layout.hasMarkerRow ? placeTimelineEvents(events, labelOf, scale, layout, axis) : [];
+  }, [axis, current, events, hasStops, labelOf, layout, scale, stops]);
   // Show time ticks only when zoomed, because the timeline may then start later than 0.
   const showsTicks = zoomedWindow !== null && layout.hasMarkerRow;
   const ticks = useMemo(
-    () => (showsTicks ? placeTicks(placed, scale, layout) : []),
-    [layout, placed, scale, showsTicks],
+    () => (showsTicks ? placeTicks(placed, scale, layout, axis) : []),
+    [axis, layout, placed, scale, showsTicks],
   );
   return (
     <div className="timeline" ref={box}>
@@ -118,10 +122,11 @@ function Scrubber({
 function Band({ scale, layout }: DrawingProps) {
   const termPeriods = useAppState(({ branch }) => branch.tip.timeline.termPeriods);
   const lanes = useAppState(({ branch }) => branch.tip.timeline.lanes);
+  const axis = useAxis();
   const { edges, bandTop, bandHeight } = layout;
   const segments = useMemo(
-    () => layOutTermSegments({ termPeriods, lanes }, scale, edges),
-    [edges, lanes, scale, termPeriods],
+    () => layOutTermSegments({ termPeriods, lanes }, scale, edges, axis),
+    [axis, edges, lanes, scale, termPeriods],
   );
   return (
     <>
@@ -134,11 +139,20 @@ function Band({ scale, layout }: DrawingProps) {
         height={bandHeight + 1}
         rx="2"
       />
+      {axis.standstills.length > 0 && (
+        <path className="standstills" d={standstillsPath(axis, scale, layout)} />
+      )}
       <TimelinePlayhead scale={scale} layout={layout}>
         <TermLabels segments={segments} layout={layout} scale={scale} />
       </TimelinePlayhead>
     </>
   );
+}
+
+/** Returns a line above each visible part of the band in which the clock stood still. */
+function standstillsPath(axis: RunAxis, scale: TimeScale, { bandTop }: TimelineLayout): string {
+  const x = scale.copy().clamp(true);
+  return axis.standstills.map(({ from, to }) => `M${x(from)},${bandTop - 3}H${x(to)}`).join('');
 }
 
 /** Space around the highlighted period, in px. */
@@ -147,8 +161,10 @@ const HIGHLIGHT_PADDING_PX = 6;
 /** The period from the first cause of an explained event to the event itself. */
 function CausesHighlight({ scale, layout }: DrawingProps) {
   const steps = useCausalChain()?.steps;
+  const axis = useAxis();
   if (steps === undefined) return null;
-  const x = scale(steps[0]?.at ?? 0) - HIGHLIGHT_PADDING_PX;
-  const until = scale(steps.at(-1)?.at ?? 0) + HIGHLIGHT_PADDING_PX;
+  const xOf = (i: number) => scale(axis.positionOf(steps.at(i)?.at ?? 0, steps.at(i)?.event));
+  const x = xOf(0) - HIGHLIGHT_PADDING_PX;
+  const until = xOf(-1) + HIGHLIGHT_PADDING_PX;
   return <rect className="lit-time" x={x} width={until - x} height={layout.height} />;
 }

@@ -1,23 +1,23 @@
 import { useCallback, useRef } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import { shiftWindowToInclude } from './time-window.js';
+import { playheadPosition, shiftWindowToInclude } from './time-window.js';
 
 /**
  * Returns a function for every frame, which keeps the playhead in a zoomed window. If the user looks at another part,
  * that part stays visible until the playhead moves.
  */
-export function useKeepPlayheadInView(): (time: number) => void {
+export function useKeepPlayheadInView(): (position: number) => void {
   const { raftarium } = useApp();
   // A ref survives a change of layout, which can happen between a seek and the next frame.
-  const lastTime = useRef(raftarium.playhead().time);
+  const lastPosition = useRef(playheadPosition(raftarium));
   return useCallback(
-    (time) => {
+    (position) => {
       const { timeWindow } = raftarium.store.getState();
-      if (timeWindow !== null && time !== lastTime.current) {
-        const shifted = shiftWindowToInclude(timeWindow, time);
+      if (timeWindow !== null && position !== lastPosition.current) {
+        const shifted = shiftWindowToInclude(timeWindow, position);
         if (shifted !== timeWindow) raftarium.setTimeWindow(shifted);
       }
-      lastTime.current = time;
+      lastPosition.current = position;
     },
     [raftarium],
   );

@@ -37,7 +37,7 @@ export function useScrubbing(
       pressed.current = least(near, (marker) => Math.abs(marker.x - x)) ?? null;
       touchStartX.current = event.pointerType === 'touch' ? x : null;
       if (pressed.current === null && touchStartX.current === null)
-        raftarium.seekTime(scale.invert(x));
+        raftarium.seekPosition(scale.invert(x));
     },
     onPointerMove(event) {
       if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
@@ -46,11 +46,12 @@ export function useScrubbing(
       if (startX !== null && Math.abs(x - startX) <= HIT_RADIUS_PX) return;
       touchStartX.current = null;
       pressed.current = null;
-      raftarium.seekTime(scale.invert(x));
+      raftarium.seekPosition(scale.invert(x));
     },
     onPointerUp() {
       if (pressed.current !== null) onPress(pressed.current.item);
-      else if (touchStartX.current !== null) raftarium.seekTime(scale.invert(touchStartX.current));
+      else if (touchStartX.current !== null)
+        raftarium.seekPosition(scale.invert(touchStartX.current));
       touchStartX.current = null;
       pressed.current = null;
     },

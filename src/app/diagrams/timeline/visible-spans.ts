@@ -1,11 +1,33 @@
 import { binarySearch } from '../../../core/util/binary-search.js';
-import type { PersistentList } from '../../../core/util/persistent-list.js';
+import type { RunAxis } from '../../../core/history/run-axis.js';
+import type { PeriodStart } from '../../../core/history/timeline.js';
 import type { HorizontalBounds, TimeScale } from './timeline-layout.js';
 
 /**
  * Finds the parts of a run that show in a picture. The cost depends on the picture's width, not on the length of the
  * run: if several things fall on one pixel, a binary search finds those of the next pixel.
  */
+
+/** Periods in the order of the run. The first has index 1. */
+export interface PeriodList<Period> {
+  readonly length: number;
+  readonly at: (index: number) => Period;
+}
+
+/** Returns a view of some periods in which each starts at a position on the axis, instead of a time. */
+export function periodsOnAxis<Period extends PeriodStart>(
+  periods: PeriodList<Period>,
+  axis: RunAxis,
+): PeriodList<Period> {
+  if (axis.standstills.length === 0) return periods;
+  return {
+    length: periods.length,
+    at(index) {
+      const period = periods.at(index);
+      return { ...period, from: axis.positionOf(period.from, period.event) };
+    },
+  };
+}
 
 /** A horizontal range in px, and the item that it shows. */
 export interface PixelSpan<T> {
@@ -22,7 +44,7 @@ const MAX_RANGES_PER_PIXEL = 64;
  * and the last range lasts until `end`. If several ranges share a pixel, the highest priority is shown.
  */
 export function visiblePixelSpans<T extends { readonly from: number }>(
-  ranges: PersistentList<T>,
+  ranges: PeriodList<T>,
   end: number,
   scale: TimeScale,
   [left, right]: HorizontalBounds,
@@ -58,7 +80,7 @@ export function visiblePixelSpans<T extends { readonly from: number }>(
  * the first range that ends later. In a tie, the earlier range wins.
  */
 function highestPriorityRange<T extends { readonly from: number }>(
-  ranges: PersistentList<T>,
+  ranges: PeriodList<T>,
   index: number,
   time: number,
   priorityOf: (range: T) => number,
@@ -81,7 +103,7 @@ function highestPriorityRange<T extends { readonly from: number }>(
  * steps of doubling length, and reads only that part of a long run.
  */
 export function firstIndexAtOrAfter(
-  items: PersistentList<{ readonly from: number }>,
+  items: PeriodList<{ readonly from: number }>,
   time: number,
   guess = 1,
 ): number {

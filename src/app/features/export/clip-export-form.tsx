@@ -4,7 +4,7 @@ import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import { PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { branchEndTime } from '../../diagrams/timeline/time-window.js';
+import { branchEndPosition } from '../../diagrams/timeline/time-window.js';
 import { choiceDraftKey } from '../../store/state/drafts.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { SelectField } from './select-field.js';
@@ -43,7 +43,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const window = useAppState((state) => state.timeWindow);
   // Render again when the playhead moves, because the available time range depends on it.
   useAppState((state) => state.moment);
-  const end = branchEndTime(raftarium);
+  const end = branchEndPosition(raftarium);
   const { time } = raftarium.playhead();
   const [first, last] =
     window ??

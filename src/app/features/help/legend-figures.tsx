@@ -178,7 +178,7 @@ export function LegendLaneFigure({ role }: { readonly role: RolePeriod['role'] }
   return (
     <svg {...SAMPLE_SIZE_PX} aria-hidden="true">
       <NodeLanes
-        lanes={[PersistentList.of([{ from: 0, term: 3, role }])]}
+        lanes={[PersistentList.of([{ from: 0, event: 0, term: 3, role }])]}
         timers={[]}
         layout={{ ...laneLayout, middles: [SAMPLE_SIZE_PX.height / 2] }}
         window={[0, SAMPLE_SIZE_PX.width]}
@@ -189,7 +189,7 @@ export function LegendLaneFigure({ role }: { readonly role: RolePeriod['role'] }
 }
 
 /** A lane of the space-time diagram. Its timer is reset before it runs out. */
-const lane = [PersistentList.of([{ from: 0, term: 3, role: 'follower' } as const])];
+const lane = [PersistentList.of([{ from: 0, event: 0, term: 3, role: 'follower' } as const])];
 const WINDOW = [0, 240] as const;
 const timerSpans = [
   { node: 'S2', from: 0, to: 110, deadline: 210, cause: null },

@@ -10,6 +10,7 @@ import {
   type MakeLeaderAttempt,
   type Tool,
 } from '../state/app-state.js';
+import type { Playhead } from '../state/playhead.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import {
@@ -37,6 +38,7 @@ export function createCommandActions(
   controller: PlayheadController,
   recorder: UndoRecorder,
   play: () => void,
+  tryAnimateFrom: (origin: Playhead) => boolean,
 ) {
   const { getState: get, setState: set } = controller.store;
   const { stopPolicy } = controller;
@@ -45,7 +47,7 @@ export function createCommandActions(
    * Carries out a command at the playhead. If the playhead is in the past, the command starts a new branch. A scripted
    * run always branches, so that the script can continue unchanged afterwards.
    */
-  function carryOut(command: SimulationCommand): void {
+  function carryOut(command: SimulationCommand, publishes = true): void {
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
@@ -75,20 +77,23 @@ export function createCommandActions(
       set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
     }
     controller.recordMoment(moment, before);
-    controller.publish();
+    if (publishes) controller.publish();
     if (forked) controller.publishBranches();
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
   /**
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
-   * where possible.
+   * where possible. In a paused run, delivered messages travel before the diagrams show the result, as in a step.
    */
   function dispatchAll(commands: readonly SimulationCommand[]): void {
     if (commands.length === 0) return;
+    if (get().isAnimatingStep) controller.publish();
+    const origin = controller.playhead;
+    const travels = !get().playing && commands.some((command) => command.do === 'deliver');
     recorder.asOneAction(commands, () => {
       const attempt = cancelMakeLeaderAttempt(controller);
-      for (const command of commands) carryOut(command);
+      for (const command of commands) carryOut(command, !travels);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
@@ -98,6 +103,7 @@ export function createCommandActions(
       if (stopPolicy.pausesAtElectionResult && pendingMakeLeaderAttempt(controller) === null)
         controller.pause();
     });
+    if (travels && !tryAnimateFrom(origin)) controller.publish();
   }
 
   function startAttempt(node: NodeId): void {

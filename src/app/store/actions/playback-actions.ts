@@ -118,6 +118,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
         pacer.speedsAt(get(), from.time),
         moments,
         (before) => playEvent(before, stop, isOutOfTime),
+        (before) => moments.nextAt(before) > (stop?.at ?? Infinity),
       );
       controller.playhead = playhead;
       const { moment, time, highlightProgress } = playhead;

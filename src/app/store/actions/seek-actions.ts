@@ -1,3 +1,4 @@
+import { axisOf } from '../../../core/history/run-axis.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { findLandmarkEvent, type LandmarkEventKind } from '../playback/landmark-events.js';
 import { advancePlayheadTo } from '../state/playhead.js';
@@ -34,6 +35,13 @@ export function createSeekActions(controller: PlayheadController) {
       const moment = controller.source.atTime(controller.branch.id, Math.max(0, ms));
       const end = Math.max(moment.world.time, controller.latestBranch.tip.world.time);
       controller.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
+    },
+
+    /** Goes to a position on the branch's axis, within the existing part of the branch. */
+    seekPosition(position: number): void {
+      const { time, events } = axisOf(controller.latestBranch).pointAt(Math.max(0, position));
+      if (events === undefined) this.seekTime(time);
+      else controller.moveTo({ moment: controller.source.at(controller.branch.id, events), time });
     },
 
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */

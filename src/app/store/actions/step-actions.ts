@@ -1,4 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
+import { axisOf } from '../../../core/history/run-axis.js';
 import { lessonProgressOf, type Tool } from '../state/app-state.js';
 import type { BranchActions } from './branch-actions.js';
 import { delegateToTool } from './active-tool.js';
@@ -6,6 +7,7 @@ import { isOnDetour, stepBackEndsDetour } from '../modes/detour.js';
 import type { ViewActions } from './view-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
+import { planStepAnimation } from '../state/step-animation.js';
 import { activeStops } from '../playback/scenario-stops.js';
 import {
   findNextStep,
@@ -94,17 +96,13 @@ export function createStepActions(
     return isSafe && stop === null && moment !== before;
   }
 
-  /** Animates the way from `origin` to the playhead. Returns false if no time passes, or if motion is not wanted. */
+  /** Animates the way from `origin` to the playhead. Returns false if they are at one position, or if motion is not wanted. */
   function tryAnimateFrom(origin: Playhead): boolean {
-    const target = controller.playhead;
-    if (origin.time === target.time || canAnimate?.() !== true) return false;
-    const [start, end] = origin.time < target.time ? [origin, target] : [target, origin];
-    const moments: [Moment, ...Moment[]] = [start.moment];
-    for (let { moment } = start; controller.moments.nextAt(moment) < end.time;) {
-      moment = controller.peek(moment);
-      moments.push(moment);
-    }
-    controller.animateStep({ moments, from: origin.time, to: target.time }, FIRST_FRAME_MS);
+    if (canAnimate?.() !== true) return false;
+    const { playhead, branch, past } = controller;
+    const step = planStepAnimation(origin, playhead, axisOf(branch), past.peek);
+    if (step === null) return false;
+    controller.animateStep(step, FIRST_FRAME_MS);
     set({ isAnimatingStep: true, pausedWhileHidden: false });
     return true;
   }
@@ -116,6 +114,7 @@ export function createStepActions(
 
   return {
     finishStepAnimation,
+    tryAnimateFrom,
 
     /** Enables step animations whenever `condition` holds. Until a frame loop calls this, steps are immediate. */
     animateStepsWhile(condition: () => boolean): void {

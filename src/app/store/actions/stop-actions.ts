@@ -9,7 +9,7 @@ import type { ViewActions } from './view-actions.js';
 
 type Actions = ViewActions &
   ReturnType<typeof createPlaybackActions> &
-  ReturnType<typeof createStepActions>;
+  Pick<ReturnType<typeof createStepActions>, 'stepOver'>;
 
 /** A jump to a stop ends after this many new events, so that a far one cannot block the page. */
 const MAX_EVENTS_IN_JUMP = 20_000;

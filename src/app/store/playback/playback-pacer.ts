@@ -1,4 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
+import { axisOf } from '../../../core/history/run-axis.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../state/app-state.js';
@@ -66,16 +67,17 @@ export class PlaybackPacer {
   /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
   speedsAt(state: AppState, time: number): PlaybackSpeeds {
     const { speed, preferences, highlight } = state;
+    const axis = axisOf(state.branch);
     const highlightMs = (moment: Moment) => this.#highlightMs(state, moment);
     const fastForward = this.#fastForwardAt(state, time);
     if (fastForward !== null) {
       const fast = speed * fastForward.factor;
-      return { speed: fast, quietSpeed: fast, highlightMs };
+      return { speed: fast, quietSpeed: fast, highlightMs, axis };
     }
     // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
     // highlight would disappear before it has been read.
     const skipsQuiet = preferences.skipQuiet && (highlight === null || !pausesForAnimations(state));
-    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, highlightMs };
+    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, highlightMs, axis };
   }
 
   /**

@@ -172,7 +172,7 @@ export interface Lecture {
   readonly slideAt: (state: AppState) => 'title' | 'end' | null;
 }
 
-/** A range of time, in simulated ms. */
+/** A range of positions on the run's axis. Without events chosen by hand, these are simulated ms. */
 export type TimeWindow = readonly [from: number, to: number];
 
 export type MainViewName = 'cluster' | 'space-time';

@@ -1,5 +1,6 @@
 import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
 import type { Moment } from '../../../core/history/moment.js';
+import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 
@@ -15,11 +16,18 @@ export interface Playhead {
   readonly highlightProgress?: number;
   /** The remaining real ms for which playback waits after leaving a stop, so that the headline can be read. */
   readonly readingMs?: number;
+  /** If the next event was chosen by hand, how far the playhead has moved through that event's slot, from 0 to 1. */
+  readonly slotProgress?: number;
 }
+
+export const playheadPositionOn = (
+  axis: RunAxis,
+  { moment, time, slotProgress = 0 }: Playhead,
+): number => axis.positionOf(time, moment.world.events) + slotProgress * SLOT_LENGTH;
 
 /** Returns the playhead for a paused run, which waits neither for an animation nor for the user to read a headline. */
 export const pausedPlayhead = (playhead: Playhead): Playhead =>
-  (playhead.highlightProgress ?? playhead.readingMs) === undefined
+  (playhead.highlightProgress ?? playhead.readingMs ?? playhead.slotProgress) === undefined
     ? playhead
     : { moment: playhead.moment, time: playhead.time };
 
@@ -44,6 +52,8 @@ export interface PlaybackSpeeds {
   readonly quietSpeed: number;
   /** The real time in ms for which the clock stands still at a moment's event. */
   readonly highlightMs: (moment: Moment) => number;
+  /** Playback moves through the slots of this axis at `speed`. */
+  readonly axis: RunAxis;
 }
 
 /**
@@ -71,15 +81,19 @@ export interface PlayedEvent {
   readonly interruptedBy?: InterruptionReason;
 }
 
-/** Moves the playhead by some real time. `playEvent` is called for every event that becomes due. */
+/**
+ * Moves the playhead by some real time. `playEvent` is called for every event that becomes due. `stopsAfter` says that
+ * `playEvent` will not play the next event, so that its message does not start to travel either.
+ */
 export function advancePlayhead(
   from: Playhead,
   realMs: number,
-  { speed, quietSpeed, highlightMs }: PlaybackSpeeds,
+  { speed, quietSpeed, highlightMs, axis }: PlaybackSpeeds,
   moments: MomentSource,
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
+  stopsAfter: (moment: Moment) => boolean = () => false,
 ): Playhead & PlayedEvent {
-  let { moment, time, highlightProgress } = from;
+  let { moment, time, highlightProgress, slotProgress = 0 } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
   if (from.readingMs !== undefined && remainingMs <= 0)
     return { moment, time, readingMs: -remainingMs };
@@ -92,7 +106,7 @@ export function advancePlayhead(
       remainingMs -= leftMs;
       highlightProgress = undefined;
     }
-    if (remainingMs <= 0) return { moment, time };
+    if (remainingMs <= 0) return { moment, time, ...(slotProgress > 0 && { slotProgress }) };
     const nextEventAt = moments.nextAt(moment);
     const skips =
       quietSpeed > speed &&
@@ -104,6 +118,12 @@ export function advancePlayhead(
     remainingMs = Math.max(0, remainingMs - Math.max(0, until - time) / rate);
     time = Math.max(time, until);
     if (skips) continue;
+    if (axis.hasSlot(moment.world.events + 1) && !stopsAfter(moment)) {
+      const durationMs = SLOT_LENGTH / speed;
+      slotProgress += remainingMs / durationMs;
+      if (slotProgress < 1) return { moment, time, slotProgress };
+      [remainingMs, slotProgress] = [(slotProgress - 1) * durationMs, 0];
+    }
     const played = playEvent(moment);
     if (played.interruptedBy !== undefined) return { ...played, time };
     ({ moment } = played);

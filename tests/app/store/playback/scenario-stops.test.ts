@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { fullTimelineLengthMs } from '../../../../src/app/diagrams/timeline/time-window.js';
+import { fullTimelineLength } from '../../../../src/app/diagrams/timeline/time-window.js';
 import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
 import { createConsoleApi } from '../../../../src/app/store/console-api.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
@@ -91,7 +91,7 @@ describe('A built-in scenario', () => {
     'fills the timeline, before and after playing: %s',
     (name) => {
       const page = openNamed(name);
-      const length = () => fullTimelineLengthMs(page.store.getState(), page.playhead().time);
+      const length = () => fullTimelineLength(page.store.getState(), page.playhead().time);
       const before = length();
       page.play();
       playOn(page);

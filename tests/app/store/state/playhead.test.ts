@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../../src/core/history/moment.js';
+import { CLOCK_AXIS } from '../../../../src/core/history/run-axis.js';
 import { isInFlight } from '../../../../src/core/simulation/exchange.js';
 import { nextEventAt } from '../../../../src/core/simulation/world.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
@@ -28,6 +29,7 @@ const pace = (speed: number) => ({
   speed,
   quietSpeed: quietPeriodSpeed(speed),
   highlightMs: () => 0,
+  axis: CLOCK_AXIS,
 });
 const moments: MomentSource = { nextAt: ({ world }) => nextEventAt(world), next: nextMoment };
 

@@ -41,6 +41,10 @@ export interface MessageLayerState extends MessageFilter {
   readonly texts: readonly Box[];
   /** True if messages on the same lane are spaced out in a queue. That is needed while time does not advance. */
   readonly linesUp: boolean;
+  /** True among events that were chosen by hand. The messages that they have sent are then in queues too. */
+  readonly isInStandstill: boolean;
+  /** The ID of the exchange whose message is being delivered by hand, or null. */
+  readonly travelling: number | null;
   readonly labelReach: MessageLabelScope;
   /** True if a request's label is the name of its RPC. */
   readonly namesRpcs: boolean;
@@ -167,19 +171,23 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   }
 
   return (playhead) => {
-    const { moment, time, highlightProgress = 1 } = playhead;
+    const { moment, time, highlightProgress = 1, slotProgress = 0 } = playhead;
     const { world } = moment;
     const view = options.view(playhead);
     const obstacles = { geometry, texts: view.texts };
     const hasChanged = world !== last?.world || !isSameView(view, last.view);
     const isPaused = view.minFlightMs === 0;
     if (hasChanged) syncMessages(world, view);
-    if (hasChanged || time !== last?.time) {
+    if (hasChanged || time !== last?.time || view.travelling !== null) {
       const messages = drawn.map(({ flight }) => flight);
-      const progressOf = (message: StageMessage) =>
-        view.linesUp
-          ? queuedMessageLaneFraction(message, messages)
-          : flightProgressAt(message, time);
+      const progressOf = (message: StageMessage) => {
+        const isQueued = view.linesUp || (view.isInStandstill && message.sentAt > time - 1);
+        const start =
+          isQueued && message.part !== 'cause'
+            ? queuedMessageLaneFraction(message, messages)
+            : flightProgressAt(message, time);
+        return message.exchange.id === view.travelling ? start + (1 - start) * slotProgress : start;
+      };
       placed = placeMessages(messages, progressOf, obstacles);
       for (const [i, one] of placed.entries())
         drawn[i]?.move(one, placed, isPaused || one.message.exchange.id === view.selected);

@@ -32,11 +32,14 @@ export type WorldsAroundStep = Pick<WorldsAroundEvent, 'before' | 'after'>;
  */
 export function findWorldsAroundStep(
   state: AppState,
-  { moment, time }: Playhead,
+  { moment, time, slotProgress }: Playhead,
 ): WorldsAroundStep | null {
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
-  const isAtEvent = event.after.events === moment.world.events && event.after.time === time;
+  const isAtEvent =
+    event.after.events === moment.world.events &&
+    event.after.time === time &&
+    slotProgress === undefined;
   return isAtEvent && !isTargetReferencedByText(event.fact) ? event : null;
 }
 
