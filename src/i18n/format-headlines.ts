@@ -29,6 +29,7 @@ import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
+import type { otherReadPhrase } from './describe/read-results.js';
 import {
   formatHeadline,
   type Phrase,
@@ -70,7 +71,9 @@ type FullFactPhrase = PhrasesReturnedBy<
 
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
-export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
+export type OutcomePhrase =
+  | PhrasesReturnedBy<typeof byOutcomeKind>
+  | ReturnType<typeof otherReadPhrase>;
 export type OpenQuestionPhrase = PhrasesReturnedBy<{
   opening: typeof openQuestionPhrases;
   reasons: typeof openQuestionReasons;

@@ -1,9 +1,10 @@
 import type { EditableLineName } from '../core/edits/editable-lines.js';
 import type { StoryEvent } from '../teaching/story/story-items.js';
 import { isCountLimitedToVoters } from './describe/phrase-parts.js';
+import { readResultPhrase } from './describe/read-results.js';
 import type { StoryWords } from './en/story.js';
 import { formatFactHeadline } from './format-headlines.js';
-import type { PhraseTemplates } from './phrases.js';
+import { formatPhrase, type PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';
 import { mayMiscountCopies, mayMiscountVotes } from './without-broken-rules.js';
 
@@ -27,6 +28,10 @@ export function formatStoryEvent(
   if (item.fact.kind === 'deviated') {
     const { title, why = '' } = formatFactHeadline(facts, item.fact);
     return { text: withoutFullStop(title), detail: withoutFullStop(why) };
+  }
+  if (item.read !== undefined) {
+    const text = withoutFullStop(formatPhrase(facts, readResultPhrase(item.read)));
+    return { text, detail: words.lines.answeredBy(item.nodes[0] ?? '') };
   }
   return (
     entriesLine(item, words, mayMiscountCopies(editedLines)) ??

@@ -24,9 +24,11 @@ export function commandInSentence(command: string): string {
   const spaced = command
     .replace(/^SET (\S+ = \S+)$/, '$1')
     .replace(/^ADD (\S+) (\S+)$/, '$1 += $2');
-  const text = spaced === command ? shortCommand(command) : spaced;
-  return /\p{sc=Han}/u.test(text) ? `“${text}”` : text;
+  return quotedIfChinese(spaced === command ? shortCommand(command) : spaced);
 }
+
+export const quotedIfChinese = (text: string): string =>
+  /\p{sc=Han}/u.test(text) ? `“${text}”` : text;
 
 export const isNaturalLanguageCommand = (command: string): boolean =>
   shortCommand(command) === command && /^[^=]+ /.test(command);

@@ -1,11 +1,15 @@
 /* The parts of the page that sum up a run: the timeline's band, the Story, and the choice of an event's headline. */
 import { mainFactOf } from '../../src/teaching/explain/main-fact.js';
+import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
+import { episodeHeadline } from '../../src/app/diagrams/headline/episode-headline.js';
 import { en } from '../../src/i18n/en/words.js';
+import { enStory } from '../../src/i18n/en/story.js';
 import type { TermPeriod } from '../../src/core/history/timeline.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { eventHeadlinePhrases } from '../../src/i18n/format-headlines.js';
-import type { Phrase } from '../../src/i18n/phrases.js';
+import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
+import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { summarizeEvent } from '../../src/teaching/explain/event-summary.js';
 import { mainEventsOf, type MainEvents } from '../../src/teaching/story/main-events.js';
 import type { StoryEvent } from '../../src/teaching/story/story-items.js';
@@ -28,6 +32,8 @@ type Overview =
   | Phrase<'band', TermPeriod>
   | Phrase<'headline-tells-of-storing', { readonly text: string }>
   | Phrase<'story-tells-of-storing', Story>
+  | Phrase<'headline-tells-of-read', { readonly text: string }>
+  | Phrase<'story-tells-of-reads', Story>
   | Phrase<'story-keeps-requests', Story>
   | Phrase<'story-is-in-order', Story>
   | Phrase<'store-line', StoryEvent>
@@ -54,6 +60,19 @@ function lastStoredIndex(scene: Scene): number | null {
   return entry === undefined || isSameEntry(entry, entryIn(was, index)) ? null : index;
 }
 
+/** The sentences that the replies to reads in this event call for, without quotation marks and full stops. */
+const expectedReadTexts = ({ after }: Scene, read = 'read'): readonly string[] =>
+  after.event.facts.flatMap((fact) => {
+    if (fact.kind !== 'client-answered' || !('result' in fact.answer)) return [];
+    const [[verb, key], value] = [fact.command.split(' '), fact.answer.result];
+    const text = value === null ? `${read}-returned-nothing` : `${read}-returned`;
+    return verb === 'GET'
+      ? withoutPunctuation(formatPhrase(en.facts, { text, values: { key, value } }))
+      : [];
+  });
+
+const withoutPunctuation = (text: string): string => text.replaceAll(/[“”.]/g, '');
+
 const storyByRun = new WeakMap<RunHistory, { known: MainEvents; requests: SentRequest[] }>();
 
 export function overviewsOf(scene: Scene): readonly (readonly Overview[])[] {
@@ -77,6 +96,13 @@ export function overviewsOf(scene: Scene): readonly (readonly Overview[])[] {
     if (!isAboutBug)
       overviews.push({ text: 'headline-tells-of-storing', values: { text: title + why } });
     overviews.push({ text: 'story-tells-of-storing', values: story });
+  }
+  if (expectedReadTexts(scene).length > 0) {
+    overviews.push({ text: 'story-tells-of-reads', values: story });
+    for (const isFast of [false, true]) {
+      const { title, why = '' } = episodeHeadline(reportEpisode(moment), en, isFast);
+      overviews.push({ text: 'headline-tells-of-read', values: { text: title + why } });
+    }
   }
   if (known.items !== earlier?.known.items) {
     overviews.push({ text: 'story-keeps-requests', values: story });
@@ -118,6 +144,18 @@ export const overviewClaims: readonly Claim[] = [
       const isRunOfCommits = kind === 'commit' && count > 1;
       return (isOwnLine || isRunOfCommits) && entries.from <= index && index <= entries.to;
     });
+  }),
+  claim('headline-tells-of-read', (scene, { text }) =>
+    expectedReadTexts(scene)
+      .map((read, i) => [read, expectedReadTexts(scene, 'other-read')[i] ?? read])
+      .slice(-2)
+      .every((forms) => forms.some((form) => withoutPunctuation(text).includes(form))),
+  ),
+  claim('story-tells-of-reads', (scene, { items }) => {
+    const rows = items
+      .filter(({ kind, event }) => kind === 'read' && event === scene.after.events)
+      .map((item) => withoutPunctuation(formatStoryEvent(item, enStory, en.facts).text));
+    return String(rows) === String(expectedReadTexts(scene));
   }),
   claim('story-keeps-requests', (scene, { items, requests }) =>
     requests.every(

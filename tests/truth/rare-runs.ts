@@ -249,6 +249,14 @@ export const EARLIER_LOG_RUNS = {
 } as const satisfies Record<string, Origin>;
 
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'several reads in a row': {
+    seed: 1,
+    nodes: 3,
+    agenda: ['SET city = 北京', 'GET name', 'GET city', 'GET 余额'].map((command) => ({
+      at: 500,
+      command: { do: 'request', to: 'leader', command },
+    })),
+  },
   'timeout after a heal': {
     seed: 1,
     settings: { heartbeatInterval: 140, electionTimeout: [150, 200], latency: [10, 10] },

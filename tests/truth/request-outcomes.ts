@@ -20,6 +20,19 @@ const hasCommittedAll = ({ is }: Scene, id: NodeId) => is(id).commitIndex === is
 const isLoggedRead = (scene: Scene, { node, key }: { node: NodeId; key: string }) =>
   hasCommittedAll(scene, node) && lastEntryOf(scene, node)?.command === `GET ${key}`;
 
+const unquoted = (text: string): string => text.replace(/^“(.*)”$/, '$1');
+
+const wasReturned = ({ history }: Scene, key: string, value: string | null): boolean =>
+  history.changes.answers.some(
+    ({ command, answer }) =>
+      command === `GET ${unquoted(key)}` && 'result' in answer && answer.result === value,
+  );
+
+const wasServed =
+  (kind: string) =>
+  ({ history }: Scene, { node }: { readonly node: NodeId }): boolean =>
+    history.changes.lastRead?.kind === kind && history.changes.lastRead.node === node;
+
 const isCutOff = (scene: Scene, { leader }: { readonly leader: NodeId }) =>
   leads(scene, leader) && !canCommit(scene, leader);
 
@@ -52,10 +65,14 @@ export const requestOutcomeClaims: readonly Claim[] = [
     const { node, command } = scene.history.changes.lastRead ?? {};
     return isLoggedRead(scene, read) || (node === read.node && command === `GET ${read.key}`);
   }),
+  ...(['read', 'other-read'] as const).flatMap((read) => [
+    claim(`${read}-returned`, (scene, { key, value }) => wasReturned(scene, key, unquoted(value))),
+    claim(`${read}-returned-nothing`, (scene, { key }) => wasReturned(scene, key, null)),
+  ]),
   claim('read-was-logged', isLoggedRead),
-  claim('read-was-confirmed', ({ history }) => history.changes.lastRead?.kind === 'read-confirmed'),
-  claim('read-had-lease', ({ history }) => history.changes.lastRead?.kind === 'read-by-lease'),
-  claim('read-was-local', ({ history }) => history.changes.lastRead?.kind === 'read-locally'),
+  claim('read-was-confirmed', wasServed('read-confirmed')),
+  claim('read-had-lease', wasServed('read-by-lease')),
+  claim('read-was-local', wasServed('read-locally')),
   claim(
     'change-committed',
     (scene, { leader, voters }) =>

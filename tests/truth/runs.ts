@@ -76,6 +76,16 @@ function randomMembershipChange(
   };
 }
 
+const KEYS = ['x', 'customer', '账户余额'];
+
+/** Values such as a lecturer would type. A number is appended, so that few writes are equal. */
+const VALUE_PREFIXES = ['', 'Berlin', '', '座位'];
+
+function randomWrite({ pick, integerBelow }: Random): string {
+  const [key, number] = [pick(KEYS), integerBelow(99)];
+  return `SET ${key} = ${VALUE_PREFIXES[number % VALUE_PREFIXES.length]}${number}`;
+}
+
 /** A random command or fault for a cluster in this state. */
 export function randomCommand(world: World, random: Random): SimulationCommand {
   const { servers, exchanges, nextExchangeId, capabilities } = world;
@@ -88,21 +98,26 @@ export function randomCommand(world: World, random: Random): SimulationCommand {
       ? (pick(exchanges.filter(isInFlight))?.id ?? integerBelow(nextExchangeId))
       : integerBelow(nextExchangeId + 2);
   const to = () => (chance(0.7) ? CURRENT_LEADER_ALIAS : node());
+  const key = KEYS[world.events % KEYS.length];
   const both = chance(0.5);
   const leader = servers.find((server) => server.node.leadership !== null)?.id ?? node();
   const weightedCommands: readonly (readonly [weight: number, make: () => SimulationCommand])[] = [
+    [20, () => ({ do: 'request', to: to(), command: randomWrite(random) })],
     [
-      20,
-      () => ({ do: 'request', to: to(), command: `SET ${pick(['x', 'y'])} = ${integerBelow(99)}` }),
+      3,
+      () => ({
+        do: 'request',
+        to: to(),
+        command: pick([`GET ${key}`, `DEL ${key}`, 'GET x', 'nothing']),
+      }),
     ],
-    [3, () => ({ do: 'request', to: to(), command: pick(['GET x', 'DEL x', 'GET y', 'nothing']) })],
     [1, () => ({ do: 'stream', to: to(), every: pick([null, 15, 60]) })],
     [
       4,
       () => ({
         do: 'request',
         to: to(),
-        command: 'GET x',
+        command: `GET ${key}`,
         read: pick(['index', 'lease', 'local', 'log'] as const),
       }),
     ],

@@ -2,6 +2,8 @@ import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
 import { findOutcome } from '../../src/teaching/episodes/outcome.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
+import { findLatestAction } from '../../src/teaching/episodes/latest-action.js';
+import { findRecentReads } from '../../src/teaching/episodes/recent-reads.js';
 import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
@@ -45,6 +47,7 @@ import { replicationClaims } from './events/replication.js';
 import { snapshotClaims } from './events/snapshots.js';
 import { wholeEventClaims } from './events/whole-events.js';
 import { serverStateChangePhrases } from '../../src/i18n/describe/event-changes.js';
+import { latestReadPhrases } from '../../src/i18n/describe/read-results.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
@@ -151,8 +154,10 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     claims: requestOutcomeClaims,
     texts: enHeadlines,
     textsOf({ moment }) {
-      const outcome = moment && findRequestOutcome(moment);
-      return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
+      if (moment === null) return [];
+      const outcome = findRequestOutcome(moment);
+      const reads = latestReadPhrases(findRecentReads(moment, findLatestAction(moment)));
+      return outcome === null ? [reads] : [outcomeHeadlinePhrases(outcome), reads];
     },
   },
   {

@@ -1,6 +1,7 @@
 import type { Candidacy, LeaderVolatileState, NodeId, RaftNode } from '../raft/node.js';
 import type { Exchange } from '../simulation/exchange.js';
 import type { Fact, FactOfKind } from '../simulation/facts.js';
+import { keyReadBy, readResultOf } from './read-results.js';
 
 /** Everything that the headline, the Story, the timeline and the explanations need to know about a fact. */
 interface FactTraits {
@@ -31,6 +32,8 @@ export type StoryEventKind =
   | 'store'
   | 'catch-up'
   | 'commit'
+  /** A client gets the result of a read. */
+  | 'read'
   | 'snapshot'
   | 'election'
   | 'elected'
@@ -364,11 +367,11 @@ const TRAITS = {
   },
   'client-answered': {
     ...client,
-    story: null,
+    story: (fact) => (readResultOf(fact) === null ? null : 'read'),
     episode: null,
-    priority: ({ answer }) => {
-      // Give a successful reply no priority, because the fact about the commit already covers it.
-      if ('index' in answer) return 0;
+    priority: ({ answer, command }) => {
+      // Give a successful write no priority, because its commit already covers it. Only the reply has a read's result.
+      if ('index' in answer) return keyReadBy(command) === null ? 0 : 1;
       // Rank an unknown outcome lower, because it is only a consequence of stepping down or installing a snapshot.
       return 'error' in answer && answer.error === 'outcome-unknown' ? 8 : 10;
     },

@@ -40,7 +40,7 @@ export interface Moment {
   readonly timeline: RunTimeline;
   /** All noteworthy events so far, oldest first. */
   readonly feed: PersistentList<TimedFact>;
-  /** Successful replies to clients, which the feed leaves out. */
+  /** Successful replies to writes, which the feed leaves out. */
   readonly answers: PersistentList<TimedFact>;
   /** Clients' requests to the current cluster, and how they ended. */
   readonly clientFacts: PersistentList<TimedFact>;

@@ -22,7 +22,7 @@ export function isStaleRead({ answers, safety }: Moment, read: AnsweredRead): bo
     const { event, fact } = answers.at(i);
     if (event >= read.askedInEvent || fact.kind !== 'client-answered') continue;
     const parsed = parseKvCommand(fact.command);
-    if (!parsed.ok || parsed.command.do === 'GET' || !('index' in fact.answer)) continue;
+    if (!parsed.ok || !('index' in fact.answer)) continue;
     const { index, result } = fact.answer;
     // A reply that does not match the applied entries is from an earlier cluster of this run.
     const isFromThisCluster =

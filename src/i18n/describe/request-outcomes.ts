@@ -1,4 +1,5 @@
 import type { RequestOutcome } from '../../teaching/episodes/request-outcome.js';
+import { readResultPhrase } from './read-results.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
@@ -23,7 +24,7 @@ export const requestOutcomePhrases = {
     ];
   },
   read: (outcome: OutcomeOf<'read'>) => [
-    phrase('read-answered', outcome),
+    outcome.result === null ? phrase('read-answered', outcome) : readResultPhrase(outcome.result),
     ...(outcome.by === null ? [] : [phrase(READ_REASONS[outcome.by], outcome)]),
   ],
   reconfigured: (outcome: OutcomeOf<'reconfigured'>) => {

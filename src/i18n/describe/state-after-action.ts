@@ -52,7 +52,8 @@ export function unacceptedRequestPhrase(action: LatestAction) {
   if (request.kind !== 'client-asked' || action.request?.takenBy !== null) return null;
   const { node, call } = request;
   const last = since.findLast(({ fact }) => 'call' in fact && fact.call === call)?.fact;
-  if (last?.kind === 'client-answered') return phrase('request-failed', { call });
+  if (last?.kind === 'client-answered')
+    return 'index' in last.answer ? null : phrase('request-failed', { call });
   return last?.kind === 'client-forwarded'
     ? phrase('was-forwarded', { ...last, count })
     : phrase('waits-at', { node, call, count });

@@ -31,6 +31,7 @@ export const enStory = {
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,
     requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
+    answeredBy: (id: string) => `answered by ${id}`,
     snapshots: (count: number) => `${count} snapshots are taken`,
     by: (ids: readonly string[]) => `by ${ids.join(', ')}`,
     elections: (count: number) => `${count} ${count === 1 ? 'election starts' : 'elections start'}`,

@@ -26,6 +26,7 @@ export const zhStory: StoryWords = {
     request: (request, id) => `客户端向 ${id} 发送 ${request}`,
     requests: (count) => `客户端发出 ${count} 个请求`,
     sentTo: (ids) => `发往 ${ids.join('、')}`,
+    answeredBy: (id) => `由 ${id} 应答`,
     snapshots: (count) => `生成了 ${count} 个快照`,
     by: (ids) => `由 ${ids.join('、')} 完成`,
     elections: (count) => `先后发起 ${count} 次选举`,

@@ -1,9 +1,9 @@
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { RETRY_WINDOW_MS } from '../../core/history/tracked-client-requests.js';
+import { keyReadBy } from '../../core/history/read-results.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
-import { keyReadBy } from './leader-log.js';
 import { recentFacts } from './recent-facts.js';
 
 /**

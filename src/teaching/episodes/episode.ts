@@ -5,6 +5,7 @@
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
 import type { Moment } from '../../core/history/moment.js';
+import type { ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
@@ -28,6 +29,7 @@ import { findOutcome, type Outcome } from './outcome.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
+import { findRecentReads } from './recent-reads.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
@@ -50,6 +52,8 @@ export interface EpisodeReport {
    * If a commit caused that effect, the commit is listed first.
    */
   readonly sideEffects: readonly SideEffect[];
+  /** The results of recent reads that the title does not give, oldest first. */
+  readonly reads: readonly ReadResult[];
   /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
   readonly noOpCommitter: NodeId | null;
   readonly settingsCause: SettingCausingElections | null;
@@ -84,6 +88,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     episode,
     action,
     sideEffects,
+    reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
     settingsCause: findSettingCausingElections(before),
     electionCause:
@@ -92,6 +97,19 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
         : null,
     disagreement: findLatestClientDisagreement(before),
   };
+}
+
+/** Returns the results of recent reads, except for the result that is the episode's outcome. */
+export function findUnstatedReads(
+  moment: Moment,
+  action: LatestAction | null,
+  episode: Episode,
+): readonly ReadResult[] {
+  const outcome = episode.phase === 'decided' ? episode.outcome : null;
+  const stated = outcome?.kind === 'read' ? outcome.result : null;
+  return findRecentReads(moment, action).filter(
+    ({ key, value }) => key !== stated?.key || value !== stated.value,
+  );
 }
 
 /** Finds an unconfirmed or repeated client write among the entries committed since the last action or election. */

@@ -4,10 +4,6 @@ import { recentFacts, type WorldWithFacts } from './recent-facts.js';
 export const isClientEntry = ({ command, configuration }: Entry): boolean =>
   command !== '' && configuration === undefined;
 
-/** Returns the key that a command reads, or null for a write. */
-export const keyReadBy = (command: string): string | null =>
-  /^GET (\S+)$/.exec(command)?.[1] ?? null;
-
 /** True while a leader waits for copies of an entry from its own term. */
 export const isReplicating = ({ log, commitIndex, currentTerm }: RaftNode): boolean =>
   commitIndex < log.length && termAt(log, log.length) === currentTerm;

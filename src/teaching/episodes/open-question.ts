@@ -1,5 +1,6 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
+import { keyReadBy } from '../../core/history/read-results.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
@@ -10,7 +11,7 @@ import {
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
 import { isViableElectionStart, isRefusedVote } from './latest-action.js';
-import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-log.js';
+import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
 import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
 
 /** The question that the headline asks while an election, a write or the like is undecided. */

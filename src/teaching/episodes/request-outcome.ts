@@ -1,14 +1,15 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
+import { keyReadBy, readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
-import type { FactOfKind } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { doRequestsOverlap, isReplicating, keyReadBy } from './leader-log.js';
-import { findLastFact } from './recent-facts.js';
+import { doRequestsOverlap, isReplicating } from './leader-log.js';
+import { findLastFact, recentFacts } from './recent-facts.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 
@@ -30,6 +31,8 @@ export type RequestOutcome =
       readonly key: string;
       /** The kind of fact that allowed the reply, or null if a bug allowed it. */
       readonly by: ReadFact['kind'] | 'committed' | null;
+      /** What the client got. It is null until the reply arrives, which takes time if a follower forwarded the read. */
+      readonly result: ReadResult | null;
     }
   | {
       readonly kind: 'reconfigured';
@@ -55,7 +58,7 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
   const { world } = moment;
   if (world.stream !== null || world.weather !== null) return null;
   const fact = findLastFact(moment, (one) => factTrait(one, 'episode') !== null)?.fact;
-  if (fact?.kind === 'read-locally') return readOutcome(fact);
+  if (fact?.kind === 'read-locally') return readOutcome(moment, fact);
   const node = fact && 'rule' in fact ? findServer(world, fact.node)?.node : undefined;
   if (node?.leadership == null) return null;
   switch (fact?.kind) {
@@ -79,7 +82,7 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
     }
     case 'read-confirmed':
     case 'read-by-lease':
-      return readOutcome(fact);
+      return readOutcome(moment, fact);
     case 'committed':
       return commitOutcome(moment, node, fact);
     default:
@@ -87,12 +90,36 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
   }
 }
 
-const readOutcome = (fact: ReadFact): RequestOutcome => ({
-  kind: 'read',
-  node: fact.node,
-  key: keyReadBy(fact.command) ?? fact.command,
-  by: 'despite' in fact ? null : fact.kind,
-});
+function readOutcome(moment: Moment, fact: ReadFact): RequestOutcome {
+  const key = keyReadBy(fact.command) ?? fact.command;
+  const index = fact.kind === 'read-locally' ? fact.lastApplied : fact.readIndex;
+  return {
+    kind: 'read',
+    node: fact.node,
+    key,
+    by: 'despite' in fact ? null : fact.kind,
+    result: findReadResult(moment, fact, key, index),
+  };
+}
+
+/**
+ * Returns the first result for `key` that a client got after the fact `served`. A reply with a lower index than `index`
+ * belongs to an earlier read.
+ */
+function findReadResult(
+  moment: Moment,
+  served: Fact,
+  key: string,
+  index: number,
+): ReadResult | null {
+  let first: ReadResult | null = null;
+  for (const { fact } of recentFacts(moment)) {
+    if (fact === served) break;
+    const read = readResultOf(fact);
+    if (read?.key === key && read.index >= index) first = read;
+  }
+  return first;
+}
 
 /** Returns a leader's last entry, if it is from the leader's term. */
 function lastOwnEntry(
@@ -123,8 +150,9 @@ export function findNoOpCommitter(moment: Moment): NodeId | null {
 function commitOutcome(
   moment: Moment,
   node: RaftNode,
-  { from, to }: FactOfKind<'committed'>,
+  commit: FactOfKind<'committed'>,
 ): RequestOutcome | null {
+  const { from, to } = commit;
   const { id: leader, log, leadership } = node;
   if (isReplicating(node) || leadership?.beyond?.catchUp !== undefined) return null;
   const stored = lastOwnEntry(moment, node);
@@ -145,15 +173,21 @@ function commitOutcome(
     };
   }
   const { command } = stored;
-  const [key, isLastOfSeveral] = [keyReadBy(command), doRequestsOverlap(moment, node)];
-  return key === null || isLastOfSeveral
+  const key = keyReadBy(command);
+  return key === null
     ? {
         kind: 'committed',
         leader,
         command,
         index: to,
-        isLastOfSeveral,
+        isLastOfSeveral: doRequestsOverlap(moment, node),
         isSafe: areCommitsSafe(moment),
       }
-    : { kind: 'read', node: leader, key, by: 'committed' };
+    : {
+        kind: 'read',
+        node: leader,
+        key,
+        by: 'committed',
+        result: findReadResult(moment, commit, key, to),
+      };
 }

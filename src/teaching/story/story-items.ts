@@ -2,6 +2,7 @@ import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.j
 import type { TimedFact } from '../../core/history/moment.js';
 import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
+import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import type { LocalizedText } from '../scenarios/lesson-steps.js';
@@ -23,6 +24,8 @@ export interface StoryEvent extends TimedFact {
   readonly nodes: readonly NodeId[];
   /** The entries that are stored or committed. */
   readonly entries?: StoryEntries;
+  /** For the reply to a read: what the client got. */
+  readonly read?: ReadResult;
   /** For requests: how many of them a leader has appended, and the index of the last. */
   readonly appended?: {
     readonly leader: NodeId;
@@ -91,11 +94,13 @@ export const storyItemPosition = (item: StoryItem, axis: RunAxis): number =>
 /** Converts a single fact to a Story event. */
 export function storyEventOf(timedFact: TimedFact): StoryEvent {
   const { fact } = timedFact;
+  const read = readResultOf(fact);
   return {
     ...timedFact,
     kind: factTrait(fact, 'story') ?? 'other',
     count: 1,
     first: timedFact,
     nodes: 'node' in fact && fact.node !== null ? [fact.node] : [],
+    ...(read && { read }),
   };
 }

@@ -67,11 +67,11 @@ const DIALOGUES: Record<Question, readonly (readonly [() => Raftarium, RegExp])[
   read: [
     [
       () => start(EPISODE_RUNS['read through the log']),
-      /for x\. Can (S\d) answer\?.*\n\1 has answered the read of x/,
+      /for x\. Can S\d answer\?.*\nA read of x (returned|found)/,
     ],
     [
       () => start(EPISODE_RUNS['read with ReadIndex']),
-      /for x\. Can (S\d) answer\?.*\n\1 has answered the read of x/,
+      /for x\. Can S\d answer\?.*\nA read of x (returned|found)/,
     ],
   ],
   'no-op': [

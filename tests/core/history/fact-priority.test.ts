@@ -47,8 +47,8 @@ describe('the priority of a fact', () => {
     expect(factPriority(adopted('leader'))).toBeGreaterThan(0);
   });
 
-  it('is positive for a client’s error and 0 for its success', () => {
-    const answered = { kind: 'client-answered', call: 1, node: 'S1', command: 'GET x' } as const;
+  it('is positive for a client’s error and 0 for a successful write', () => {
+    const answered = { kind: 'client-answered', call: 1, node: 'S1', command: 'DEL x' } as const;
     expect(factPriority({ ...answered, answer: { index: 1, term: 1, result: null } })).toBe(0);
     expect(factPriority({ ...answered, answer: { error: 'no-leader' } })).toBeGreaterThan(0);
     expect(factPriority({ ...answered, answer: { failure: 'timed-out' } })).toBeGreaterThan(0);

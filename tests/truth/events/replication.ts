@@ -15,13 +15,14 @@ import type { Scene } from '../scene.js';
 /** True if this is the short form of a command in a sentence. */
 export const isShortFormOf = (command: string, short: string) =>
   (command === '' && short === 'no-op') ||
-  command === short ||
-  `“${command}”` === short ||
   (command.startsWith('MEMBERS') && short === (command.includes('+') ? 'old+new' : 'config')) ||
-  command.replace(/^ADD (\S+) /, '$1 += ') === short ||
-  command.replace(/^SET /, '') === short ||
-  command.replace(/^GET /, 'get ') === short ||
-  command.replace(/^DEL /, 'del ') === short;
+  [
+    command,
+    command.replace(/^ADD (\S+) /, '$1 += '),
+    command.replace(/^SET /, ''),
+    command.replace(/^GET /, 'get '),
+    command.replace(/^DEL /, 'del '),
+  ].some((form) => short === form || short === `“${form}”`);
 
 /** The AppendEntries that a follower receives. */
 const requestOf = (scene: Scene) => {

@@ -31,6 +31,7 @@ import {
   shortStatePhrases,
   unacceptedRequestPhrase,
 } from '../../../i18n/describe/state-after-action.js';
+import { latestReadPhrases } from '../../../i18n/describe/read-results.js';
 import {
   factHeadlinePhrases,
   outcomeHeadlinePhrases,
@@ -55,10 +56,15 @@ export function outcomeOrSituationPhrases(episode: ClosedEpisode): HeadlinePhras
 
 /**
  * Returns the phrases of a playing run's headline. The title names the latest action and the cluster's state. The
- * second line gives any lasting cause and the latest side effect, or else one reason. At high speed, questions and
- * individual random faults are omitted.
+ * second line gives any lasting cause, the latest side effect and the results of reads, or else one reason. At high
+ * speed, questions and individual random faults are omitted.
  */
 export function episodePhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
+  const { title, why } = clusterPhrases(report, isFast);
+  return { title, why: [...why, ...latestReadPhrases(report.reads, title)] };
+}
+
+function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
   const { episode, action, noOpCommitter } = report;
   const isRandom = hasRandomFaults(episode);
   if (isRandom && (isFast || action === null || action.fact.kind === 'weather-set'))
@@ -93,7 +99,7 @@ const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
 const isLastingReason = ({ text }: Phrase): boolean => LASTING_REASONS.has(text);
 
 function secondLinePhrases(
-  { episode, sideEffects, settingsCause, electionCause, disagreement }: EpisodeReport,
+  { episode, sideEffects, reads, settingsCause, electionCause, disagreement }: EpisodeReport,
   reason: readonly Phrase[],
 ): readonly Phrase[] {
   const phrasesOf = (...kinds: readonly SideEffect['kind'][]): readonly Phrase[] =>
@@ -113,7 +119,8 @@ function secondLinePhrases(
   // news would usually hide the reason.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
   const keepsReason =
-    kind === undefined || kind === 'client-gave-up' || (isLost && kind === 'stepped-down');
+    reads.length === 0 &&
+    (kind === undefined || kind === 'client-gave-up' || (isLost && kind === 'stepped-down'));
   return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
 }
 

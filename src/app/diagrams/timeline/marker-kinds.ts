@@ -7,10 +7,11 @@ export type MarkerKind = (typeof MARKER_KINDS_BY_PRIORITY)[number];
 
 /**
  * The kind of marker for each event. `store` has none, because each write is stored several times, which would crowd
- * the timeline.
+ * the timeline. A read is already marked by its request.
  */
 export const MARKER_KIND_BY_EVENT: Readonly<Record<StoryEventKind, MarkerKind | null>> = {
   store: null,
+  read: null,
   'catch-up': 'medium',
   crash: 'fault',
   elected: 'major',
