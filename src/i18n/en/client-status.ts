@@ -21,6 +21,9 @@ export const enClientStatus = {
 
   value: (key: string, value: string | null) =>
     value === null ? `no ${key}` : `${key} is ${value}`,
+  /** Precedes a result where there is no room for its key. */
+  got: 'got',
+  noValue: 'no value',
   stale: (value: string) => `${value} (stale)`,
   doneWith: (value: string) => `done, ${value}`,
   numbered: (command: string, sequence: number) => `number ${sequence}, ${command}`,

@@ -19,6 +19,8 @@ export const zhClientStatus: ClientStatusWords = {
   inWords: (name, id, command, state) => `客户端 ${name} 向 ${id} 发送 ${command}：${state}`,
 
   value: (key, value) => (value === null ? `没有 ${key}` : `${key} 是 ${value}`),
+  got: '得到',
+  noValue: '没有值',
   stale: (value) => `${value}（旧值）`,
   doneWith: (value) => `已完成，${value}`,
   numbered: (command, sequence) => `${command}（序列号 ${sequence}）`,

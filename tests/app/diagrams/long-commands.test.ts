@@ -95,6 +95,18 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     );
   });
 
+  it('look different at one index, even if only their keys differ', () => {
+    fc.assert(
+      fc.property(writes(1, 0, 30), writes(2, 0, 30), (common, later) => {
+        const [a, b] = draw([
+          [...common, { term: 1, command: 'SET alice = 100' }],
+          [...common, { term: 2, command: 'SET alina = 100' }, ...later],
+        ]);
+        expect(a![common.length]).not.toBe(b![common.length]);
+      }),
+    );
+  });
+
   it('keep their columns while a write is followed', () => {
     const raftarium = createRaftarium({ seed: 1, nodes }, returningVisitorPreferences);
     raftarium.dispatch({ do: 'time-out', node: 'S1' });

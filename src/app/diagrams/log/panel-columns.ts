@@ -4,7 +4,7 @@ import { isSameEntry, type Entry } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
-import { isLongCommand } from '../../ui/shorten-command.js';
+import { isLongCommand, shortestCommand } from '../../ui/shorten-command.js';
 import {
   cellWidthForCommands,
   cellWidthsFor,
@@ -103,9 +103,13 @@ function measureColumn(
   index: number,
   height: CellHeight,
 ): CellWidths {
-  const stored = widestOf(
-    storedAt(servers, index).map((one) => cellWidthsFor(textOf(one, index), one.term, height)),
+  const entries = storedAt(servers, index);
+  const widest = widestOf(
+    entries.map((one) => cellWidthsFor(textOf(one, index), one.term, height)),
   );
+  // Entries with equal values need their keys to look different.
+  const values = new Set(entries.map((one) => shortestCommand(textOf(one, index))));
+  const stored = values.size < entries.length ? { ...widest, value: widest.command } : widest;
   const withDeleted = deletedAt(strikes, index).map((entry) =>
     widthsWithStruckEntry(stored, textOf(entry, index), height),
   );

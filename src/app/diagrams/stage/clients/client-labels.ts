@@ -55,11 +55,20 @@ export function clientBubbleLines(
   const short = clientShortText(client);
   const request = end?.answer === 'done' ? words.doneCommand(short) : command;
   const longest = value === null ? request : words.value(...value);
-  if (fits([longest])) return [longest];
+  const shorter = value !== null && isLongCommand(short) ? resultWordings(value[1], words) : [];
+  const wording = [[longest], ...shorter].find(fits);
+  if (wording !== undefined) return wording;
   const linesOf = (text: string) =>
     [[text], ...(isLongCommand(short) ? [commandLines(text)] : [])].find(fits);
   return linesOf(shortenCommand(short, (text) => linesOf(text) !== undefined)) ?? [''];
 }
+
+/** Lists short wordings of a result. Unlike `balance=250`, they cannot be mistaken for a finished write. */
+const resultWordings = (
+  value: string | null,
+  { got, noValue }: ClientStatusWords,
+): readonly (readonly string[])[] =>
+  value === null ? [[noValue]] : [[`${got} ${value}`], [got, value]];
 
 /** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */
 export function clientStatusTextOptions(

@@ -61,6 +61,18 @@ describe('A client’s label', () => {
     expect(text).toBe(words.value('x', '7'));
   });
 
+  it.each([
+    ['250', ['got 250']],
+    ['Margaret', ['got', 'Margaret']],
+    [null, ['no value']],
+  ])('does not word the result %s like a write when the key has no room', (result, expected) => {
+    const end = { at: 150, answer: 'done', result } as const;
+    const client = { ...waitingClient, command: 'GET customer', end };
+    expect(
+      clientBubbleLines(client, words, (lines) => lines.every(({ length }) => length <= 9)),
+    ).toEqual(expected);
+  });
+
   it('shows a success, a redirect, an error or a connection failure', () => {
     expect(displayAfter('done')).toEqual(['done', words.done]);
     expect(displayAfter({ error: 'not-leader', leader: 'S3' })).toEqual([
