@@ -99,8 +99,8 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     fc.assert(
       fc.property(writes(1, 0, 30), writes(2, 0, 30), (common, later) => {
         const [a, b] = draw([
-          [...common, { term: 1, command: 'SET alice = 100' }],
-          [...common, { term: 2, command: 'SET alina = 100' }, ...later],
+          [...common, { term: 1, command: 'SET checking = 100' }],
+          [...common, { term: 2, command: 'SET chequing = 100' }, ...later],
         ]);
         expect(a![common.length]).not.toBe(b![common.length]);
       }),
