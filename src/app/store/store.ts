@@ -42,18 +42,14 @@ export function createRaftarium(
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(controller, viewActions, recorder);
   const playbackActions = createPlaybackActions(controller, viewActions);
-  const { tryAnimateFrom, ...stepActions } = createStepActions(
-    controller,
-    viewActions,
-    branchActions,
-  );
+  const stepActions = createStepActions(controller, viewActions, branchActions);
   const actions = {
     ...viewActions,
     ...branchActions,
     ...playbackActions,
     ...createSeekActions(controller),
     ...stepActions,
-    ...createCommandActions(controller, recorder, playbackActions.play, tryAnimateFrom),
+    ...createCommandActions(controller, recorder, playbackActions.play, stepActions.tryAnimateFrom),
     ...createOpenRunActions(controller, recorder),
   };
   return {

@@ -7,7 +7,7 @@ import {
 } from '../../teaching/story/story-items.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import { activeStops, storyReachedUntilMs } from '../store/playback/scenario-stops.js';
+import { activeStops, isItemReached } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';
 
 /** Returns whether items after the playhead are hidden, because Predict and lessons must not reveal what comes next. */
@@ -35,8 +35,11 @@ export function useScenarioStops(): readonly StoryStop[] {
     (before, next) =>
       before.length === next.length &&
       before.every(
-        ({ at, name, event }, i) =>
-          at === next[i]?.at && name === next[i].name && event === next[i].event,
+        ({ at, events, name, event }, i) =>
+          at === next[i]?.at &&
+          events === next[i].events &&
+          name === next[i].name &&
+          event === next[i].event,
       ),
   );
 }
@@ -48,9 +51,7 @@ function visibleStops(state: AppState): readonly StoryStop[] {
     runDescription.outline === undefined
       ? toLetteredStops(runDescription.marks ?? {})
       : activeStops(state);
-  return hidesFutureStoryItems(state)
-    ? stops.filter(({ at }) => at <= storyReachedUntilMs(state))
-    : stops;
+  return hidesFutureStoryItems(state) ? stops.filter((stop) => isItemReached(stop, state)) : stops;
 }
 
 /**

@@ -52,7 +52,7 @@ export interface RunWithSavedView {
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
-export const RUN_FILE_VERSION = 6;
+export const RUN_FILE_VERSION = 7;
 
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(

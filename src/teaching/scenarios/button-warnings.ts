@@ -1,7 +1,7 @@
 import type { RunData } from '../../core/history/run.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { LessonStepRange } from './lesson-step-ranges.js';
-import type { LessonStep } from './lesson-steps.js';
+import { endPointOfStep, type LessonStep } from './lesson-steps.js';
 import type { LessonProblemKind } from './validate-lesson.js';
 
 /**
@@ -9,11 +9,12 @@ import type { LessonProblemKind } from './validate-lesson.js';
  * default labels (`labelsOf`) can be checked.
  */
 export function findMislabelledStepButtons(
-  { do: label }: LessonStep,
+  step: LessonStep,
   { commands }: LessonStepRange,
   { origin, branches }: RunData,
   labelsOf: (command: SimulationCommand) => readonly string[],
 ): readonly LessonProblemKind[] {
+  const { do: label, command: number } = step;
   const [first, ...later] = commands;
   if (label === undefined || first === undefined) return [];
   const texts = typeof label === 'string' ? [label] : Object.values(label);
@@ -24,5 +25,7 @@ export function findMislabelledStepButtons(
   // Accept a label that fits any command at this time, because a script can use several commands for one action.
   const atOnce = commands.filter(({ at }) => at === first.at);
   if (isKnownLabel && !atOnce.some(fitsLabel)) return ['other-action'];
+  // Such a step plays only the events that its author chose by hand, and does so on purpose.
+  if (number !== undefined && endPointOfStep(step)?.events !== undefined) return [];
   return later.some(({ by }) => by === 'you') ? ['more-actions'] : [];
 }

@@ -1,10 +1,11 @@
 import type { Moment } from '../../core/history/moment.js';
+import { isNextEventPast, type StopPoint } from '../../core/history/stop-point.js';
 import { countFactsForClaim, claimHolds, type RunClaim } from './claim.js';
 
 /** The time of an expectation: exactly one of these. In ms since the run began. */
 export type ExpectationTiming =
-  /** At this time, after all its events. */
-  | { readonly at: number }
+  /** At this time, after all its events. Only the claims of a stop can name one of those events. */
+  | StopPoint
   /** At some moment up to this time. */
   | { readonly by: number }
   /** At no moment up to this time. */
@@ -115,7 +116,8 @@ function applyElapsedTime(
   last: Moment,
   now: number,
 ): ExpectationStatus {
-  if ('next' in expectation || now <= expectationDeadline(expectation)) return status;
+  const deadline = 'at' in expectation ? expectation : { at: expectationDeadline(expectation) };
+  if ('next' in expectation || !isNextEventPast(deadline, last.world, now)) return status;
   if ('by' in expectation) return decide(status, 'missed', last);
   const isMet = 'never' in expectation || claimHolds(expectation, last, status.count);
   return decide(status, isMet ? 'met' : 'missed', last);

@@ -1,11 +1,13 @@
 import type { Moment } from '../../core/history/moment.js';
+import { axisOf } from '../../core/history/run-axis.js';
+import { isNextEventPast, type StopPoint } from '../../core/history/stop-point.js';
 import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import type { CommandSource, TimedCommand } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { countFactsForClaim, claimHolds } from './claim.js';
 import type { LessonPart } from './scenario-document.js';
-import type { LessonStep, StepEndCondition } from './lesson-steps.js';
+import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
 
 /** The start, action and end of a step, in events since the run began. */
 export interface LessonStepRange {
@@ -49,13 +51,14 @@ const MAX_STEP_DURATION_MS = 10_000;
  * events.
  *
  * Each step begins where the previous step ends, and stops before any command that a later step's `command` refers to.
- * A step that sets `command` includes none of the author's other recorded actions. If a step's `until` never holds, the
- * step ends right after its action.
+ * A step that sets `command` includes none of the author's other recorded actions, except for events chosen by hand on
+ * the way to an event that its `until` names. If a step's `until` never holds, the step ends right after its action.
  */
 export function computeStepRanges({
   run: data,
   view,
   from,
+  fromEvents,
   steps,
 }: LessonPart): readonly LessonStepRange[] {
   const run = SavedRunReplayer.of(data).run;
@@ -87,8 +90,9 @@ export function computeStepRanges({
     return true;
   }
 
-  function advanceToTime(time: number): void {
-    while (advanceOneEvent(time));
+  function advanceToPoint(point: StopPoint): void {
+    while (!isNextEventPast(point, moment.world, run.nextAt(id, moment)))
+      if (!advanceOneEvent(point.at)) return;
   }
 
   /** Advances until `predicate` holds. If it does not by the deadline, returns to where it was. */
@@ -109,16 +113,17 @@ export function computeStepRanges({
   function advanceToEnd(end: StepEndCondition, deadline: number): boolean {
     if (!('at' in end))
       return advanceUntil((now) => claimHolds(end, now, countFactsForClaim(end, facts)), deadline);
-    advanceToTime(end.at);
+    advanceToPoint(end);
     return true;
   }
 
   /** The event of the author's first action after a number of events. */
-  const nextActionEvent = (events: number): number =>
-    (actions.find(({ after }) => after >= events)?.after ?? Infinity) + 1;
+  const nextActionEvent = (events: number, among = actions): number =>
+    (among.find(({ after }) => after >= events)?.after ?? Infinity) + 1;
+  const actionsByClock = actions.filter(({ after }) => !axisOf({ actions }).hasSlot(after + 1));
 
   while (moment.world.events < view.events && advanceOneEvent(Infinity));
-  advanceToTime(from);
+  advanceToPoint({ at: from, events: fromEvents });
   return steps.map((step, i) => {
     const { events: start, time } = moment.world;
     const named = namedCommandOf(step);
@@ -142,7 +147,8 @@ export function computeStepRanges({
     const acts = step.do === undefined ? null : moment.world.events;
     // If actions left over from deleted steps come first, skip them by beginning right before this step's own action.
     const begins = acts !== null && nextActionEvent(start) < acts ? acts - 1 : start;
-    if (named !== undefined) limit.event = nextActionEvent(moment.world.events);
+    const excluded = endPointOfStep(step)?.events === undefined ? actions : actionsByClock;
+    if (named !== undefined) limit.event = nextActionEvent(moment.world.events, excluded);
     const hasEnded = step.until === undefined || advanceToEnd(step.until, deadline);
     const { events: ends, time: at } = moment.world;
     const commands = played.filter(({ event }) => event >= (acts ?? Infinity));

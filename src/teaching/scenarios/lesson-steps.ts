@@ -20,6 +20,8 @@ import {
   integerRangeValidator,
   type Validator,
 } from '../../core/history/json-validators.js';
+import type { StopPoint } from '../../core/history/stop-point.js';
+import { stopPointValidator } from './stop-point-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
@@ -48,8 +50,12 @@ export interface LogFigureRow {
   readonly log: readonly (number | null)[];
 }
 
-/** The end of a step: a claim that becomes true, or a time in ms. */
-export type StepEndCondition = RunClaim | { readonly at: number };
+/** The end of a step: a claim that becomes true, or a point in the run. */
+export type StepEndCondition = RunClaim | StopPoint;
+
+/** Returns the point at which a step ends, or undefined if a claim or its action ends it. */
+export const endPointOfStep = ({ until }: LessonStep): StopPoint | undefined =>
+  until !== undefined && 'at' in until ? until : undefined;
 
 /**
  * One idea of a lesson. It gives background and asks a question; after the answer and the learner's action, the run
@@ -128,10 +134,9 @@ const figureRow = objectValidator<LogFigureRow>({
 /** Creates a validator for lesson steps. `nodes` is the size of the run's largest cluster. */
 export function lessonStepsValidator(nodes: number): Validator<readonly LessonStep[]> {
   const claim = claimValidator(nodes);
-  const time = objectValidator({ at: integerRangeValidator(0, SCENARIO_LIMITS.time) });
   const until: Validator<StepEndCondition> = (value, path, ctx) =>
     isJsonObject(value) && Object.hasOwn(value, 'at')
-      ? time(value, path, ctx)
+      ? stopPointValidator(value, path, ctx)
       : claim(value, path, ctx);
   const step = optionalFieldsValidator<Required<LessonStep>>({
     id,

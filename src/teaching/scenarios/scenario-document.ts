@@ -6,6 +6,8 @@ import {
   toRunFileJson,
   type RunWithSavedView,
 } from '../../core/history/run-file-json.js';
+import { abbreviateStopPoint, toStopPoint, type StopPoint } from '../../core/history/stop-point.js';
+import { timeOrStopPointValidator } from './stop-point-validators.js';
 import {
   tryValidate,
   booleanValidator,
@@ -29,12 +31,14 @@ import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import {
   checkStopTimes,
+  listStopsAtEvents,
   scenarioStopFieldsValidator,
   type ScenarioStopFields,
 } from './scenario-stops.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import {
+  endPointOfStep,
   lessonStepsValidator,
   localizedTextValidator,
   type LessonStep,
@@ -79,8 +83,8 @@ export interface CustomChallenge {
   readonly from: number;
 }
 
-/** Times of a run in ms, each with a letter as in the paper's figures. */
-export type LetteredStopTimes = Readonly<Record<string, number>>;
+/** Times in ms or points of a run, each with a letter as in the paper's figures. */
+export type LetteredStopTimes = Readonly<Record<string, number | StopPoint>>;
 
 /** One or more runs with steps. */
 export interface Lesson {
@@ -96,6 +100,8 @@ export interface Lesson {
 /** A run of a lesson, before anyone has acted in it. */
 export interface LessonPart extends RunWithSavedView {
   readonly from: number;
+  /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
+  readonly fromEvents?: number | undefined;
   readonly steps: readonly LessonStep[];
   readonly expect: readonly Expectation[];
   readonly marks: LetteredStopTimes | undefined;
@@ -108,6 +114,8 @@ export interface ScenarioDocument extends RunWithSavedView {
   readonly says?: string;
   /** Earliest opening time in ms. Everything before is played first. */
   readonly from?: number;
+  /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
+  readonly fromEvents?: number | undefined;
 }
 
 /** Reads a scenario file (docs/reference/scenarios.md, docs/reference/lessons.md) or a plain run file. Never throws. */
@@ -123,19 +131,21 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
     const { challenge: challengeFields, version, stops, end, ...first } = rest;
     const versionField = version === null ? {} : { version };
-    const { run, view, from, steps, expect, marks } = first;
+    const { run, view, steps, expect, marks } = first;
     if (steps.length > 0 || next.length > 0) {
       const all = [toPart(first), ...next];
       checkInRange(part, 'part', 0, all.length - 1);
       const about = { name, title, watch, expect: null, ...versionField };
       return documentForLesson(about, { name: lesson, parts: all, part, test });
     }
-    checkStopTimes(fields, from);
+    const { from, ...startEvent } = startFieldsOf(first.from);
+    checkStopTimes(fields, toStopPoint(first.from));
     const hasRunDescription =
       (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
     if (challenge !== null) {
       if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
+      if (typeof first.from !== 'number') time(first.from, 'from', ctx);
       if (title === null) throwUnexpectedValue('title', 'text');
     }
     const optionalFields = {
@@ -150,6 +160,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       run,
       view,
       ...(from > 0 && { from }),
+      ...startEvent,
       ...(says !== null && { says }),
       ...(hasRunDescription && { runDescription }),
     };
@@ -159,11 +170,12 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
 /** A lesson, opened at its current run. */
 export function documentForLesson(description: RunDescription, lesson: Lesson): ScenarioDocument {
   const { marks: _, ...runDescription } = description;
-  const { run, view, from, marks } = lesson.parts[lesson.part] as LessonPart;
+  const { run, view, from, fromEvents, marks } = lesson.parts[lesson.part] as LessonPart;
   return {
     run,
     view,
     from,
+    ...(fromEvents !== undefined && { fromEvents }),
     runDescription: { ...runDescription, ...(marks && { marks }), lesson },
   };
 }
@@ -179,21 +191,40 @@ const orNull = <T>(validator: Validator<T>) =>
   validatorWithDefault(null, nullableValidator(validator));
 
 const letteredStopsValidator = optionalFieldsValidator(
-  Object.fromEntries(STOP_LETTERS.map((one) => [one, time])),
+  Object.fromEntries(STOP_LETTERS.map((one) => [one, timeOrStopPointValidator])),
 ) as Validator<LetteredStopTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
 const runFieldsValidator = (nodes: number) =>
   objectValidator({
-    from: validatorWithDefault(0, time),
+    from: validatorWithDefault(0, timeOrStopPointValidator),
     expect: orNull(expectationsValidator(nodes)),
     steps: validatorWithDefault([], lessonStepsValidator(nodes)),
     marks: validatorWithDefault(undefined, letteredStopsValidator),
   });
 
-type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expectation[] | null };
+type StartFields = Pick<LessonPart, 'from' | 'fromEvents'>;
 
-const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expect: expect ?? [] });
+function startFieldsOf(start: number | StopPoint): StartFields {
+  const { at, events } = toStopPoint(start);
+  return { from: at, ...(events !== undefined && { fromEvents: events }) };
+}
+
+function startToJson({ from: at, fromEvents: events }: StartFields): object {
+  const from = abbreviateStopPoint({ at, events });
+  return from === 0 ? {} : { from };
+}
+
+interface PartFields extends Omit<LessonPart, 'from' | 'expect'> {
+  readonly from: number | StopPoint;
+  readonly expect: readonly Expectation[] | null;
+}
+
+const toPart = (fields: PartFields): LessonPart => ({
+  ...fields,
+  ...startFieldsOf(fields.from),
+  expect: fields.expect ?? [],
+});
 
 /**
  * Creates a validator for a lesson's second and later runs. They have no name of their own, and inherit the first run's
@@ -256,6 +287,7 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
     )
       ? 4
       : 1,
+    runDescription !== undefined && descriptionNeedsVersion7(runDescription) ? 7 : 1,
   );
   const versionOf = (one: RunData) => ({
     raftarium: Math.max(descriptionVersion, fileVersionOfRun(one)),
@@ -264,11 +296,13 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
   // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
   if (lesson === undefined) {
+    const fromEvents = scenario === null ? outline?.fromEvents : undefined;
+    const hasStarted = view.time >= from && view.events >= (fromEvents ?? 0);
     return {
       ...toRunFileJson(run, view),
       ...versionOf(run),
       ...presentFields,
-      ...(from > 0 && view.time >= from && { from }),
+      ...(hasStarted && startToJson({ from, fromEvents })),
       ...(marks && { marks }),
       ...(challenge && challengeToJson(challenge)),
     };
@@ -300,10 +334,21 @@ function descriptionNeedsVersion2({ expect, lesson, challenge, version }: RunDes
 const partNeedsVersion2 = ({ expect, steps }: LessonPart) =>
   expect.some(claimNeedsFileVersion2) || steps.some(lessonStepNeedsFileVersion2);
 
-function partToJson({ run, view, from, steps, expect, marks }: LessonPart): object {
+/** True if anything starts or ends at an event's number. Earlier releases would play the whole millisecond. */
+const descriptionNeedsVersion7 = (description: RunDescription): boolean =>
+  listStopsAtEvents(description).length > 0 ||
+  description.outline?.fromEvents !== undefined ||
+  (description.lesson?.parts ?? []).some(partNeedsVersion7);
+
+const partNeedsVersion7 = ({ fromEvents, steps, marks = {} }: LessonPart): boolean =>
+  fromEvents !== undefined ||
+  listStopsAtEvents({ marks }).length > 0 ||
+  steps.some((step) => endPointOfStep(step)?.events !== undefined);
+
+function partToJson({ run, view, steps, expect, marks, ...start }: LessonPart): object {
   return {
     ...toRunFileJson(run, view),
-    ...(from > 0 && { from }),
+    ...startToJson(start),
     ...(expect.length > 0 && { expect }),
     ...(steps.length > 0 && { steps }),
     ...(marks && { marks }),

@@ -1,16 +1,14 @@
 import type { StoryEventKind } from '../../core/history/fact-traits.js';
+import { axisOf } from '../../core/history/run-axis.js';
+import { compareStopPoints, type StopPoint } from '../../core/history/stop-point.js';
+import { scenarioStartOf } from '../scenarios/scenario-start.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
 import { loadScenario } from '../scenarios/load-scenario.js';
 import type { RunDescription, ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
 import { mainEventsOf } from './main-events.js';
-import {
-  toLetteredStops,
-  type ScenarioOutline,
-  type StoryEvent,
-  type StoryStop,
-} from './story-items.js';
+import { toLetteredStops, type ScenarioOutline, type StoryStop } from './story-items.js';
 
 /**
  * The maximum number of events to simulate when choosing stops automatically. A longer scenario gets no outline unless
@@ -54,7 +52,7 @@ function outlineOf(
   saved: ScenarioDocument,
   run: Run,
 ): ScenarioOutline | null {
-  const { from = 0, runDescription } = scenario;
+  const { from = 0, fromEvents, runDescription } = scenario;
   const { stops: written, end, marks } = runDescription ?? {};
   const isFromLibrary = scenario !== saved;
   // Use branch 0 if the author wrote the stops, because their text describes that branch. A visitor's action always
@@ -62,19 +60,23 @@ function outlineOf(
   const isFirstBranch = isFromLibrary || (written ?? end) !== undefined;
   const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
   const script = isFromLibrary ? [] : actions;
-  const named = written ?? (marks && toLetteredStops(marks).filter(({ at }) => at >= from));
+  const start = scenarioStartOf(scenario, script);
+  const named =
+    written ??
+    (marks && toLetteredStops(marks).filter((mark) => compareStopPoints(mark, start) >= 0));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
-  const endAt = end?.at ?? defaultEndTime(scenario, run, lastAt);
-  const between = named?.filter(({ at }) => at < endAt) ?? chooseStops(run, id, from, endAt);
-  return between && { script, stops: numberStops(from, between, { ...end, at: endAt }) };
+  const last = end ?? { at: defaultEndTime(scenario, run, lastAt) };
+  const between =
+    named?.filter((stop) => compareStopPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
+  return between && { script, fromEvents, stops: numberStops(start, between, last) };
 }
 
 type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
 
-/** Numbers the stops and the end, and prepends a start at `from` ms unless a stop is already there. */
+/** Numbers the stops and the end, and prepends a start at `from` unless a stop is already there. */
 export function numberStops(
-  from: number,
+  from: StopPoint,
   between: readonly UnnumberedStop[],
   end: UnnumberedStop,
 ): readonly StoryStop[] {
@@ -82,9 +84,9 @@ export function numberStops(
     ...between.map((stop) => ({ ...stop, place: 'between' as const })),
     { ...end, place: 'end' },
   ];
-  const start: StoryStop = { kind: 'stop', place: 'start', number: 0, at: from };
+  const start: StoryStop = { kind: 'stop', place: 'start', number: 0, ...from };
   return [
-    ...(stops[0]?.at === from ? [] : [start]),
+    ...(compareStopPoints(stops[0]!, from) <= 0 ? [] : [start]),
     ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
   ];
 }
@@ -99,26 +101,41 @@ function defaultEndTime({ runDescription }: ScenarioDocument, run: Run, lastAt: 
   return lastDeadline > lastAt ? lastDeadline : lastAt + TIMEOUTS_AFTER_LAST_COMMAND * timeout;
 }
 
-/** The most important main events between two times, at most one in each ms. Null if the run is too long. */
+/**
+ * Returns the most important main events between two points, at most one at each position of the axis. Returns null if
+ * the run is too long.
+ */
 function chooseStops(
   run: Run,
   branchId: number,
-  from: number,
-  to: number,
-): readonly Pick<StoryStop, 'at' | 'event'>[] | null {
-  let moment = run.atTime(branchId, from);
-  for (let count = 0; run.nextAt(branchId, moment) < to; count++) {
+  from: StopPoint,
+  to: StopPoint,
+): readonly UnnumberedStop[] | null {
+  let moment = run.atTime(branchId, from.at);
+  const axis = axisOf(run.branch(branchId));
+  const positionOf = ({ at, events }: StopPoint): number => axis.positionOf(at, events);
+  const nextPosition = (): number =>
+    axis.positionOf(run.nextAt(branchId, moment), moment.world.events + 1);
+  for (let count = 0; nextPosition() < positionOf(to); count++) {
     if (count === MAX_EVENTS_SEARCHED) return null;
     moment = run.peek(branchId, moment);
   }
-  const events = mainEventsOf(moment.feed).items.filter(({ at }) => at > from);
-  const chosen = new Map<number, StoryEvent>();
+  const candidates = mainEventsOf(moment.feed)
+    .items.map((event) => ({
+      at: event.at,
+      event,
+      ...(axis.hasSlot(event.event) && { events: event.event }),
+    }))
+    .filter((stop) => positionOf(from) < positionOf(stop) && positionOf(stop) < positionOf(to));
+  const chosen = new Map<number, UnnumberedStop>();
   for (const kinds of KINDS_BY_IMPORTANCE) {
-    const free = events.filter(({ kind, at }) => kinds.includes(kind) && !chosen.has(at));
-    for (const event of pickEvenly(free, MAX_CHOSEN_STOPS - chosen.size))
-      chosen.set(event.at, event);
+    const free = candidates.filter(
+      (stop) => kinds.includes(stop.event.kind) && !chosen.has(positionOf(stop)),
+    );
+    for (const stop of pickEvenly(free, MAX_CHOSEN_STOPS - chosen.size))
+      chosen.set(positionOf(stop), stop);
   }
-  return [...chosen].map(([at, event]) => ({ at, event })).toSorted((a, b) => a.at - b.at);
+  return [...chosen.values()].toSorted(compareStopPoints);
 }
 
 /** At most `count` items at equal distances. The last item is among them. */

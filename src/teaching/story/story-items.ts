@@ -1,10 +1,10 @@
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
+import { compareStopPoints, toStopPoint, type StopPoint } from '../../core/history/stop-point.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { World } from '../../core/simulation/world.js';
 import type { LocalizedText } from '../scenarios/lesson-steps.js';
 import type { HighlightTarget } from '../scenarios/highlight-target.js';
 
@@ -43,11 +43,9 @@ export interface StoryEntries {
 }
 
 /** The start or the end of a scenario, or a moment between them at which it pauses. */
-export interface StoryStop {
+export interface StoryStop extends StopPoint {
   readonly kind: 'stop';
   readonly place: 'start' | 'between' | 'end';
-  /** The simulated time in ms. */
-  readonly at: number;
   /** The stop's number, which is 0 for the start. */
   readonly number: number;
   readonly name?: LocalizedText;
@@ -64,32 +62,29 @@ export interface ScenarioOutline {
   readonly stops: readonly StoryStop[];
   /** The actions in the run that belong to the scenario. Any other action is the visitor's. */
   readonly script: readonly UserCommandAtEvent[];
+  /** The event at which the scenario starts, if its file names one. */
+  readonly fromEvents?: number | undefined;
 }
 
-/** Converts a file's `marks` to lettered stops such as (a), in time order and with at most one stop per time. */
-export function toLetteredStops(marks: Readonly<Record<string, number>>): readonly StoryStop[] {
+/** Converts a file's `marks` to lettered stops such as (a), in time order and with at most one stop per point. */
+export function toLetteredStops(
+  marks: Readonly<Record<string, number | StopPoint>>,
+): readonly StoryStop[] {
   return Object.entries(marks)
-    .toSorted(([, a], [, b]) => a - b)
-    .filter(([, at], i, all) => at !== all[i - 1]?.[1])
-    .map(([letter, at], i) => ({
+    .map(([letter, mark]) => ({ letter, ...toStopPoint(mark) }))
+    .toSorted(compareStopPoints)
+    .filter((mark, i, all) => i === 0 || compareStopPoints(all[i - 1]!, mark) < 0)
+    .map(({ letter, ...point }, i) => ({
       kind: 'stop',
       place: 'between',
-      at,
+      ...point,
       number: i + 1,
       name: `(${letter})`,
     }));
 }
 
-/** True if playback has reached an item. Merged events count as reached from their first event. */
-export function isItemReached(
-  item: StoryItem,
-  { events, time }: Pick<World, 'events' | 'time'>,
-): boolean {
-  return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
-}
-
 export const storyItemPosition = (item: StoryItem, axis: RunAxis): number =>
-  axis.positionOf(item.at, item.kind === 'stop' ? undefined : item.event);
+  axis.positionOf(item.at, item.kind === 'stop' ? item.events : item.event);
 
 /** Converts a single fact to a Story event. */
 export function storyEventOf(timedFact: TimedFact): StoryEvent {

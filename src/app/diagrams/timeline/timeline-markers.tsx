@@ -97,7 +97,7 @@ export function ScenarioStopButtons({ placed, current, layout, labelOf, onPress 
 
 function stopState(stop: StoryStop, current: StoryStop | undefined): string {
   if (stop === current) return 'current';
-  return current === undefined || stop.at > current.at ? 'coming' : 'passed';
+  return current === undefined || stop.number > current.number ? 'coming' : 'passed';
 }
 
 function crossPath(x: number, y: number, r: number): string {

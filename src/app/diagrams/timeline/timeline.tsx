@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
-import { storyReachedUntilMs } from '../../store/playback/scenario-stops.js';
+import { isItemReached } from '../../store/playback/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
@@ -58,9 +58,7 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   );
   const axis = useAxis();
   const hasStops = stops.length > 0;
-  const current = useAppState((state) =>
-    stops.findLast(({ at }) => at <= storyReachedUntilMs(state)),
-  );
+  const current = useAppState((state) => stops.findLast((stop) => isItemReached(stop, state)));
   const placed = useMemo(() => {
     if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout, axis);
     return layout.hasMarkerRow ? placeTimelineEvents(events, labelOf, scale, layout, axis) : [];

@@ -64,8 +64,8 @@ export function groupStepsIntoLessonParts(
   for (let rest = steps; rest.length > 0;) {
     const part = longestPart(extended, rest);
     if (part === null) return null;
+    parts.push(endingAtNextStep(part, part.steps.length - 1, rest[part.steps.length]));
     rest = rest.slice(part.steps.length);
-    parts.push(rest[0] === undefined ? part : endingBefore(part, rest[0].start));
   }
   return parts;
 }
@@ -76,21 +76,44 @@ export function groupStepsIntoLessonParts(
  */
 function longestPart(base: LessonPart, steps: readonly LessonStepWithStart[]): LessonPart | null {
   const view = { ...base.view, ...steps[0]?.start };
-  const part = { ...base, from: 0, view, steps: steps.map(({ step }) => step) };
-  const moved = stepsWithStartMoments(part).findIndex(
-    ({ start }, i) => !isSameJson(start, steps[i]?.start),
-  );
-  if (moved === -1) return part;
-  return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, moved)));
+  let part: LessonPart = {
+    ...base,
+    from: 0,
+    fromEvents: undefined,
+    view,
+    steps: steps.map(({ step }) => step),
+  };
+  for (const [i, placed] of steps.entries()) {
+    const startsInPlace = (one: LessonPart): boolean =>
+      isSameJson(stepsWithStartMoments(one)[i]?.start, placed.start);
+    if (startsInPlace(part)) continue;
+    // Name an event only if a time is not enough, because older releases cannot open such a lesson.
+    part = i === 0 ? { ...part, fromEvents: view.events } : endingAtNextStep(part, i - 1, placed);
+    if (!startsInPlace(part))
+      return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, i)));
+  }
+  return part;
 }
 
 /**
- * Ends a lesson part 1 ms earlier if it would otherwise play events past the start of the next step. Those events could
- * give away the answer to that step's question.
+ * Ends a step at the event at which the next step starts, if both are in one millisecond. Later events could give away
+ * the answer to the next question, and the learner needs to see the earlier ones.
  */
-function endingBefore(part: LessonPart, next: StepStart): LessonPart {
-  const { step, range } = stepsWithStartMoments(part).at(-1)!;
-  if (range.at !== next.time || range.ends <= next.events) return part;
-  const until = { at: Math.max(0, next.time - 1) };
-  return { ...part, steps: part.steps.toSpliced(-1, 1, { ...step, until }) };
+function endingAtNextStep(
+  part: LessonPart,
+  index: number,
+  next: LessonStepWithStart | undefined,
+): LessonPart {
+  if (next === undefined) return part;
+  const { step, range } = stepsWithStartMoments(part)[index]!;
+  const until = { at: Math.floor(next.start.time), events: next.start.events };
+  const endsLate = range.at === until.at && range.ends > until.events;
+  // A gap before a button is left by a removed step, whose action must stay out.
+  const endsEarly =
+    range.ends < until.events &&
+    next.step.do === undefined &&
+    isSameJson(step.until, { at: until.at });
+  if (!endsLate && !endsEarly) return part;
+  const changed = { ...part, steps: part.steps.with(index, { ...step, until }) };
+  return cachedStepRanges(changed)[index]?.ends === range.ends ? part : changed;
 }

@@ -1,4 +1,5 @@
 import { withoutUndoHistory, withNewAction } from '../../store/state/undo-history.js';
+import { endPointOfStep } from '../../../teaching/scenarios/lesson-steps.js';
 import type { Raftarium } from '../../store/store.js';
 import {
   findUnopenedLessonDraft,
@@ -52,10 +53,11 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason |
   const steps = editorSteps(raftarium).map(withFixedCommandNumber);
   const removed = steps.splice(index, 1)[0]!;
   const previous = steps[index - 1];
+  const until = { ...endPointOfStep(removed.step), at: removed.range.at };
   // Extend the previous step to the end of the removed step. Skip this if both steps have an action, because one button
   // would then carry out both actions.
   if (previous !== undefined && (previous.step.do === undefined || removed.step.do === undefined))
-    steps[index - 1] = { ...previous, step: { ...previous.step, until: { at: removed.range.at } } };
+    steps[index - 1] = { ...previous, step: { ...previous.step, until } };
   const refusal = saveSteps(raftarium, steps);
   const after = getState().runDescription;
   function restore(): void {

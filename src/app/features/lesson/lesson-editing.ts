@@ -1,4 +1,6 @@
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
+import { axisOf } from '../../../core/history/run-axis.js';
+import type { StopPoint } from '../../../core/history/stop-point.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
 import { isAtUserOrScriptCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
@@ -22,7 +24,6 @@ import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
 import {
   groupStepsIntoLessonParts,
   lessonPartsInEditor,
-  stepsWithStartMoments,
   type EditorStep,
   type LessonStepWithStart,
   type StepStart,
@@ -206,12 +207,7 @@ function startAtPlayhead(
 ): StepStart {
   const { world } = raftarium.playhead().moment;
   const isFirst = others.every(({ start }) => start.events > world.events);
-  const time = isFirst ? playheadTimeMs(raftarium) : world.time;
-  // Let `stepsWithStartMoments` compute the actual start. It can be later than requested, because a lesson opens after the
-  // commands at 0 ms.
-  const part = partOnOpenBranch(raftarium);
-  const view = { ...part.view, events: world.events, time };
-  return stepsWithStartMoments({ ...part, view, steps: [{}] })[0]!.start;
+  return { events: world.events, time: isFirst ? playheadTimeMs(raftarium) : world.time };
 }
 
 const countStepsUpTo = (steps: readonly LessonStepWithStart[], { events }: StepStart): number =>
@@ -274,8 +270,22 @@ export function stepsFromUserActions(
 }
 
 /** Returns the playhead's time in ms, rounded down as on the page. */
-export const playheadTimeMs = (raftarium: Raftarium): number =>
-  Math.floor(raftarium.playhead().time);
+const playheadTimeMs = (raftarium: Raftarium): number => Math.floor(raftarium.playhead().time);
+
+/**
+ * Returns the point of the playhead, at the time `at` in ms. It names the latest event if more events follow in that
+ * millisecond, or if the author may yet choose more by hand.
+ */
+export function stopPointAtPlayhead(
+  raftarium: Raftarium,
+  at: number = playheadTimeMs(raftarium),
+): StopPoint {
+  const { moment } = raftarium.playhead();
+  const { events, time } = moment.world;
+  const branch = raftarium.branch();
+  const isByHand = time === at && axisOf(branch).hasSlot(events);
+  return isByHand || raftarium.run().nextAt(branch.id, moment) === at ? { at, events } : { at };
+}
 
 /**
  * Adds a step for a question about the current moment, and returns its index. Existing questions keep their moments.
@@ -302,8 +312,11 @@ export function addStepAtPlayhead(raftarium: Raftarium): number | EditRejectionR
   return saveStepsOnOpenBranch(raftarium, withStepInserted(others, added)) ?? index;
 }
 
-/** Adds a stop at a time in ms, with the first free letter. */
-export function withLetteredStop(marks: LetteredStopTimes = {}, at: number): LetteredStopTimes {
+/** Adds a stop at a time in ms or at a point, with the first free letter. */
+export function withLetteredStop(
+  marks: LetteredStopTimes = {},
+  at: number | StopPoint,
+): LetteredStopTimes {
   const letter = STOP_LETTERS.find((one) => !(one in marks));
   return letter === undefined ? marks : { ...marks, [letter]: at };
 }

@@ -13,7 +13,7 @@ import { useApp, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { formatMs } from '../../ui/formatting.js';
 import {
-  playheadTimeMs,
+  stopPointAtPlayhead,
   moveStepStartToPlayhead,
   updateStep,
   type EditRejectionReason,
@@ -115,7 +115,7 @@ export function StepFields({
                   <button
                     type="button"
                     title={words.untilNote}
-                    onClick={() => update({ until: { at: playheadTimeMs(raftarium) } })}
+                    onClick={() => update({ until: stopPointAtPlayhead(raftarium) })}
                   >
                     {words.until}
                   </button>

@@ -2,6 +2,7 @@ import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { shareWords } from '../../../i18n/catalogs/share.js';
+import { abbreviateStopPoint, toStopPoint } from '../../../core/history/stop-point.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
@@ -36,6 +37,7 @@ import {
   editableRunDescription,
   stepsFromUserActions,
   setLessonSteps,
+  stopPointAtPlayhead,
   currentPartSteps,
   updateRunDescription,
   withLetteredStop,
@@ -252,7 +254,8 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const marks = Object.entries(draft.marks ?? {});
-  const currentTime = () => raftarium.playhead().moment.world.time;
+  const latestEvent = () =>
+    abbreviateStopPoint(stopPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
   return (
     <div className="stack">
       <LocalizedTextField
@@ -267,14 +270,14 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
             disabled={marks.length === STOP_LETTERS.length}
             onClick={() =>
               updateRunDescription(raftarium, {
-                marks: withLetteredStop(draft.marks, currentTime()),
+                marks: withLetteredStop(draft.marks, latestEvent()),
               })
             }
           >
             <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
           </button>
         )}
-        {marks.map(([letter, time]) => (
+        {marks.map(([letter, mark]) => (
           <button
             key={letter}
             type="button"
@@ -285,7 +288,8 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
               })
             }
           >
-            ({letter}) {formatMs(time)} ms <Trash2 size={14} aria-label={words.unmark} />
+            ({letter}) {formatMs(toStopPoint(mark).at)} ms{' '}
+            <Trash2 size={14} aria-label={words.unmark} />
           </button>
         ))}
       </p>

@@ -7,6 +7,7 @@
  * these and the playhead (`lessonStepPhase`).
  */
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
+import { axisOf } from '../../../core/history/run-axis.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
 import {
@@ -150,8 +151,11 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
 export function performLessonAction(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
   if (current?.phase !== 'awaiting-action' || current.range.acts === null) return;
+  const origin = raftarium.playhead();
   seekOnBranch(raftarium, current.progress.path, current.range.acts);
   playIfStepNeedsIt(raftarium);
+  const isByHand = axisOf(raftarium.branch()).hasSlot(current.range.acts);
+  if (isByHand && !raftarium.store.getState().playing) raftarium.tryAnimateFrom(origin);
 }
 
 /**

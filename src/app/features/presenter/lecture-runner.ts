@@ -1,4 +1,5 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import { isNextEventPast, type StopPoint } from '../../../core/history/stop-point.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -69,7 +70,7 @@ function setLecturePosition(
         leaveComparison(raftarium, items, at, leavesClosingSlide ? at : to);
       else if (leavesClosingSlide) showSummary(raftarium, items, at);
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
-      else if (direction === 1 && raftarium.playhead().time < scenarioEndTime(raftarium))
+      else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
         showSummary(raftarium, items, at);
       else if (to === items.length) setLecturePosition(raftarium, items, at, state);
       else void openItem(raftarium, items, to, direction);
@@ -149,10 +150,10 @@ async function openItem(
 function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { runDescription } = raftarium.store.getState();
   if (runDescription === null || runDescription.lesson !== undefined) return true;
-  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEndTime(raftarium)];
+  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEnd(raftarium)];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
-  while (run.nextAt(id, moment) <= end) {
+  while (!isNextEventPast(end, moment.world, run.nextAt(id, moment))) {
     const before = moment.world;
     moment = run.peek(id, moment);
     if (isSignificantEvent(before, moment)) return false;
@@ -160,13 +161,15 @@ function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean 
   return true;
 }
 
-/** The time by which the current scenario has shown everything, in ms. */
-function scenarioEndTime({ store }: Raftarium): number {
-  return store.getState().runDescription?.outline?.stops.at(-1)?.at ?? 0;
+/** The point by which the current scenario has shown everything. */
+function scenarioEnd({ store }: Raftarium): StopPoint {
+  return store.getState().runDescription?.outline?.stops.at(-1) ?? { at: 0 };
 }
 
 /** The number of events after which the current scenario opens. */
 function scenarioStartEvent(raftarium: Raftarium): number {
   const start = raftarium.store.getState().runDescription?.outline?.stops[0];
-  return start === undefined ? 0 : raftarium.run().atTime(0, start.at).world.events;
+  return start === undefined
+    ? 0
+    : (start.events ?? raftarium.run().atTime(0, start.at).world.events);
 }

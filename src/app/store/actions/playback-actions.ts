@@ -7,6 +7,8 @@
  * the store, which is throttled, so the store's moment can be a few events behind.
  */
 import type { Moment } from '../../../core/history/moment.js';
+import type { QuestionPauseTiming } from '../state/app-state.js';
+import { isNextEventPast } from '../../../core/history/stop-point.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
@@ -54,6 +56,21 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     set({ playing: true, pausedWhileHidden: false });
   }
 
+  const isLastMomentBefore = (stop: StoryStop | null, moment: Moment): boolean =>
+    stop !== null && isNextEventPast(stop, moment.world, controller.moments.nextAt(moment));
+
+  /**
+   * Returns a function that finds the tool's question about the next event, for use during one frame. It asks the tool
+   * only once for each moment, because Predict takes a second call to mean that the user has skipped the question.
+   */
+  function createQuestionLookup(): (before: Moment) => QuestionPauseTiming {
+    const timings = new Map<Moment, QuestionPauseTiming>();
+    return (before) => {
+      if (!timings.has(before)) timings.set(before, get().tool?.stopAt?.(before) ?? null);
+      return timings.get(before) ?? null;
+    };
+  }
+
   /**
    * Plays the next event, and reports any reason to interrupt playback. A safety violation is such a reason, unless the
    * next stop's text explains it.
@@ -61,12 +78,12 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
   function playEvent(
     before: Moment,
     stop: StoryStop | null,
+    questionAt: (before: Moment) => QuestionPauseTiming,
     isOutOfTime: () => boolean,
   ): PlayedEvent {
     const { moments } = controller;
-    if (moments.nextAt(before) > (stop?.at ?? Infinity))
-      return { moment: before, interruptedBy: 'scenario-stop' };
-    const question = get().tool?.stopAt?.(before);
+    if (isLastMomentBefore(stop, before)) return { moment: before, interruptedBy: 'scenario-stop' };
+    const question = questionAt(before);
     if (question === 'before') return { moment: before, interruptedBy: 'question' };
     const attempt = stops.pausesAtElectionResult ? pendingMakeLeaderAttempt(controller) : null;
     const moment = moments.next(before);
@@ -112,13 +129,14 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
       const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
       const isOutOfTime = startTimeSlice();
+      const questionAt = createQuestionLookup();
       const { interruptedBy, ...playhead } = advancePlayhead(
         from,
         elapsedMs,
         pacer.speedsAt(get(), from.time),
         moments,
-        (before) => playEvent(before, stop, isOutOfTime),
-        (before) => moments.nextAt(before) > (stop?.at ?? Infinity),
+        (before) => playEvent(before, stop, questionAt, isOutOfTime),
+        (before) => isLastMomentBefore(stop, before) || questionAt(before) === 'before',
       );
       controller.playhead = playhead;
       const { moment, time, highlightProgress } = playhead;
@@ -126,7 +144,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
         if (moment !== get().moment) controller.publish();
         return;
       }
-      const hasReachedStop = stop !== null && time >= stop.at && moments.nextAt(moment) > stop.at;
+      const hasReachedStop = stop !== null && time >= stop.at && isLastMomentBefore(stop, moment);
       if (hasReachedStop && interruptedBy !== 'violation') {
         arriveAtStop(stop);
         return;

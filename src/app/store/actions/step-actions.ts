@@ -36,7 +36,7 @@ export function createStepActions(
   const steppedBranch = (): BranchHistoryWithStops => ({
     ...controller.past,
     // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
-    stopTimes: get().tool === null ? activeStops(get()).map(({ at }) => at) : [],
+    stops: get().tool === null ? activeStops(get()) : [],
     stopsAtEveryEvent: get().preferences.everyEvent,
   });
 

@@ -1,8 +1,13 @@
 import type { StoryStop } from '../../../teaching/story/story-items.js';
+import { isNextEventPast } from '../../../core/history/stop-point.js';
 import type { createPlaybackActions } from './playback-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { advancePlayheadTo } from '../state/playhead.js';
-import { activeStops, isFollowingScenarioStops, nextStop } from '../playback/scenario-stops.js';
+import {
+  isFollowingScenarioStops,
+  momentAtStop,
+  nextStop,
+  previousStop,
+} from '../playback/scenario-stops.js';
 import type { createStepActions } from './step-actions.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
 import type { ViewActions } from './view-actions.js';
@@ -18,12 +23,15 @@ const MAX_EVENTS_IN_JUMP = 20_000;
 export function createScenarioStopActions(controller: PlayheadController, actions: Actions) {
   const { getState: get } = controller.store;
 
-  function goToStop({ at }: StoryStop): void {
-    const moment = controller.source.atTime(controller.branch.id, at);
-    let count = 0;
-    const isTooFar = () => ++count === MAX_EVENTS_IN_JUMP;
-    const from = { moment, time: moment.world.time };
-    controller.moveTo(advancePlayheadTo(from, at, controller.moments, isTooFar));
+  function goToStop(stop: StoryStop): void {
+    const { moments, past } = controller;
+    let moment = momentAtStop(stop, past);
+    for (let count = 0; !isNextEventPast(stop, moment.world, moments.nextAt(moment)); count++) {
+      if (count === MAX_EVENTS_IN_JUMP)
+        return controller.moveTo({ moment, time: moment.world.time });
+      moment = moments.next(moment);
+    }
+    controller.moveTo({ moment, time: Math.max(stop.at, moment.world.time) });
   }
 
   /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
@@ -46,13 +54,11 @@ export function createScenarioStopActions(controller: PlayheadController, action
      */
     stepByStop(direction: 1 | -1): void {
       const state = get();
-      const { time } = controller.playhead;
-      const stop =
-        direction === 1 ? nextStop(state) : activeStops(state).findLast(({ at }) => at < time);
+      const stop = direction === 1 ? nextStop(state) : previousStop(state);
       const isInClass = state.presenting && state.lecture !== null;
       if (!isFollowingScenarioStops(state) || state.lecture?.slideAt(state) === 'end')
         actions.stepOver(direction);
-      else if (stop != null) {
+      else if (stop !== null) {
         actions.restoreTabIfPresenting();
         if (direction === 1) advanceToNextStop();
         else goToStop(stop);

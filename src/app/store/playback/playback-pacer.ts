@@ -1,5 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { axisOf } from '../../../core/history/run-axis.js';
+import { compareStopPoints, isNextEventPast } from '../../../core/history/stop-point.js';
+import { axisOf, SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../state/app-state.js';
@@ -24,12 +25,12 @@ import {
   type Playhead,
 } from '../state/playhead.js';
 import { readingTimeMs } from './stop-reading-time.js';
+import { momentAtStop } from './scenario-stops.js';
 import { hintBeforeStop } from './stop-hint.js';
 
 /** The part of a scenario from one stop to the next. */
 interface Stretch {
-  /** The simulated time at which the stretch starts, in ms. */
-  readonly from: number;
+  readonly from: StoryStop;
   readonly stop: StoryStop;
   /**
    * The real ms from the stretch's start to its first highlight animation, at the default speed. Without an animation,
@@ -109,7 +110,8 @@ export class PlaybackPacer {
     if (stretch === null || state.highlight === null) return false;
     return !state.highlight.events.some(
       ({ after: { time, events } }) =>
-        time > stretch.from && (this.#fastForwardAt(state, time)?.highlights.has(events) ?? true),
+        compareStopPoints({ at: time, events }, stretch.from) > 0 &&
+        (this.#fastForwardAt(state, time)?.highlights.has(events) ?? true),
     );
   }
 
@@ -136,34 +138,39 @@ export class PlaybackPacer {
     if (stretch === null) return null;
     const fastForward = pausesForAnimations(state)
       ? stretch.fastForward
-      : planUniformFastForward(stretch.from, stretch.stop.at, speed);
+      : planUniformFastForward(stretch.from.at, stretch.stop.at, speed);
     return fastForward !== null && time < fastForward.until ? fastForward : null;
   }
 
   #stretchOf(state: AppState): Stretch | null {
     const stop = state.playing ? this.#comingStop(state) : null;
     if (stop === null || state.lastStop === null) return null;
-    const stretch = this.#stretches.get(stop) ?? this.#planStretch(state.lastStop.at, stop);
+    const stretch =
+      this.#stretches.get(stop) ?? this.#planStretch(state.lastStop, stop, axisOf(state.branch));
     this.#stretches.set(stop, stretch);
     return stretch;
   }
 
-  #planStretch(from: number, stop: StoryStop): Stretch {
-    const { atTime, nextAt, peek } = this.#branch;
+  #planStretch(from: StoryStop, stop: StoryStop, axis: RunAxis): Stretch {
+    const { nextAt, peek } = this.#branch;
     const highlights: HighlightPause[] = [];
-    let moment = atTime(from);
+    let moment = momentAtStop(from, this.#branch);
     let [totalMs, untilFirstHighlightMs] = [0, 0];
     for (let count = 0; count < MAX_EVENTS_PLANNED; count++) {
-      const [start, end] = [Math.max(from, moment.world.time), Math.min(nextAt(moment), stop.at)];
+      const [start, end] = [
+        Math.max(from.at, moment.world.time),
+        Math.min(nextAt(moment), stop.at),
+      ];
       const lastHighlightAt = highlights.at(-1)?.event.after.time ?? -Infinity;
       totalMs += playingTimeMs(moment, start, end, lastHighlightAt);
       if (highlights.length === 0) untilFirstHighlightMs = totalMs;
-      if (nextAt(moment) > stop.at) {
-        const fastForward = planFastForward(from, stop, highlights, totalMs);
+      if (isNextEventPast(stop, moment.world, nextAt(moment))) {
+        const fastForward = planFastForward(from.at, stop, highlights, totalMs);
         return { from, stop, untilFirstHighlightMs, fastForward };
       }
       const before = moment;
       moment = peek(before);
+      if (axis.hasSlot(moment.world.events)) totalMs += SLOT_LENGTH / DEFAULT_PLAYBACK_SPEED;
       this.#highlightFinder.addEvent(before, moment);
       const [event, ms] = [
         this.#highlightFinder.lastEvent(moment),

@@ -1,7 +1,13 @@
 import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
-import type { ScenarioOutline, StoryStop } from '../../../teaching/story/story-items.js';
+import type { Moment } from '../../../core/history/moment.js';
+import {
+  compareStopPoints,
+  isNextEventPast,
+  type StopPoint,
+} from '../../../core/history/stop-point.js';
+import type { ScenarioOutline, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../state/app-state.js';
-import type { Playhead } from '../state/playhead.js';
+import type { BranchHistory, Playhead } from '../state/playhead.js';
 
 type OpenRun = Pick<AppState, 'runDescription' | 'branch' | 'liveSource'>;
 
@@ -19,8 +25,11 @@ function departureFromScript(
 export function activeStops({ runDescription, branch, liveSource }: OpenRun): readonly StoryStop[] {
   const outline = runDescription?.outline;
   if (outline === undefined || liveSource !== null) return [];
-  const until = departureFromScript(outline, branch)?.timed.at ?? Infinity;
-  return outline.stops.filter(({ at }) => at <= until);
+  const departure = departureFromScript(outline, branch);
+  if (departure === undefined) return outline.stops;
+  return outline.stops.filter(
+    ({ at, events = 0 }) => at <= departure.timed.at && events <= departure.after,
+  );
 }
 
 /**
@@ -41,18 +50,24 @@ export function isFollowingScenarioStops({
 /** The playhead's place among the stops. `nextEventAt` is in ms. */
 export function playheadPositionAmongStops(
   run: OpenRun,
-  { moment, time, highlightProgress, readingMs }: Playhead,
+  { moment, time, highlightProgress, readingMs, slotProgress }: Playhead,
   nextEventAt: () => number,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
   const outline = run.runDescription?.outline;
   const hasActed =
     outline !== undefined &&
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
-  // A stop comes after all events of its millisecond, and after their highlight animations.
-  const isComplete = () => highlightProgress === undefined && nextEventAt() > time;
-  const isReached = ({ at }: StoryStop) => at < time || (at === time && (hasActed || isComplete()));
+  const { world } = moment;
+  const isPassed = (stop: StoryStop): boolean =>
+    stop.at < time || compareStopPoints(stop, { at: world.time, events: world.events }) < 0;
+  // A stop comes after its events, and after their highlight animations.
+  const isComplete = (stop: StoryStop): boolean =>
+    highlightProgress === undefined && isNextEventPast(stop, world, nextEventAt());
+  const isReached = (stop: StoryStop): boolean =>
+    isPassed(stop) || (stop.at === time && (hasActed || isComplete(stop)));
   const lastStop = activeStops(run).findLast(isReached) ?? null;
-  return { lastStop, isAtStop: lastStop?.at === time && !hasActed && readingMs === undefined };
+  const isLeaving = hasActed || (readingMs ?? slotProgress) !== undefined;
+  return { lastStop, isAtStop: lastStop !== null && !isPassed(lastStop) && !isLeaving };
 }
 
 /**
@@ -65,12 +80,29 @@ export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop |
 /** Returns the stop after the playhead, or null if the scenario has ended or playback no longer follows its stops. */
 export function nextStop(state: AppState): StoryStop | null {
   if (!isFollowingScenarioStops(state)) return null;
-  return activeStops(state).find(({ at }) => at > (state.lastStop?.at ?? -1)) ?? null;
+  return activeStops(state).find(({ number }) => number > (state.lastStop?.number ?? -1)) ?? null;
 }
 
-/**
- * Returns the time in ms up to which the Story tab's rows count as reached. It can be later than the last event,
- * because a scenario stop can lie between two events.
- */
-export const storyReachedUntilMs = ({ moment, lastStop }: AppState): number =>
-  Math.max(moment.world.time, lastStop?.at ?? 0);
+/** Returns the last stop before the playhead, or null. */
+export function previousStop(state: AppState): StoryStop | null {
+  const { lastStop, isAtStop } = state;
+  if (lastStop === null || !isAtStop) return lastStop;
+  return activeStops(state).findLast(({ number }) => number < lastStop.number) ?? null;
+}
+
+/** Returns the moment at a stop, or the branch's latest moment if the branch has not got that far. */
+export function momentAtStop(stop: StopPoint, { atTime, first, peek }: BranchHistory): Moment {
+  const last = atTime(stop.at);
+  if (stop.events === undefined || last.world.events <= stop.events) return last;
+  let moment = stop.at === 0 ? first() : atTime(stop.at - 1);
+  while (moment.world.events < stop.events) moment = peek(moment);
+  return moment;
+}
+
+/** True if playback has reached an item of the Story. Merged events count as reached from their first event. */
+export function isItemReached(item: StoryItem, { moment: { world }, lastStop }: AppState): boolean {
+  if (item.kind !== 'stop') return item.first.event <= world.events;
+  // A lesson's marks are never `lastStop`, because playback does not stop at them.
+  if (lastStop === null) return item.at <= world.time && (item.events ?? 0) <= world.events;
+  return item.number <= lastStop.number;
+}

@@ -10,6 +10,11 @@
  * then highlights the step's event, and the headline describes the highlighted event.
  */
 import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
+import {
+  compareStopPoints,
+  isNextEventPast,
+  type StopPoint,
+} from '../../../core/history/stop-point.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
@@ -23,8 +28,8 @@ import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
-  /** The times of the scenario's stops in ms, in ascending order. */
-  readonly stopTimes: readonly number[];
+  /** The scenario's stops, in the order of the run. */
+  readonly stops: readonly StopPoint[];
   /** True if the user has chosen to make every event a step. */
   readonly stopsAtEveryEvent: boolean;
 }
@@ -109,10 +114,10 @@ function sendsSignificantMessage(event: LinkedEvent): boolean {
   return false;
 }
 
-function isIdleAfter(event: LinkedEvent, { stopTimes }: BranchHistoryWithStops): boolean {
+function isIdleAfter(event: LinkedEvent, { stops }: BranchHistoryWithStops): boolean {
   const { time, settings } = event.moment.world;
   const until = time + IDLE_MS + settings.electionTimeout[1];
-  if (stopTimes.some((at) => time <= at && at <= until)) return false;
+  if (stops.some(({ at }) => time <= at && at <= until)) return false;
   for (let later = event.next(); later && later.moment.world.time <= until; later = later.next())
     if (later.isSignificant) return false;
   return true;
@@ -129,15 +134,19 @@ const playheadAt = (moment: Moment): Playhead => ({ moment, time: moment.world.t
 export const isEarlier = (a: Playhead, b: Playhead): boolean =>
   a.time < b.time || (a.time === b.time && a.moment.world.events < b.moment.world.events);
 
-/** The stops between a moment and the next event. A stop comes after all events of its millisecond. */
+/** The stops between a moment and the next event. */
 const stopsBetween = (
   moment: Moment,
   next: LinkedEvent | null,
-  { stopTimes }: BranchHistoryWithStops,
+  { stops }: BranchHistoryWithStops,
 ): readonly Playhead[] =>
-  stopTimes
-    .filter((time) => moment.world.time <= time && time < (next?.moment.world.time ?? Infinity))
-    .map((time) => ({ moment, time }));
+  stops
+    .filter(
+      (stop) =>
+        compareStopPoints({ at: moment.world.time, events: moment.world.events }, stop) <= 0 &&
+        isNextEventPast(stop, moment.world, next?.moment.world.time ?? Infinity),
+    )
+    .map(({ at }) => ({ moment, time: at }));
 
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
 export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {

@@ -1,4 +1,6 @@
 import { RUN_FILE_LIMITS } from '../../../core/history/run-file-limits.js';
+import { isNextEventPast } from '../../../core/history/stop-point.js';
+import { scenarioStartOf } from '../../../teaching/scenarios/scenario-start.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
 import type { Moment } from '../../../core/history/moment.js';
 import {
@@ -137,9 +139,10 @@ function showReplayedRun(
 
 /** Replays a run event by event, and yields its progress from 0 to 1. */
 function* replayDocument(
-  { run: data, view, from = 0 }: ScenarioDocument,
+  document: ScenarioDocument,
   maxEvents: number = RUN_FILE_LIMITS.events,
 ): Generator<number, ReplayedRun | ValidationProblem> {
+  const { run: data, view, from = 0, fromEvents } = document;
   const run = new Run(data.origin);
   const replay = new SavedRunReplayer(run, maxEvents);
   let moment: Moment;
@@ -152,9 +155,10 @@ function* replayDocument(
   }
   const branch = run.branches[view.branch]?.id ?? 0;
   let { playedEvents } = replay;
-  // Play up to the time `from`. If the run opens at event 0, this also plays the script's commands at 0 ms.
-  const until = from > 0 || view.events === 0 ? from : -1;
-  while (run.nextAt(branch, moment) <= until) {
+  // Play up to the start. A default start never moves the run away from a saved event.
+  const start = scenarioStartOf(document, run.branch(branch).actions);
+  const playsToStart = from > 0 || fromEvents !== undefined || view.events === 0;
+  while (playsToStart && !isNextEventPast(start, moment.world, run.nextAt(branch, moment))) {
     // Count the events simulated to reach `from` towards `maxEvents`, even though the document does not list them.
     const isNew = moment.world.events === run.branch(branch).tip.world.events;
     if (isNew) playedEvents++;
