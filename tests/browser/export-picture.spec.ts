@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import type { ConsoleApi } from '../../src/app/store/console-api.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -12,6 +13,37 @@ test('A saved picture has the stripes that tell terms 1, 7 and 13 apart', async 
   const stripes = svg.match(/d="(M[-\d.,]+Z){3,}"/g);
   expect(stripes).toHaveLength(4);
   expect(new Set(stripes).size).toBe(2);
+});
+
+test('A Space-time picture of a run by hand names every leader and every stored entry', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun(7);
+  const servers = await page.evaluate(() => {
+    const { dispatch, world } = (window as unknown as { raftarium: ConsoleApi }).raftarium;
+    const deliverAll = (): void => {
+      for (let round = 0; round < 4; round++)
+        for (const { id } of world().exchanges.filter(({ from }) => from !== 'client'))
+          dispatch({ do: 'deliver', exchange: id });
+    };
+    for (const term of [1, 2, 3]) {
+      dispatch({ do: 'time-out', node: `S${term}` });
+      deliverAll();
+      dispatch({ do: 'request', to: `S${term}`, command: `SET balance = ${term}50` });
+      deliverAll();
+    }
+    return world().servers.length;
+  });
+  await app.openShare('picture');
+  await page.getByLabel(words.export.subject).selectOption('space-time');
+  const svg = (await downloadWith(page, words.export.svg)).toString();
+  const { leader, store } = words.spaceTime.events;
+  for (const term of [1, 2, 3]) {
+    expect(svg).toContain(leader(term));
+    expect(svg.split(store(term, `balance = ${term}50`)).length - 1).toBe(servers);
+  }
+  expect(svg).toContain(words.spaceTime.standstill('0'));
 });
 
 test('A saved picture is plain SVG, has all the text of its moment, and nothing outside its edges', async ({

@@ -15,7 +15,9 @@ import type { Markup } from '../ui/jsx/jsx-runtime.js';
 
 type Layer<Props> = (props: Readonly<Props>) => Markup;
 type StageLayer<Props> = Layer<Props & { geometry: StageGeometry }>;
-type SpaceTimeLayer<Props> = Layer<Props & { layout: SpaceTimeLayout; x: (ms: number) => number }>;
+type SpaceTimeLayer<Props> = Layer<
+  Props & { layout: SpaceTimeLayout; x: (position: number) => number }
+>;
 type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
 
 /**

@@ -51,6 +51,7 @@ export const enCapabilities = {
     failed: 'failed request',
     request: 'request',
     commit: 'commit',
+    store: 'stores an entry',
     crash: 'crash',
     restart: 'restart',
     'pre-vote': 'pre-vote',

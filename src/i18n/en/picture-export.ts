@@ -17,6 +17,9 @@ export const enPictureExport = {
      * size.
      */
     range: (from: string, to: string) => `From ${from} to ${to} ms.`,
+    between: (from: string, to: string) => `From ${from} to ${to}.`,
+    time: (ms: string) => `${ms} ms`,
+    event: (event: number, ms: string) => `event ${event} (at ${ms} ms)`,
     length: (seconds: string, size: string | null) =>
       `${seconds} s, ${size === null ? 'size …' : `about ${size} MB`}`,
     tooLong: (max: number) =>

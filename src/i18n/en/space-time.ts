@@ -5,6 +5,8 @@ export const enSpaceTime = {
   partition: 'partition: messages end here',
   partitionShort: 'partition',
   closer: 'Zoom in to see messages: use the mouse wheel or press ].',
+  standstill: (ms: string) => `by hand, with the clock stopped at ${ms} ms`,
+  standstillShort: (ms: string) => `stopped at ${ms} ms`,
   timer: {
     vote: 'its vote resets timer',
     heartbeat: 'heartbeat resets timer',
@@ -27,11 +29,14 @@ export const enSpaceTime = {
     answer: 'reply',
     failed: 'no reply',
     lost: 'lost',
+    waiting: 'waiting',
+    overtaken: 'overtaken',
   },
   events: {
     election: 'starts an election',
     leader: (term: number) => `leader of term ${term}`,
     request: (command: string) => `client: ${command}`,
+    store: (index: number, command: string) => `stores entry ${index} (${command})`,
     commit: (index: number) => `commits entry ${index}`,
     crash: 'crashes',
     restart: 'restarts',
@@ -49,6 +54,9 @@ export const enSpaceTime = {
     `${from} to ${to}: ${word}, from ${sent} to ${arrives} ms`,
   sentenceLost: (from: string, to: string, word: string, sent: string) =>
     `${from} to ${to}: ${word}, from ${sent} ms, lost on the way`,
+  sentenceWaiting: (from: string, to: string, word: string, sent: string) =>
+    `${from} to ${to}: ${word}, from ${sent} ms, waiting to be delivered`,
+  sentenceOvertaken: (sentence: string) => `${sentence}, overtaken by a later message`,
   lists: {
     events: 'What the servers do',
     messages: 'Messages in this period',

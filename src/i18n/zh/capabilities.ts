@@ -51,6 +51,7 @@ export const zhCapabilities: CapabilityWords = {
     failed: '失败的请求',
     request: '请求',
     commit: '提交',
+    store: '存储条目',
     crash: '宕机',
     restart: '重启',
     'pre-vote': '预投票',

@@ -6,6 +6,8 @@ export const zhSpaceTime: SpaceTimeWords = {
   partition: '分区：消息到此为止',
   partitionShort: '分区',
   closer: '放大后才能看清消息：转动滚轮或按 ]。',
+  standstill: (ms) => `手动操作，时钟停在 ${ms} 毫秒`,
+  standstillShort: (ms) => `停在 ${ms} 毫秒`,
   timer: {
     vote: '投票使计时器重置',
     heartbeat: '心跳使计时器重置',
@@ -28,11 +30,14 @@ export const zhSpaceTime: SpaceTimeWords = {
     answer: '应答',
     failed: '没有应答',
     lost: '丢失',
+    waiting: '等待送达',
+    overtaken: '先发后到',
   },
   events: {
     election: '发起选举',
     leader: (term) => `任期 ${term} 的领导者`,
     request: (command) => `客户端：${command}`,
+    store: (index, command) => `存储条目 ${index}（${command}）`,
     commit: (index) => `提交条目 ${index}`,
     crash: '宕机',
     restart: '重启',
@@ -49,6 +54,9 @@ export const zhSpaceTime: SpaceTimeWords = {
   sentence: (from, to, word, sent, arrives) =>
     `${from} 到 ${to}：${word}，${sent} 至 ${arrives} 毫秒`,
   sentenceLost: (from, to, word, sent) => `${from} 到 ${to}：${word}，${sent} 毫秒时发出，途中丢失`,
+  sentenceWaiting: (from, to, word, sent) =>
+    `${from} 到 ${to}：${word}，${sent} 毫秒时发出，等待送达`,
+  sentenceOvertaken: (sentence) => `${sentence}，比后发出的消息到得更晚`,
   lists: {
     events: '服务器的动作',
     messages: '这段时间内的消息',

@@ -1,39 +1,26 @@
 import type { NodeId, Timer } from '../../core/raft/node.js';
-import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';
+import { isSameEntry } from '../../core/raft/log.js';
+import { isInFlight } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
 import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
-
-/** One message: a request or a reply. Times in ms. */
-export interface MessageFlight {
-  /** The last state of the exchange while this message was in flight. */
-  readonly exchange: Exchange;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly sentAt: number;
-  /** The time when it arrives, or would have arrived. */
-  readonly arrivesAt: number;
-  /**
-   * The time at which the message's arrow ends. That is its arrival, or earlier if the server that made the call
-   * crashed.
-   */
-  readonly endsAt: number;
-  readonly lost: boolean;
-}
+import { axisOf, type RunAxis, type Standstill } from '../../core/history/run-axis.js';
+import { currentFlightOf, FlightRecorder, type MessageFlight } from './message-flights.js';
 
 /** The reason why an election timer was set. */
 export type TimerResetCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
 
-/** A period, in ms, in which a node's election timer had the same deadline. */
+/** A part of the axis in which a node's election timer had the same deadline. */
 export interface ElectionTimerSpan {
   readonly node: NodeId;
-  /** The time when it was set, or the beginning of the window if that is later. */
+  /** Where it was set, or the beginning of the window if that is later. */
   readonly from: number;
-  /** The time when it was reset or stopped; Infinity if it still runs at the end of the window. */
+  /** Where it was reset or stopped; Infinity if it still runs at the end of the window. */
   readonly to: number;
+  /** The time on the clock at which it expires, in ms. */
   readonly deadline: number;
   /** Why the timer was set; null if that was before the window or for an unlisted reason. */
   readonly cause: TimerResetCause | null;
@@ -48,11 +35,17 @@ export type SpaceTimeNodeEvent = {
   | { readonly kind: 'election' | 'leader' | 'pre-vote'; readonly term: number }
   | { readonly kind: 'request'; readonly command: string }
   | { readonly kind: 'commit' | 'snapshot' | 'install' | 'duplicate'; readonly index: number }
+  | {
+      readonly kind: 'store';
+      readonly index: number;
+      readonly term: number;
+      readonly command: string;
+    }
   | { readonly kind: 'transfer'; readonly to: NodeId }
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
 
-/** A period, in ms and within the window, in which the network was split into the same groups. */
+/** A part of the window in which the network was split into the same groups. */
 export interface PartitionSpan {
   readonly from: number;
   readonly to: number;
@@ -61,6 +54,7 @@ export interface PartitionSpan {
 
 /** Messages and events in a window of a branch. Each list starts with the earliest. */
 export interface SpaceTimeData {
+  readonly axis: RunAxis;
   readonly flights: readonly MessageFlight[];
   readonly timers: readonly ElectionTimerSpan[];
   readonly events: readonly SpaceTimeNodeEvent[];
@@ -74,7 +68,7 @@ const MAX_WINDOW_EVENTS = 5000;
 const cache = new WeakMap<Moment, { from: number; to: number; traffic: SpaceTimeData }>();
 
 /**
- * Messages and events on a branch between two times, in whole ms, both included. Messages from before the window are
+ * Collects the messages and events between two whole positions on a branch's axis. Messages from before the window are
  * included if they were still in flight.
  */
 export function collectSpaceTimeData(
@@ -85,60 +79,78 @@ export function collectSpaceTimeData(
 ): SpaceTimeData {
   const cached = cache.get(branch.tip);
   if (cached?.from === from && cached.to === to) return cached.traffic;
-  let moment = run.atTime(branch.id, from);
-  const recorder = new TrafficRecorder(moment.world, from);
-  for (let count = 0; count < MAX_WINDOW_EVENTS; count++) {
-    if (moment.world.events >= branch.tip.world.events) break;
+  const axis = axisOf(branch);
+  const { time, events } = axis.pointAt(from);
+  const first = events === undefined ? run.atTime(branch.id, time) : run.at(branch.id, events);
+  const lanes = new LaneRecorder(axis, first.world, from);
+  const messages = new FlightRecorder(axis);
+  // A time does not say where in a standstill a message starts or ends, so those around the window are replayed too.
+  const earlier = standstillsDuringFlights(axis, first.world).find((one) => one.from < from);
+  let moment = earlier === undefined ? first : run.at(branch.id, earlier.firstEvent - 1);
+  let lastInWindow = first.world;
+  messages.record(moment.world);
+  const lastEvent = Math.min(branch.tip.world.events, first.world.events + MAX_WINDOW_EVENTS);
+  while (moment.world.events < lastEvent) {
     moment = run.next(branch.id, moment);
-    if (moment.world.time > to) break;
-    recorder.record(moment.world);
+    const { world } = moment;
+    if (axis.positionOf(world.time, world.events) > to) {
+      const later = standstillsDuringFlights(axis, lastInWindow).at(-1);
+      if (later === undefined || world.events > later.lastEvent) break;
+    } else if (world.events > first.world.events) {
+      lanes.record(lastInWindow, world);
+      lastInWindow = world;
+    }
+    messages.record(world);
   }
-  const traffic = recorder.traffic(to);
+  const flights = messages
+    .flights(branch.tip.world)
+    .filter(({ sentAt, endsAt }) => sentAt <= to && endsAt >= from);
+  const traffic = { axis, flights, ...lanes.recordedUntil(to) };
   cache.set(branch.tip, { from, to, traffic });
   return traffic;
 }
 
-/** Compares consecutive worlds and records everything that starts or ends. */
-class TrafficRecorder {
-  readonly #flights: MessageFlight[] = [];
+/** Lists the standstills between the sending and the planned arrival of any of a world's messages. */
+function standstillsDuringFlights(axis: RunAxis, { exchanges }: World): readonly Standstill[] {
+  const flights = exchanges.filter((one) => isInFlight(one) || one.held).map(currentFlightOf);
+  return axis.standstills.filter(({ time }) =>
+    flights.some(({ sentAt, arrivesAt }) => sentAt <= time && time <= arrivesAt),
+  );
+}
+
+/** Compares consecutive worlds and records the nodes' events, their timers and the partitions. */
+class LaneRecorder {
+  readonly #axis: RunAxis;
   readonly #timers: ElectionTimerSpan[] = [];
   readonly #events: SpaceTimeNodeEvent[] = [];
   /** The groups after each change, including a single group for a connected cluster. */
   readonly #groupings: Omit<PartitionSpan, 'to'>[];
-  #cuts: World['cuts'];
-  /** The messages in flight, by exchange and direction. */
-  #inFlight: Map<string, MessageFlight>;
   #runningTimers: readonly (RunningTimer | null)[];
-  #exchanges: World['exchanges'];
 
-  constructor(world: World, from: number) {
-    this.#exchanges = world.exchanges;
-    this.#cuts = world.cuts;
+  constructor(axis: RunAxis, world: World, from: number) {
+    this.#axis = axis;
     this.#groupings = [{ from, groups: findPartitionGroups(world) }];
-    this.#inFlight = flightsByKey(world);
     this.#runningTimers = world.servers.map(({ id, node }) =>
       runningTimer(id, node.electionTimer, from, null),
     );
   }
 
-  record(world: World): void {
-    if (world.exchanges !== this.#exchanges) this.#recordFlights(world);
-    if (world.cuts !== this.#cuts) this.#recordGroups(world);
-    this.#recordTimers(world);
+  record(before: World, world: World): void {
+    const position = this.#axis.positionOf(world.time, world.events);
+    if (world.cuts !== before.cuts) this.#recordGroups(world, position);
+    this.#recordTimers(world, position);
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
+    if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, world));
   }
 
-  traffic(end: number): SpaceTimeData {
+  recordedUntil(end: number): Omit<SpaceTimeData, 'axis' | 'flights'> {
     const openSpans = this.#runningTimers.flatMap((one) =>
       one === null ? [] : toSpan(one, Infinity),
     );
     return {
-      flights: [...this.#flights, ...this.#inFlight.values()].toSorted(
-        (a, b) => a.sentAt - b.sentAt,
-      ),
       timers: [...this.#timers, ...openSpans].toSorted((a, b) => a.from - b.from),
       events: this.#events,
       partitions: this.#groupings
@@ -147,34 +159,23 @@ class TrafficRecorder {
     };
   }
 
-  #recordGroups(world: World): void {
-    this.#cuts = world.cuts;
+  #recordGroups(world: World, position: number): void {
     const groups = findPartitionGroups(world);
     if (groups.join('|') === this.#groupings.at(-1)?.groups.join('|')) return;
-    this.#groupings.push({ from: world.time, groups });
+    this.#groupings.push({ from: position, groups });
   }
 
-  #recordFlights(world: World): void {
-    const inFlight = flightsByKey(world);
-    for (const [key, flight] of this.#inFlight) {
-      if (inFlight.has(key)) continue;
-      this.#flights.push({ ...flight, endsAt: Math.min(flight.arrivesAt, world.time) });
-    }
-    this.#inFlight = inFlight;
-    this.#exchanges = world.exchanges;
-  }
-
-  #recordTimers(world: World): void {
+  #recordTimers(world: World, position: number): void {
     const before = this.#runningTimers;
     this.#runningTimers = world.servers.map(({ id, node }, i) => {
       const previous = before[i] ?? null;
       const { electionTimer } = node;
       if (previous?.timer.deadline === electionTimer?.deadline) return previous;
-      if (previous !== null) this.#timers.push(toSpan(previous, world.time));
-      return runningTimer(id, electionTimer, world.time, timerResetCauseOf(world.event.facts, id));
+      if (previous !== null) this.#timers.push(toSpan(previous, position));
+      return runningTimer(id, electionTimer, position, timerResetCauseOf(world.event.facts, id));
     });
     for (const removed of before.slice(world.servers.length)) {
-      if (removed !== null) this.#timers.push(toSpan(removed, world.time));
+      if (removed !== null) this.#timers.push(toSpan(removed, position));
     }
   }
 }
@@ -199,23 +200,19 @@ function toSpan({ node, from, timer, cause }: RunningTimer, to: number): Electio
   return { node, from, to, deadline: timer.deadline, cause };
 }
 
-function flightsByKey({ exchanges }: World): Map<string, MessageFlight> {
-  const flights = exchanges.filter(isInFlight).map(currentFlightOf);
-  return new Map(flights.map((flight) => [messageKeyOf(flight.exchange), flight]));
-}
-
-/** Returns a key for the exchange's current message. A request and its reply have different keys. */
-export function messageKeyOf({ id, phase }: Exchange): string {
-  return `${id} ${phase}`;
-}
-
-/** The message that is in flight, or was the last one. */
-export function currentFlightOf(exchange: Exchange): MessageFlight {
-  const { from, to, reply, phase, lost } = exchange;
-  const isReply = phase === 'reply' && reply !== null;
-  const { sentAt, arrivesAt } = isReply ? reply : exchange;
-  const ends = isReply ? { from: to, to: from } : { from, to };
-  return { exchange, ...ends, sentAt, arrivesAt, endsAt: arrivesAt, lost: lost !== null };
+/** Lists the entries that an event has written to the servers' logs. */
+function storedEntries(before: World, after: World): readonly SpaceTimeNodeEvent[] {
+  const { time: at, events: event } = after;
+  return after.servers.flatMap(({ id: node, node: { log } }, i) => {
+    const old = before.servers[i]?.node.log ?? log;
+    const stored: SpaceTimeNodeEvent[] = [];
+    for (let index = log.length; log.has(index); index--) {
+      if (old.has(index) && isSameEntry(old.at(index), log.at(index))) break;
+      const { term, command } = log.at(index);
+      stored.unshift({ at, event, node, kind: 'store', index, term, command });
+    }
+    return stored;
+  });
 }
 
 /** The reason why a node's election timer was set, from the facts of an event. */

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
+import { CLOCK_AXIS } from '../../../src/core/history/run-axis.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { loadLanguage, loadedWords, type Language } from '../../../src/i18n/languages.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
@@ -215,7 +216,7 @@ describe('The space-time diagram', () => {
         const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
         const layout = layOutSpaceTime(ids, { width, height }, em);
         const timer = { node: `S${nodes}`, from: 0, to: 200, deadline: 400, cause: null };
-        const wedge = timerWedgeShape(timer, layout, 1000);
+        const wedge = timerWedgeShape(timer, layout, 1000, CLOCK_AXIS);
         expect((wedge?.top ?? NaN) + (wedge?.heightAt(0) ?? NaN)).toBeLessThanOrEqual(
           layout.axisTop,
         );

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../../src/core/history/run-source.js';
 import { Run } from '../../../src/core/history/run.js';
+import { messageKeyOf } from '../../../src/teaching/explain/message-flights.js';
 import {
-  messageKeyOf,
   collectSpaceTimeData,
   type SpaceTimeData,
 } from '../../../src/teaching/explain/space-time-data.js';
@@ -56,7 +56,7 @@ function worldsOf(run: Run, branch: Branch, from: number, to: number): readonly 
 
 const messageKeysOf = ({ exchanges }: World) => exchanges.filter(isInFlight).map(messageKeyOf);
 const sorted = (legs: Iterable<string>) => [...new Set(legs)].toSorted();
-const flightKeys = ({ flights }: SpaceTimeData) =>
+const flightKeys = ({ flights }: Pick<SpaceTimeData, 'flights'>) =>
   flights.map(({ exchange }) => messageKeyOf(exchange));
 
 describe('the messages in a time window', () => {
@@ -117,9 +117,7 @@ describe('the messages in a time window', () => {
     const copies = flights.filter(({ exchange }) => exchange.id > leg.id);
     expect(copies.some(({ exchange }) => exchange.to === leg.to)).toBe(true);
     const worlds = worldsOf(run, branch, pausedAt - 5, pausedAt + 100);
-    expect(sorted(flightKeys({ flights, timers: [], events: [], partitions: [] }))).toEqual(
-      sorted(worlds.flatMap(messageKeysOf)),
-    );
+    expect(sorted(flightKeys({ flights }))).toEqual(sorted(worlds.flatMap(messageKeysOf)));
   });
 
   it('end early when the caller crashes', () => {

@@ -1,8 +1,10 @@
 import { useMemo } from 'react';
-import type {
-  MessageFlight,
-  SpaceTimeNodeEvent,
-} from '../../../teaching/explain/space-time-data.js';
+import {
+  type MessageFlight,
+  currentFlightOf,
+  reachesReceiver,
+} from '../../../teaching/explain/message-flights.js';
+import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
@@ -22,12 +24,14 @@ export function useSpaceTimeWords(): SpaceTimeDiagramWords {
 
 /** A message as a sentence, with sender, receiver and times. */
 export function describeMessageFlight(flight: MessageFlight, words: SpaceTimeDiagramWords): string {
-  const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } = flight;
-  const verb = messageVerbPhrase(exchange, words);
-  const { sentence, sentenceLost } = words.spaceTime;
-  return lost || endsAt < arrivesAt
-    ? sentenceLost(from, to, verb, formatMs(sentAt))
-    : sentence(from, to, verb, formatMs(sentAt), formatMs(arrivesAt));
+  const { exchange, from, to, byHand } = flight;
+  const { sentAt, arrivesAt } = currentFlightOf(exchange);
+  const parts = [from, to, messageVerbPhrase(exchange, words), formatMs(sentAt)] as const;
+  const { sentence, sentenceLost, sentenceWaiting, sentenceOvertaken } = words.spaceTime;
+  if (byHand === 'waiting') return sentenceWaiting(...parts);
+  if (!reachesReceiver(flight)) return sentenceLost(...parts);
+  const arrival = sentence(...parts, formatMs(arrivesAt));
+  return byHand === 'overtaken' ? sentenceOvertaken(arrival) : arrival;
 }
 
 /** A short label for an event. */
@@ -42,6 +46,8 @@ export function laneEventLabel(
       return events[event.kind](event.term);
     case 'request':
       return events.request(commandInSentence(event.command));
+    case 'store':
+      return events.store(event.index, commandInSentence(event.command));
     case 'commit':
     case 'snapshot':
     case 'install':

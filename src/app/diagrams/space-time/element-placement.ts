@@ -1,12 +1,15 @@
+import {
+  type MessageFlight,
+  messageKeyOf,
+  reachesReceiver,
+} from '../../../teaching/explain/message-flights.js';
 import type {
-  MessageFlight,
   SpaceTimeNodeEvent,
   ElectionTimerSpan,
   SpaceTimeData,
 } from '../../../teaching/explain/space-time-data.js';
-import { messageKeyOf } from '../../../teaching/explain/space-time-data.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { distanceToBox, type Box, type Point } from '../stage/geometry.js';
+import { boxesCollide, distanceToBox, type Box, type Point } from '../stage/geometry.js';
 import {
   GLYPH_BASE_TEXT_SIZE_PX,
   isHeartbeat,
@@ -22,6 +25,7 @@ import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
 import { laneEventLabel, type SpaceTimeDiagramWords } from './diagram-words.js';
+import type { RunAxis } from '../../../core/history/run-axis.js';
 
 /** A text and the box that it fills, in px. */
 export interface PlacedLabel extends Box {
@@ -63,12 +67,14 @@ export interface StepMessageHighlights {
   readonly causeLabel: string;
 }
 
-const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: '' };
+export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: '' };
 
-/** Maximum number of messages that can be told apart. */
+/** Maximum number of messages that can be told apart. Those handled by hand do not count, since each has its own room. */
 const MAX_MESSAGES = 150;
 /** The fraction of its path at which a lost message stops. */
 const LOST_AT_FRACTION = 0.8;
+/** By hand, a lost or waiting message stops this far from its receiver, as a fraction of the distance between lanes. */
+const SHORT_OF_LANE_FRACTION = 0.35;
 /** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
 /** Height of a line and size of the largest labels' font, in em. */
@@ -95,7 +101,7 @@ export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
 
 /** True if there are too many messages to draw without zooming in. */
 export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
-  return flights.length > MAX_MESSAGES;
+  return flights.filter(({ byHand }) => byHand === undefined).length > MAX_MESSAGES;
 }
 
 /**
@@ -105,7 +111,7 @@ export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
 export function placeSpaceTimeElements(
   traffic: SpaceTimeData,
   layout: SpaceTimeLayout,
-  x: (time: number) => number,
+  x: (position: number) => number,
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   bandsRight = layout.width,
@@ -144,25 +150,37 @@ export function placeSpaceTimeElements(
     if (part !== 'unrelated') collisions.addLine(drawn.line);
     return [{ flight, part, ...drawn }];
   });
-  const markers = placeEventMarkers(traffic.events, layout, x);
+  const markers = placeEventMarkers(traffic, layout, x);
   for (const { box } of markers) collisions.addBox(box);
+  // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
+  const mainLabels = markers.map(({ event, box }) =>
+    traffic.axis.hasSlot(event.event) && ['leader', 'store', 'commit'].includes(event.kind)
+      ? placeMainLabel(event, box, laneEventLabel(event, words), layout, collisions)
+      : null,
+  );
   const glyphs: (Point | null)[] = [];
   // A message that waited at a frozen server has two lines, and needs only one label.
   const cause = lines.find(({ part }) => part === 'cause')?.flight;
   let placedCauseLabel: PlacedLabel | null = null;
   for (const { flight, line, endsAtBand } of lines) {
-    const glyph = endsAtBand ? null : placeGlyph(flight, line, layout, collisions);
+    const glyph =
+      endsAtBand || flight.byHand === 'lost' ? null : placeGlyph(flight, line, layout, collisions);
     glyphs.push(glyph);
     if (flight !== cause) continue;
     const keepClear = markers.map(({ box }) => box);
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
+  const uncoveredLabels = mainLabels.map((label) =>
+    label && placedCauseLabel && boxesCollide(label, placedCauseLabel) ? null : label,
+  );
   const events = markers.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
-    label: placeEventLabel(markers, i, laneEventLabel(event, words), layout, collisions),
+    label:
+      uncoveredLabels[i] ??
+      placeEventLabel(markers, i, laneEventLabel(event, words), layout, collisions),
   }));
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
@@ -185,10 +203,10 @@ export function placeSpaceTimeElements(
             ),
           );
     const key = messageKeyOf(flight.exchange);
-    flights.push({ key, flight, line, arrives: arrives(flight), part, glyph, label });
+    flights.push({ key, flight, line, arrives: reachesReceiver(flight), part, glyph, label });
   }
   const timers = traffic.timers.flatMap((timer) =>
-    placeTimerLabel(timer, layout, x, words, collisions),
+    placeTimerLabel(timer, traffic.axis, layout, x, words, collisions),
   );
   flights.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
   return { flights, events, timers, bands, bandLabel };
@@ -211,16 +229,12 @@ function placeBandLabel(
   return null;
 }
 
-function arrives({ lost, endsAt, arrivesAt }: MessageFlight): boolean {
-  return !lost && endsAt >= arrivesAt;
-}
-
 /** The line between two lanes, in px, or null if an end has no lane. */
 function lineOf(
   flight: MessageFlight,
   bands: readonly Box[],
   layout: SpaceTimeLayout,
-  x: (time: number) => number,
+  x: (position: number) => number,
 ): { readonly line: LineSegment; readonly endsAtBand: boolean } | null {
   const from = nodeLaneY(layout, flight.from);
   const to = nodeLaneY(layout, flight.to);
@@ -230,7 +244,14 @@ function lineOf(
     from: { x: x(flight.sentAt), y: from + offset },
     to: { x: x(flight.arrivesAt), y: to - offset },
   };
-  if (arrives(flight)) return { line: fullLine, endsAtBand: false };
+  if (reachesReceiver(flight)) return { line: fullLine, endsAtBand: false };
+  if (flight.byHand !== undefined) {
+    // The line ends at its last event, and visibly short of the receiver's lane.
+    const y = to - SHORT_OF_LANE_FRACTION * layout.pitch * Math.sign(to - from);
+    const line = { from: fullLine.from, to: { x: fullLine.to.x, y } };
+    const cutAt = flight.exchange.lost === 'cut' ? partitionCrossingFraction(line, bands) : null;
+    return { line: { ...line, to: pointAlongLine(line, cutAt ?? 1) }, endsAtBand: cutAt !== null };
+  }
   const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
   const atBand = partitionCrossingFraction(fullLine, bands);
   const end = Math.min(fraction, atBand ?? (flight.lost ? LOST_AT_FRACTION : 1));
@@ -246,18 +267,21 @@ interface Marker {
   readonly box: Box;
 }
 
-/** Places the event markers. If two share a time and lane, the later marker moves beside the earlier one. */
+/** Places the event markers. If two share a position and lane, the later marker moves beside the earlier one. */
 function placeEventMarkers(
-  events: readonly SpaceTimeNodeEvent[],
+  { events, axis }: SpaceTimeData,
   layout: SpaceTimeLayout,
-  x: (time: number) => number,
+  x: (position: number) => number,
 ): readonly Marker[] {
   const last = new Map<string, Marker>();
+  const positionOf = ({ at, event }: SpaceTimeNodeEvent): number => axis.positionOf(at, event);
   return events.map((event) => {
     const before = last.get(event.node);
-    const marker = placeEventMarker(event, layout, x);
+    const marker = placeEventMarker(event, layout, x(positionOf(event)));
+    if (event.kind === 'store') return marker;
     const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
-    const moved = event.at === before?.event.at ? movedTo(beside, marker) : marker;
+    const isTaken = before !== undefined && positionOf(before.event) === positionOf(event);
+    const moved = isTaken ? movedTo(beside, marker) : marker;
     last.set(event.node, moved);
     return moved;
   });
@@ -267,14 +291,13 @@ function movedTo(x: number, { event, point, box }: Marker): Marker {
   return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
 }
 
-function placeEventMarker(
-  event: SpaceTimeNodeEvent,
-  layout: SpaceTimeLayout,
-  x: (time: number) => number,
-): Marker {
+/** The markers that stand above (-1) or below (1) their lane, instead of on it. */
+const MARKER_SIDES: Partial<Record<SpaceTimeNodeEvent['kind'], number>> = { request: -1, store: 1 };
+
+function placeEventMarker(event: SpaceTimeNodeEvent, layout: SpaceTimeLayout, x: number): Marker {
   const middle = nodeLaneY(layout, event.node) ?? 0;
-  const up = event.kind === 'request' ? layout.thick / 2 + 6 * layout.scale : 0;
-  const point = { x: x(event.at), y: middle - up };
+  const side = MARKER_SIDES[event.kind] ?? 0;
+  const point = { x, y: middle + side * (layout.thick / 2 + 6 * layout.scale) };
   return { event, point, box: boxCenteredAt(point, 26 * layout.scale, 26 * layout.scale) };
 }
 
@@ -366,6 +389,29 @@ function placeEventLabel(
   return collisions.claimFirstFree(candidates.filter(coversNoOtherMarker));
 }
 
+/** Places a label that may cover lines. It takes the first free row beside its marker, within its own lane's space. */
+function placeMainLabel(
+  { kind }: SpaceTimeNodeEvent,
+  marker: Box,
+  text: string,
+  { em, pitch }: SpaceTimeLayout,
+  collisions: CollisionMap,
+): PlacedLabel | null {
+  const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
+  const side = MARKER_SIDES[kind] ?? -1;
+  const firstRow = side > 0 ? marker.y + marker.height + 1 : marker.y - height - 1;
+  for (let offset = 0; offset < pitch / 3; offset += height + 2) {
+    for (const alignment of [0, 0.5, 1]) {
+      const x = marker.x + alignment * (marker.width - width);
+      const label = { x, y: firstRow + side * offset, width, height, text };
+      if (!collisions.isFree(label)) continue;
+      collisions.addBox(label);
+      return label;
+    }
+  }
+  return null;
+}
+
 /** The places for a message's label: beside its glyph or, without a glyph, beside a visible part of its line. */
 function messageLabelPlaces(
   text: string,
@@ -403,12 +449,13 @@ function slant({ from, to }: LineSegment, height: number): number {
 /** A timer's label is placed inside its wedge, if that is large enough. */
 function placeTimerLabel(
   timer: ElectionTimerSpan,
+  axis: RunAxis,
   layout: SpaceTimeLayout,
-  x: (time: number) => number,
+  x: (position: number) => number,
   words: SpaceTimeDiagramWords,
   collisions: CollisionMap,
 ): readonly PlacedLabel[] {
-  const wedge = timerWedgeShape(timer, layout, Infinity);
+  const wedge = timerWedgeShape(timer, layout, Infinity, axis);
   const { em } = layout;
   if (timer.cause === null || wedge === null || wedge.heightAt(wedge.to) < em) return [];
   const text = words.spaceTime.timer[timer.cause];

@@ -18,6 +18,7 @@ const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactElement>> =
     </>
   ),
   request: <path className="solid" d="M-10,-8H10L0,8Z" />,
+  store: <rect className="entry" x="-9" y="-8" width="18" height="18" rx="3" />,
   commit: (
     <>
       <circle className="solid" r="12" />

@@ -3,6 +3,7 @@ import { LaneEventIcon } from './event-icons.js';
 import type { PlacedEvent } from './element-placement.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { describeLaneEvent, type SpaceTimeDiagramWords } from './diagram-words.js';
+import { termColorClass } from '../../ui/formatting.js';
 
 /** The nodes' events on their lanes. Pressing one jumps to its moment. */
 export const LaneEventMarkers = memo(function LaneEventMarkers({
@@ -22,7 +23,7 @@ export const LaneEventMarkers = memo(function LaneEventMarkers({
   return events.map(({ key, event, x, y, label }) => (
     <g
       key={key}
-      className={`lane-event ${event.kind} ${viewer === null || event.node === viewer ? '' : 'pale'}`}
+      className={`lane-event ${event.kind} ${event.kind === 'store' ? termColorClass(event.term) : ''} ${viewer === null || event.node === viewer ? '' : 'pale'}`}
       role="button"
       tabIndex={0}
       aria-label={describeLaneEvent(event, words)}

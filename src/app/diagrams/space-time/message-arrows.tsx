@@ -1,6 +1,6 @@
 import { select } from 'd3';
 import { memo, useLayoutEffect, useRef } from 'react';
-import type { MessageFlight } from '../../../teaching/explain/space-time-data.js';
+import type { MessageFlight } from '../../../teaching/explain/message-flights.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { drawMessageShape, termForMessageColor } from '../stage/messages/draw-message-shapes.js';
 import { GLYPH_BASE_TEXT_SIZE_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
@@ -46,11 +46,7 @@ export const MessageArrows = memo(function MessageArrows({
           <path className="reach" d={pathOf(line)} />
           {part === 'cause' && <path className="cause-band" d={pathOf(line)} />}
           <path className="trail" d={pathOf(line)} />
-          {arrives ? (
-            <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
-          ) : (
-            <circle className="stop" cx={line.to.x} cy={line.to.y} r="2.5" />
-          )}
+          <LineEnd flight={flight} line={line} arrives={arrives} />
         </g>
       ))}
     </g>
@@ -95,6 +91,20 @@ export const MessageShapes = memo(function MessageShapes({
   ));
 });
 
+function LineEnd({
+  flight,
+  line,
+  arrives,
+}: Pick<PlacedMessage, 'flight' | 'line' | 'arrives'>): Markup {
+  const { x, y } = line.to;
+  if (arrives)
+    return <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />;
+  if (flight.byHand === 'waiting') return <circle className="open-end" cx={x} cy={y} r="4.5" />;
+  if (flight.byHand === 'lost')
+    return <path className="open-end" d={`M${x - 4},${y - 4}l8,8m0,-8l-8,8`} />;
+  return <circle className="stop" cx={x} cy={y} r="2.5" />;
+}
+
 function FramedLabel({ label: { text, ...box } }: { readonly label: PlacedLabel }): Markup {
   return (
     <>
@@ -109,7 +119,7 @@ function FramedLabel({ label: { text, ...box } }: { readonly label: PlacedLabel 
 const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
 
 function flightClassNames(
-  { exchange, lost }: MessageFlight,
+  { exchange, byHand }: MessageFlight,
   arrives: boolean,
   selected: boolean,
 ): string {
@@ -119,7 +129,7 @@ function flightClassNames(
     termColorClass(termForMessageColor(exchange)),
     isHeartbeat(exchange) && 'heartbeat',
     isDrawnAsPlainLine(exchange) && 'plain',
-    (lost || !arrives) && 'undelivered',
+    !arrives && byHand !== 'waiting' && 'undelivered',
     selected && 'selected',
   ]
     .filter(Boolean)

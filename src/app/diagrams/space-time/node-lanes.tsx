@@ -1,17 +1,19 @@
 import { memo } from 'react';
 import type { RolePeriod } from '../../../core/history/timeline.js';
 import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
-import type { PersistentList } from '../../../core/util/persistent-list.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import { timerWedgeShape, type LaneLayout } from './space-time-layout.js';
+import { CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
+import { periodsOnAxis, type PeriodList } from '../timeline/visible-spans.js';
 
 interface Props {
-  readonly lanes: readonly PersistentList<RolePeriod>[];
+  readonly lanes: readonly PeriodList<RolePeriod>[];
   readonly timers: readonly ElectionTimerSpan[];
   readonly layout: LaneLayout;
   readonly window: TimeWindow;
-  readonly x: (time: number) => number;
+  readonly axis?: RunAxis;
+  readonly x: (position: number) => number;
   /** The node whose view is shown. Other nodes' lanes are pale. */
   readonly viewer?: string | null;
 }
@@ -26,6 +28,7 @@ export const NodeLanes = memo(function NodeLanes({
   layout,
   window,
   x,
+  axis = CLOCK_AXIS,
   viewer = null,
 }: Props) {
   const visibleTimers = timers.filter(({ node }) => viewer === null || node === viewer);
@@ -46,13 +49,14 @@ export const NodeLanes = memo(function NodeLanes({
         <ElectionTimerWedge
           key={`${timer.node} ${timer.from} ${timer.deadline}`}
           timer={timer}
+          axis={axis}
           layout={layout}
           window={window}
           x={x}
         />
       ))}
       {lanes.map((lane, i) =>
-        roleRangesInWindow(lane, window).map(({ from, to, term, role }) => {
+        roleRangesInWindow(periodsOnAxis(lane, axis), window).map(({ from, to, term, role }) => {
           const thickness = role === 'follower' ? layout.thin : layout.thick;
           const middle = layout.middles[i];
           if (middle === undefined || role === 'absent') return null;
@@ -89,7 +93,7 @@ interface VisibleRange extends RolePeriod {
  * begins.
  */
 export function roleRangesInWindow(
-  lane: PersistentList<RolePeriod>,
+  lane: PeriodList<RolePeriod>,
   [start, end]: TimeWindow,
 ): readonly VisibleRange[] {
   const ranges: VisibleRange[] = [];
@@ -113,20 +117,18 @@ function ElectionTimerWedge({
   layout,
   window,
   x,
-}: Omit<Props, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
-  const wedge = timerWedgeShape(timer, layout, window[1]);
+  axis,
+}: Omit<Required<Props>, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
+  const wedge = timerWedgeShape(timer, layout, window[1], axis);
   if (wedge === null) return null;
   const { top, to, heightAt } = wedge;
-  const [left, right] = [x(timer.from), x(to)];
+  const bends = axis.standstills.flatMap((one) => [one.from, one.to]);
+  const corners = [timer.from, ...bends.filter((at) => at > timer.from && at < to), to];
+  const edge = `M${x(timer.from)},${top}${corners.map((at) => `L${x(at)},${top + heightAt(at)}`).join('')}`;
   return (
     <g className="timer-wedge">
-      <path
-        d={`M${left},${top}H${right}V${top + heightAt(to)}L${left},${top + heightAt(timer.from)}Z`}
-      />
-      <path
-        className="edge"
-        d={`M${left},${top}V${top + heightAt(timer.from)}L${right},${top + heightAt(to)}`}
-      />
+      <path d={`${edge}V${top}Z`} />
+      <path className="edge" d={edge} />
     </g>
   );
 }

@@ -1,4 +1,4 @@
-import type { MessageFlight } from '../../../teaching/explain/space-time-data.js';
+import type { MessageFlight } from '../../../teaching/explain/message-flights.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import type { ExchangePath } from '../../../core/simulation/exchange.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
@@ -20,10 +20,11 @@ const HEARTBEAT_LABELS: LabelKeys = ['heartbeat', 'reply', 'refused'];
 
 /** A short label beside a message; empty if its glyph is clear enough. */
 export function shortMessageLabel(
-  { exchange, lost }: MessageFlight,
+  { exchange, lost, byHand }: MessageFlight,
   { short }: SpaceTimeWords,
 ): string {
   if (lost) return short.lost;
+  if (byHand === 'waiting' || byHand === 'overtaken') return short[byHand];
   const { path, phase, reply } = exchange;
   const [requestKey, successKey, rejectionKey] = isHeartbeat(exchange)
     ? HEARTBEAT_LABELS

@@ -1,9 +1,8 @@
 import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
+import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
 import {
-  messageKeyOf,
   collectSpaceTimeData,
-  type MessageFlight,
   type SpaceTimeData,
 } from '../../../teaching/explain/space-time-data.js';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
@@ -30,6 +29,7 @@ import { LaneNames } from './lane-names.js';
 import {
   placeSpaceTimeElements,
   hasTooManyMessages,
+  NO_STEP,
   withoutConnectionErrors,
 } from './element-placement.js';
 import {
@@ -40,17 +40,24 @@ import {
 } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import { useDiagramLayers } from '../diagram-layers.js';
+import { axisOf } from '../../../core/history/run-axis.js';
+import { playheadPosition } from '../timeline/time-window.js';
 import './space-time-diagram.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Messages and events would be too dense to read. */
 const MAX_DETAILED_WINDOW_MS = 4000;
-const NO_TRAFFIC: SpaceTimeData = { flights: [], timers: [], events: [], partitions: [] };
+const NO_TRAFFIC: Omit<SpaceTimeData, 'axis'> = {
+  flights: [],
+  timers: [],
+  events: [],
+  partitions: [],
+};
 
 /**
  * The space-time diagram: a lane for each node, time from left to right, and messages as slanted lines between
  * lanes.
  */
-export function SpaceTimeDiagram() {
+export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: boolean }) {
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
   const ids = useNodeIds();
@@ -61,7 +68,7 @@ export function SpaceTimeDiagram() {
   const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutSpaceTime(ids, size, textSize), [ids, size, textSize]);
   const [renderTime, setRenderTime] = useState(() =>
-    quantizeRenderTime(raftarium.playhead().time, false),
+    quantizeRenderTime(playheadPosition(raftarium), false),
   );
   const shown = useMemo(
     () => zoomedWindow ?? windowAroundPlayhead(renderTime, layout),
@@ -72,7 +79,7 @@ export function SpaceTimeDiagram() {
   const traffic = useMemo(
     () =>
       tooLong
-        ? NO_TRAFFIC
+        ? { ...NO_TRAFFIC, axis: axisOf(branch) }
         : withoutConnectionErrors(collectSpaceTimeData(raftarium.runSource(), branch, ...drawn)),
     [branch, drawn, raftarium, tooLong],
   );
@@ -99,6 +106,7 @@ export function SpaceTimeDiagram() {
           <DiagramBody
             {...{ shown, drawn, traffic }}
             layout={grouped}
+            isOverview={isPicture && zoomedWindow !== null}
             renderTime={zoomedWindow === null ? renderTime : null}
             onRenderTime={setRenderTime}
           />
@@ -114,12 +122,22 @@ interface DiagramProps {
   readonly shown: TimeWindow;
   readonly drawn: TimeWindow;
   readonly traffic: SpaceTimeData;
-  /** The time for which the picture is drawn; null if the user looks at a part without the playhead. */
+  /** An overview shows all messages alike, instead of emphasising the current step. */
+  readonly isOverview: boolean;
+  /** The position for which the picture is drawn; null if the user looks at a part without the playhead. */
   readonly renderTime: number | null;
   readonly onRenderTime: (step: number) => void;
 }
 
-function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }: DiagramProps) {
+function DiagramBody({
+  layout,
+  shown,
+  drawn,
+  traffic,
+  isOverview,
+  renderTime,
+  onRenderTime,
+}: DiagramProps) {
   const { SpaceTimeCauseHighlights, SpaceTimeCauseNumbers, loadCauses } = useDiagramLayers();
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
@@ -151,8 +169,11 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const playing = useAppState((state) => state.playing);
   const labelsLeft =
     renderTime === null ? 0 : x(earliestTimeKeptInView(renderTime, playing, layout));
-  const reachedX = x(Math.max(branch.tip.world.time, renderTime ?? 0));
-  const step = useStepMessageHighlights();
+  const { axis } = traffic;
+  const tip = branch.tip.world;
+  const reachedX = x(Math.max(axis.positionOf(tip.time, tip.events), renderTime ?? 0));
+  const currentStep = useStepMessageHighlights();
+  const step = isOverview ? NO_STEP : currentStep;
   const placement = useMemo(
     () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft, reachedX, step),
     [labelsLeft, reachedX, layout, step, traffic, words, x],
@@ -185,7 +206,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
       <div className="window" style={{ left: layout.namesWidth }}>
         <div className="drawing" ref={drawing}>
           <svg width={width} height={layout.height} aria-hidden="true">
-            <TimeAxis layout={layout} window={drawn} x={x} labelsLeft={labelsLeft} />
+            <TimeAxis axis={axis} layout={layout} window={drawn} x={x} labelsLeft={labelsLeft} />
             {selection?.kind === 'node' && (
               <SelectedLaneHighlight layout={layout} id={selection.id} />
             )}
@@ -206,6 +227,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
                 </text>
               )}
               <NodeLanes
+                axis={axis}
                 lanes={branch.tip.timeline.lanes}
                 timers={traffic.timers}
                 layout={layout}
@@ -283,13 +305,13 @@ function messageKeysInChain(chain: CausalChain | null): ReadonlySet<string> {
 /** The messages that a node cannot know yet, since it neither sent nor received them. */
 function messageKeysUnknownTo(
   nodeView: NodePerspective | null,
-  { flights }: SpaceTimeData,
+  { flights, axis }: SpaceTimeData,
 ): ReadonlySet<string> {
   if (nodeView === null) return new Set();
   const { node } = nodeView.knowledge;
-  const { time } = nodeView.world;
+  const now = axis.positionOf(nodeView.world.time, nodeView.world.events);
   const isKnown = ({ from, to, lost, endsAt }: MessageFlight) =>
-    from === node || (to === node && !lost && endsAt <= time);
+    from === node || (to === node && !lost && endsAt <= now);
   return new Set(
     flights.filter((flight) => !isKnown(flight)).map(({ exchange }) => messageKeyOf(exchange)),
   );

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Size } from '../../ui/use-element-size.js';
+import type { RunAxis } from '../../../core/history/run-axis.js';
 
 /** The positions of the lanes. All lengths are in px, from the upper left corner of the picture beside the names. */
 export interface SpaceTimeLayout {
@@ -104,28 +105,31 @@ export function pixelsPerMs({ width }: SpaceTimeLayout, [from, to]: TimeWindow):
 /** A timer of this many ms or more fills the space below its lane. */
 const FULL_HEIGHT_TIMER_MS = 300;
 
-/** Shows the remaining time of an election timer. It hangs from `top`, in px, and ends at a time in ms. */
+/** Shows the remaining time of an election timer. It hangs from `top`, in px, and ends at a position on the axis. */
 export interface TimerWedgeShape {
   readonly top: number;
   readonly to: number;
-  /** Its height in px at a given time. */
-  readonly heightAt: (time: number) => number;
+  /** Its height in px at a position. It stays the same while the clock stands still. */
+  readonly heightAt: (position: number) => number;
 }
 
-/** The wedge of a timer up to a given time, or null if there is none. */
+/** The wedge of a timer up to a given position, or null if there is none. */
 export function timerWedgeShape(
   timer: ElectionTimerSpan,
   layout: LaneLayout,
   end: number,
+  axis: RunAxis,
 ): TimerWedgeShape | null {
   const { node, from, deadline } = timer;
-  const to = Math.min(timer.to, deadline, end);
+  const to = Math.min(timer.to, axis.positionOf(deadline), end);
   const middle = nodeLaneY(layout, node);
   if (middle === null || to <= from) return null;
   return {
     top: middle + layout.thin / 2 + 1,
     to,
-    heightAt: (time) =>
-      (layout.timerHeight * Math.min(FULL_HEIGHT_TIMER_MS, deadline - time)) / FULL_HEIGHT_TIMER_MS,
+    heightAt: (position) =>
+      (layout.timerHeight *
+        Math.min(FULL_HEIGHT_TIMER_MS, deadline - axis.pointAt(position).time)) /
+      FULL_HEIGHT_TIMER_MS,
   };
 }

@@ -2,7 +2,12 @@ import { pointer } from 'd3';
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { panTimeWindow, fullTimelineLength, zoomTimeWindow } from '../timeline/time-window.js';
+import {
+  panTimeWindow,
+  playheadPosition,
+  fullTimelineLength,
+  zoomTimeWindow,
+} from '../timeline/time-window.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import { windowAroundPlayhead } from './visible-window.js';
 
@@ -11,10 +16,10 @@ const MAX_PRESS_MOVE_PX = 4;
 /** Fingers closer than this, in px, count as this far apart, so that the zoom has limits. */
 const MIN_PINCH_PX = 20;
 
-/** A press or a drag, and where it started, in px and in ms. */
+/** A press or a drag, and where it started, in px and on the run's axis. */
 interface Drag {
   readonly x: number;
-  readonly time: number;
+  readonly position: number;
   lastX: number;
   moved: boolean;
 }
@@ -29,10 +34,10 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
 
   function visibleWindow(): TimeWindow {
     const { timeWindow } = raftarium.store.getState();
-    return timeWindow ?? windowAroundPlayhead(raftarium.playhead().time, layout);
+    return timeWindow ?? windowAroundPlayhead(playheadPosition(raftarium), layout);
   }
 
-  function timeAt(x: number): number {
+  function positionAt(x: number): number {
     const [from, to] = visibleWindow();
     return from + ((x - layout.namesWidth) / layout.width) * (to - from);
   }
@@ -44,12 +49,12 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
       const fraction = Math.sign(deltaX + deltaY) * 0.15;
       const [from, to] = visibleWindow();
       if (timeWindow === null)
-        raftarium.seekTime(raftarium.playhead().time + fraction * (to - from));
+        raftarium.seekPosition(playheadPosition(raftarium) + fraction * (to - from));
       else panTimeWindow(raftarium, fraction);
       return;
     }
     if (timeWindow === null) raftarium.setTimeWindow(visibleWindow());
-    zoomWithinRun(raftarium, deltaY > 0 ? 1.25 : 0.8, timeAt(pointer(event)[0]));
+    zoomWithinRun(raftarium, deltaY > 0 ? 1.25 : 0.8, positionAt(pointer(event)[0]));
   }
 
   /** Two fingers zoom by the change of their distance. */
@@ -62,7 +67,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     zoomWithinRun(
       raftarium,
       distanceToOther(before) / distanceToOther(x),
-      timeAt((x + other[1]) / 2),
+      positionAt((x + other[1]) / 2),
     );
     fingers.current.set(event.pointerId, x);
   }
@@ -76,9 +81,9 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
       }
     }
     if (event.button !== 0) return;
-    const { time } = raftarium.playhead();
+    const position = playheadPosition(raftarium);
     const [x] = pointer(event);
-    drag.current = { x, time, lastX: x, moved: false };
+    drag.current = { x, position, lastX: x, moved: false };
   }
 
   function onPointerMove(event: PointerEvent): void {
@@ -94,7 +99,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     current.moved = true;
     const [from, to] = visibleWindow();
     if (raftarium.store.getState().timeWindow === null) {
-      raftarium.seekTime(current.time - ((x - current.x) / layout.width) * (to - from));
+      raftarium.seekPosition(current.position - ((x - current.x) / layout.width) * (to - from));
     } else {
       panTimeWindow(raftarium, (current.lastX - x) / layout.width);
     }
@@ -107,7 +112,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     drag.current = null;
     const [x, y] = pointer(event);
     if (current === null || current.moved || y < layout.axisTop) return;
-    raftarium.seekTime(timeAt(x));
+    raftarium.seekPosition(positionAt(x));
   }
 
   function onPointerCancel({ pointerId }: PointerEvent): void {
@@ -125,6 +130,6 @@ function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): vo
   if (before === null || raftarium.store.getState().timeWindow !== null) return;
   raftarium.setTimeWindow([
     0,
-    fullTimelineLength(raftarium.store.getState(), raftarium.playhead().time),
+    fullTimelineLength(raftarium.store.getState(), playheadPosition(raftarium)),
   ]);
 }

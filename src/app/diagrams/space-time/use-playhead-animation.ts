@@ -5,6 +5,9 @@ import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import { useKeepPlayheadInView } from '../timeline/use-keep-playhead-in-view.js';
 import { pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
 import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { axisOf } from '../../../core/history/run-axis.js';
+import { playheadPositionOn } from '../../store/state/playhead.js';
 
 export interface AnimatedElementRefs {
   /** The whole picture. It slides to the left while it follows the playhead. */
@@ -29,8 +32,8 @@ export const PAST_CLIP_WIDTH_FACTOR = 3;
 const REDRAW_INTERVAL_MS = 80;
 
 /**
- * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the time for
- * which to draw the next picture.
+ * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the position
+ * for which to draw the next picture.
  */
 export function usePlayheadAnimation(
   { drawing, past, lanes, veil, playhead }: AnimatedElementRefs,
@@ -50,20 +53,24 @@ export function usePlayheadAnimation(
     const [slideDrawing, slideVeil, slidePlayhead] = [slide(drawing), slide(veil), slide(playhead)];
     const [slidePast, slideLanes] = [slide(past), slide(lanes)];
     const drawnAt = performance.now();
-    return frames.add(({ moment, time }) => {
+    return frames.add((drawn) => {
       const { branch, moment: published, playing } = raftarium.store.getState();
-      keepInView(time);
+      const axis = axisOf(branch);
+      const positionOf = ({ world }: Moment): number => axis.positionOf(world.time, world.events);
+      const position = playheadPositionOn(axis, drawn);
+      keepInView(position);
       // Stay near the store's last published moment, because React cannot render later moments.
-      const latestDrawable = moment === published ? Infinity : published.world.time + OVERDRAW_MS;
-      const wanted = quantizeRenderTime(Math.min(time, latestDrawable), playing);
+      const latestDrawable =
+        drawn.moment === published ? Infinity : positionOf(published) + OVERDRAW_MS;
+      const wanted = quantizeRenderTime(Math.min(position, latestDrawable), playing);
       const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;
       if (renderTime !== null && wanted !== renderTime && mayDraw) onRenderTime(wanted);
-      const from = renderTime === null ? drawnWindow[0] : windowAroundPlayhead(time, layout)[0];
+      const from = renderTime === null ? drawnWindow[0] : windowAroundPlayhead(position, layout)[0];
       const shift = Math.max(-OVERDRAW_MS, Math.min(OVERDRAW_MS, from - drawnWindow[0]));
       const xAt = (ms: number) => Math.round((ms - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
-      const playheadX = Math.max(-20, Math.min(layout.width, xAt(time)));
+      const playheadX = Math.max(-20, Math.min(layout.width, xAt(position)));
       slideDrawing(-shift * pxPerMs);
-      const reachedX = xAt(Math.max(time, branch.tip.world.time)) + shift * pxPerMs;
+      const reachedX = xAt(Math.max(position, positionOf(branch.tip))) + shift * pxPerMs;
       const end = Math.min(reachedX, 2 * layout.width) - PAST_CLIP_WIDTH_FACTOR * layout.width;
       slidePast(end);
       slideLanes(-end);

@@ -1,3 +1,4 @@
+/* The times in this file are positions on the run's axis. Without events chosen by hand, they are in ms. */
 import type { TimeWindow } from '../../store/state/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 

@@ -1,7 +1,7 @@
 import { select } from 'd3';
 import { useLayoutEffect, useRef } from 'react';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
-import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/space-time-data.js';
+import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
 import { useAppState } from '../../ui/app-context.js';
 import {
   findNodePlacement,

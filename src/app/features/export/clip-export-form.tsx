@@ -3,8 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import { PLAYBACK_SPEEDS } from '../../store/state/playback-speeds.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
-import { formatMs } from '../../ui/formatting.js';
-import { branchEndPosition } from '../../diagrams/timeline/time-window.js';
+import { branchEndPosition, playheadPosition } from '../../diagrams/timeline/time-window.js';
 import { choiceDraftKey } from '../../store/state/drafts.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { SelectField } from './select-field.js';
@@ -19,10 +18,13 @@ import {
 import type { PictureOptions } from './offscreen-page.js';
 import { exportFileName } from './render-picture-file.js';
 import { downloadFile } from '../share/download-file.js';
+import { axisOf } from '../../../core/history/run-axis.js';
+import { describeClipRange } from './describe-clip-range.js';
+import { rangeMadeByHand } from './range-by-hand.js';
 
 const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 
-/** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
+/** Exports a clip of the range selected on the timeline or, by default, of the part around the playhead. */
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
   const { clip: words, saved, failed } = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
@@ -44,11 +46,13 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   // Render again when the playhead moves, because the available time range depends on it.
   useAppState((state) => state.moment);
   const end = branchEndPosition(raftarium);
-  const { time } = raftarium.playhead();
+  const axis = axisOf(raftarium.branch());
+  const position = playheadPosition(raftarium);
   const [first, last] =
     window ??
-    rangeBetweenStops(raftarium.store.getState(), time) ??
-    clipRangeAround(time, end, speed);
+    rangeBetweenStops(raftarium.store.getState(), position) ??
+    rangeMadeByHand(axis, position) ??
+    clipRangeAround(position, end, speed);
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
   const { subject, language } = options;
@@ -71,7 +75,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
         signal,
         onProgress: setProgress,
       });
-      const name = exportFileName(options, from, extension);
+      const name = exportFileName(options, axis.pointAt(from).time, extension);
       downloadFile(file, name);
       setStatus(saved(name));
     } catch {
@@ -81,22 +85,22 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
     }
   }
 
-  const playheadTime = () => Math.round(raftarium.playhead().time);
+  const here = () => Math.round(playheadPosition(raftarium));
   return (
     <section className="stack">
-      <p>{words.range(formatMs(from), formatMs(to))}</p>
+      <p>{describeClipRange(axis, [from, to], words)}</p>
       <div className="row">
         <button
           type="button"
-          disabled={playheadTime() >= to}
-          onClick={() => raftarium.setTimeWindow([playheadTime(), to])}
+          disabled={here() >= to}
+          onClick={() => raftarium.setTimeWindow([here(), to])}
         >
           {words.from}
         </button>
         <button
           type="button"
-          disabled={playheadTime() <= from}
-          onClick={() => raftarium.setTimeWindow([from, playheadTime()])}
+          disabled={here() <= from}
+          onClick={() => raftarium.setTimeWindow([from, here()])}
         >
           {words.to}
         </button>

@@ -3,7 +3,12 @@ import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../store/playback/highlight-finder.js';
 import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
-import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/state/playhead.js';
+import {
+  advancePlayhead,
+  playheadPositionOn,
+  type PlayedEvent,
+  type Playhead,
+} from '../../store/state/playhead.js';
 import {
   activeStops,
   isFollowingScenarioStops,
@@ -14,8 +19,10 @@ import { stopReadingTimeMs } from '../../store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../store/store.js';
 import type { Language } from '../../../i18n/languages.js';
 import type { PictureView } from './picture-content.js';
+import { axisOf, CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
+import { storyItemPosition } from '../../../teaching/story/story-items.js';
 
-/** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
+/** A range of the run's axis, and its speed in simulated ms per ms of the clip. */
 export interface ClipTimeRange {
   readonly from: number;
   readonly to: number;
@@ -26,9 +33,13 @@ export interface ClipFrame extends Omit<Playhead, 'moment'> {
   readonly speed: number;
   /** The number of the event whose highlight is being animated, while playback pauses for it. */
   readonly highlightEvent?: number;
+  /** The number of events that have happened, where the clock stood still and the time does not tell. */
+  readonly events?: number;
 }
 
 export const MAX_CLIP_SECONDS = 180;
+/** A clip that ends at an event chosen by hand shows the result for this long. */
+const LAST_EVENT_MS = 1000;
 
 /**
  * Lists the frames of a clip, as the page would play them at its speed. During the pause at a scenario stop, one frame
@@ -54,7 +65,7 @@ export function clipFrames(
     runDescription: hasStops ? page.runDescription : null,
     preferences: { ...page.preferences, language, skipQuiet },
   };
-  if (!pausesForAnimations(state) && !hasStops) {
+  if (!pausesForAnimations(state) && !hasStops && axisOf(page.branch) === CLOCK_AXIS) {
     const length = Math.floor((to - from) / (frameMs * speed)) + 1;
     return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
   }
@@ -84,61 +95,95 @@ function* playFrames(
     ...highlightFinder.highlightStateAt(at, undefined, initial),
   });
 
-  let playhead: Playhead = { moment: past.atTime(from), time: from };
-  while (playhead.time <= to) {
+  const axis = axisOf(initial.branch);
+  const positionOf = (at: Playhead): number => playheadPositionOn(axis, at);
+  const playheadAt = (position: number): Playhead => {
+    const { time, events } = axis.pointAt(position);
+    return { moment: events === undefined ? past.atTime(time) : run.at(id, events), time };
+  };
+
+  let playhead = playheadAt(from);
+  const endsByHand = axis.pointAt(to).events !== undefined;
+  const [start, end] = [positionOf(playhead), endsByHand ? positionOf(playheadAt(to)) : to];
+  while (positionOf(playhead) <= end) {
     const state = stateAt(playhead);
     if (state.isAtStop && state.lastStop !== null) {
       // As with the Play button, there is no pause at the stop where the clip starts.
       const lingerMs =
-        playhead.time > from ? stopReadingTimeMs(state.lastStop, state.preferences.language) : 0;
-      const still = frameAt(playhead, speed);
+        positionOf(playhead) > start
+          ? stopReadingTimeMs(state.lastStop, state.preferences.language)
+          : 0;
+      const still = frameAt(playhead, speed, axis);
       for (let ms = 0; ms < lingerMs; ms += frameMs) yield still;
-      if (lingerMs > 0 && playhead.time === to) return;
+      if (lingerMs > 0 && positionOf(playhead) === end) return;
       playhead = pacer.leaveStop(state, playhead);
     }
-    yield frameAt(playhead, speed);
-    const stopAt = nextStop(state)?.at ?? Infinity;
+    yield frameAt(playhead, speed, axis);
+    const stop = nextStop(state);
+    const stopAt = stop?.at ?? Infinity;
+    const stopsAfter = (moment: Moment): boolean =>
+      stop !== null &&
+      axis.positionOf(nextAt(moment), moment.world.events + 1) > storyItemPosition(stop, axis);
     const playEvent = (before: Moment): PlayedEvent => {
-      if (nextAt(before) > stopAt) return { moment: before, interruptedBy: 'scenario-stop' };
+      if (stopsAfter(before)) return { moment: before, interruptedBy: 'scenario-stop' };
       const moment = peek(before);
       highlightFinder.addEvent(before, moment);
       return { moment };
     };
     const speeds = pacer.speedsAt(state, playhead.time);
-    playhead = advancePlayhead(playhead, frameMs, speeds, { nextAt, next: peek }, playEvent);
+    playhead = advancePlayhead(
+      playhead,
+      frameMs,
+      speeds,
+      { nextAt, next: peek },
+      playEvent,
+      stopsAfter,
+    );
     if (playhead.time > stopAt) playhead = { moment: playhead.moment, time: stopAt };
   }
+  if (!endsByHand) return;
+  const result = frameAt(playheadAt(to), speed, axis);
+  for (let ms = 0; ms < LAST_EVENT_MS; ms += frameMs) yield result;
 }
 
-function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
+function frameAt({ moment, ...position }: Playhead, speed: number, axis: RunAxis): ClipFrame {
+  const { events } = moment.world;
   const isAnimatingHighlight = position.highlightProgress !== undefined;
   return {
     ...position,
     speed,
-    ...(isAnimatingHighlight && { highlightEvent: moment.world.events }),
+    ...(isAnimatingHighlight && { highlightEvent: events }),
+    ...((axis.hasSlot(events) || axis.hasSlot(events + 1)) && { events }),
   };
 }
 
 /**
- * Returns a scenario's default clip range in ms: from the last stop before `time` to the first stop at or after `time`.
+ * Returns a scenario's default clip range: from the last stop before a position to the first stop at or after it.
  * Returns null if either stop is missing.
  */
-export function rangeBetweenStops(state: AppState, time: number): readonly [number, number] | null {
+export function rangeBetweenStops(
+  state: AppState,
+  position: number,
+): readonly [number, number] | null {
   const stops = isFollowingScenarioStops(state) ? activeStops(state) : [];
-  const [from, to] = [stops.findLast(({ at }) => at < time), stops.find(({ at }) => at >= time)];
-  return from === undefined || to === undefined ? null : [from.at, to.at];
+  const positions = stops.map((stop) => storyItemPosition(stop, axisOf(state.branch)));
+  const [from, to] = [
+    positions.findLast((at) => at < position),
+    positions.find((at) => at >= position),
+  ];
+  return from === undefined || to === undefined ? null : [from, to];
 }
 
 /** The default duration of a clip, not counting pauses for highlight animations. */
 const DEFAULT_CLIP_MS = 10_000;
 
-/** The default range of a clip at a given speed. `end` is the end of the run. All times are in ms. */
+/** The default range of a clip at a given speed. `end` is the position at which the run ends. */
 export function clipRangeAround(
-  time: number,
+  position: number,
   end: number,
   speed: number,
 ): readonly [number, number] {
   const length = DEFAULT_CLIP_MS * speed;
-  const from = Math.max(0, Math.min(time - length / 2, end - length));
+  const from = Math.max(0, Math.min(position - length / 2, end - length));
   return [Math.round(from), Math.round(Math.min(end, from + length))];
 }

@@ -14,6 +14,9 @@ import { expandSvgMarkers } from './capture-svg.js';
 import type { Drawable } from './drawable.js';
 import { captureDrawables } from './capture-element.js';
 import { PictureContent, type PictureView } from './picture-content.js';
+import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
+import { playheadPosition } from '../../diagrams/timeline/time-window.js';
+import { rangeMadeByHand } from './range-by-hand.js';
 
 export interface PictureOptions {
   readonly subject: PictureView;
@@ -117,6 +120,7 @@ export async function openOffscreenPage(
     },
     async capture(clipFrame) {
       if (clipFrame !== undefined) showClipFrame(copy, clipFrame);
+      else if (options.subject === 'space-time') showPartMadeByHand(raftarium, copy, root);
       do await waitUntilDrawn();
       while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
       shrinkSheetToFit(root);
@@ -163,6 +167,22 @@ function copyRun(
   return copy;
 }
 
+/** An overview's text shrinks until each event has 1 em, but not below this size. */
+const MIN_OVERVIEW_FONT_PX = 19;
+
+/** Makes Space-time show everything that was done by hand up to the playhead, or the part that the user zoomed to. */
+function showPartMadeByHand(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
+  const position = playheadPosition(copy);
+  const range = rangeMadeByHand(axisOf(copy.branch()), position);
+  if (range === null) return;
+  const withMargin = [range[0], position + 3 * SLOT_LENGTH] as const;
+  const [from, to] = raftarium.store.getState().timeWindow ?? withMargin;
+  copy.setTimeWindow([from, to]);
+  const pxPerEvent = (PICTURE_SIZE_PX.width * SLOT_LENGTH) / (to - from);
+  const fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
+  root.style.fontSize = `${Math.min(fontPx, Math.max(MIN_OVERVIEW_FONT_PX, pxPerEvent))}px`;
+}
+
 /** Reduces the font size until a sheet fits without scrolling, because its picture must show all of it. */
 function shrinkSheetToFit(root: HTMLElement): void {
   const sheet = root.querySelector('.of-sheet');
@@ -178,9 +198,12 @@ function shrinkSheetToFit(root: HTMLElement): void {
  * Moves the offscreen copy to a clip's frame. The copy counts as playing, so that its annotations and headline match
  * the clip's speed. It leaves any lesson, because a clip can outlast a lesson's step.
  */
-function showClipFrame(copy: Raftarium, { speed, highlightEvent, ...position }: ClipFrame): void {
-  if (highlightEvent === undefined) copy.seekBy(position.time - copy.playhead().time);
-  else copy.seekEvent(highlightEvent);
+function showClipFrame(
+  copy: Raftarium,
+  { speed, highlightEvent, events = highlightEvent, ...position }: ClipFrame,
+): void {
+  if (events === undefined) copy.seekBy(position.time - copy.playhead().time);
+  else copy.seekEvent(events);
   copy.store.setState({ speed, tool: null });
   copy.showAsPlaying(position);
 }

@@ -62,7 +62,7 @@ export function PictureContent({
         </section>
       )}
       {shows('stage') && <Stage />}
-      {shows('space-time') && <SpaceTimeDiagram />}
+      {shows('space-time') && <SpaceTimeDiagram isPicture />}
       {shows('log') && <PictureLogs />}
     </div>
   );

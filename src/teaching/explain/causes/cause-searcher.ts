@@ -11,7 +11,7 @@ import {
   type ExplainableField,
 } from '../../../core/history/fact-traits.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
-import { currentFlightOf, type MessageFlight } from '../space-time-data.js';
+import { currentFlightOf, type MessageFlight } from '../message-flights.js';
 import { findRpcDecision } from '../rpc-rule-checks.js';
 
 /** A cause of a fact: an earlier event, and how it led there. */
