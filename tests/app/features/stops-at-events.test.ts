@@ -1,6 +1,7 @@
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { clipFrames } from '../../../src/app/features/export/clip-timing.js';
 import { addStepAtPlayhead, updateStep } from '../../../src/app/features/lesson/lesson-editing.js';
 import {
   answerLessonQuestion,
@@ -232,6 +233,17 @@ describe('A scenario from a mixed run', () => {
       [3, 4, 5, 6],
       [6, 6],
     ]);
+  });
+
+  it('pauses at each stop in a clip', () => {
+    const page = open(scenario({ stops: [stopAt(3), stopAt(5)] }));
+    const to = axisOf(page.branch()).positionOf(0, 7);
+    const frames = clipFrames(page, { from: 0, to, speed: 1 / 50 }, 20, {
+      subject: 'all',
+      language: 'en',
+    });
+    const repeated = new Set(frames.filter((frame, i) => frame === frames[i + 1]));
+    expect([...repeated].map(({ events }) => events)).toEqual([3, 5, 7]);
   });
 
   it('checks the claims of a stop at its event', () => {
