@@ -72,7 +72,7 @@ test('In By hand mode, the list starts scrolled to the top, even after a long St
     .poll(() => page.locator('.panel').evaluate((panel) => panel.scrollTop))
     .toBeGreaterThan(50);
   await page.keyboard.press('h');
-  await expect(hand.getByText(words.faults.hand.note)).toBeInViewport({ ratio: 0.9 });
+  await expect(hand.getByRole('group')).toBeInViewport({ ratio: 0.9 });
 });
 
 test('Dropping a merged group of messages drops only one message', async ({ app, page }) => {

@@ -239,14 +239,12 @@ test('By hand opens at its list, and explains the messages that cannot arrive', 
   await page.getByRole('tab', { name: words.page.tabs.story }).click();
   await (await app.openMore()).getByRole('button', { name: names.byHand }).click();
   const hand = page.getByRole('region', { name: title });
-  await expect(hand.getByRole('heading').first()).toBeInViewport();
+  await expect(hand.getByRole('group')).toBeInViewport();
   await expect(hand).toContainText(lostOnCutLinks);
 
   await hand.getByRole('button', { name: runOutThis('S2', kinds.election) }).click();
   await hand.getByRole('button', { name: deliverThis('S2 → S1') }).click();
-  await expect(hand.getByRole('listitem').first()).toContainText(
-    `S1 → S2 ${words.messageDescriptions.failure} ${words.page.messages.refused}`,
-  );
+  await expect(hand).toContainText(words.faults.hand.noMessages);
 });
 
 test('Delivering messages by hand elects a leader and commits an entry while time stands still', async ({

@@ -187,6 +187,7 @@ describe('sessionStorage', () => {
       expect.any(Object),
       { covered: runFile, replaced: null, undone: null },
       null,
+      false,
     ]);
     expect(String(new FieldNames().add('detour', saved[4]))).toBe(
       'detour.lesson[].said: 0\ndetour.lesson[]: path said step\ndetour: branch events lesson tab time\n',

@@ -10,6 +10,7 @@ import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
 import { isRecordedRun, type StoredTraceFiles } from '../store/runs/stored-trace-files.js';
 import { MAX_OPENED_BYTES, openUserFiles } from '../features/open-files/open-files.js';
+import { loadFaults } from '../features/faults/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
 function parseStoredFile(file: SavedBrowserTab['run'] | null | undefined): ScenarioDocument | null {
@@ -82,6 +83,7 @@ export async function restoreSavedBrowserTab(
     if (leaderAttempt) raftarium.restoreLeaderAttempt(leaderAttempt);
     if (playing) raftarium.play();
   }
+  if (tab.isByHand === true) (await loadFaults()).startManualMode(raftarium);
   if (wasEditing) raftarium.toggleSheet('make');
   return true;
 }

@@ -1,5 +1,5 @@
 import { formatRunFile } from '../../formats/run-file.js';
-import type { SuspendedRun } from '../store/state/app-state.js';
+import { byHandToolOf, type SuspendedRun } from '../store/state/app-state.js';
 import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
@@ -16,7 +16,7 @@ import { serializeDetour } from './stored-detour.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
-  const { playing, previousRun, leaderAttempt, branch, sheet } = raftarium.store.getState();
+  const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
@@ -29,6 +29,7 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
     previousRun: null,
     detour: serializeDetour(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
+    isByHand: byHandToolOf(tool) !== undefined,
   };
   // If storage is full, retry without the least important runs.
   const isSaved =

@@ -83,13 +83,14 @@ export function installKeyboardShortcuts(
 
   const listeners = new AbortController();
   const { signal } = listeners;
-  // Finish the step animation before any input is handled. Screen readers send a click without a pointer or key event.
-  for (const type of ['keydown', 'pointerdown', 'click', 'wheel'])
-    page.defaultView?.addEventListener(type, () => raftarium.finishStepAnimation(), {
-      capture: true,
-      passive: true,
-      signal,
-    });
+  const beforeInput = (type: string, listener: () => void) =>
+    page.defaultView?.addEventListener(type, listener, { capture: true, passive: true, signal });
+  // Finish the step animation before any input is handled. While a pointer is down, hold it instead, because the step's
+  // result could move the pressed button or message away before the click.
+  for (const type of ['keydown', 'click', 'contextmenu', 'wheel'])
+    beforeInput(type, () => raftarium.finishStepAnimation());
+  for (const type of ['pointerdown', 'pointerup', 'pointercancel'])
+    beforeInput(type, () => raftarium.holdStepAnimation(type === 'pointerdown'));
   page.defaultView?.addEventListener('keydown', leaveKeyToInputMethod, { capture: true, signal });
   page.addEventListener('keydown', onKeyDownCapture, { capture: true, signal });
   page.addEventListener('keydown', onKeyDown, { signal });

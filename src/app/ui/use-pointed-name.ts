@@ -20,10 +20,11 @@ export type ObjectName =
 
 /**
  * Something to highlight when the user points at its name. Inspect can also point at ranges of log indexes, and at a
- * leader's nextIndex or matchIndex under a follower's log.
+ * leader's nextIndex or matchIndex under a follower's log. By hand points at messages.
  */
 export type PointedName =
   | ObjectName
+  | { readonly kind: 'message'; readonly exchange: number }
   | {
       readonly kind: 'indexes';
       readonly ids: readonly NodeId[];
@@ -71,7 +72,8 @@ export function useHighlightOnHoverProps(name: PointedName | null): DOMAttribute
   }, [isPointed, name, setPointedName]);
   // Use mouse events instead of pointer events, so that on a touch screen the highlight lasts until the next tap.
   return {
-    onMouseEnter: () => setIsPointed(true),
+    // React reports no `mouseenter` if this element takes the place of one that was removed under the pointer.
+    onMouseOver: () => setIsPointed(true),
     onMouseLeave: () => setIsPointed(false),
     onFocus: () => setIsPointed(true),
     onBlur: () => setIsPointed(false),

@@ -68,11 +68,12 @@ export const enFaultControls = {
 
   hand: {
     title: 'By hand',
-    note: 'Time has stopped. Click a message to deliver it.',
+    note: 'Time has stopped. Deliver a message, or time out a server.',
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
     lostOnCutLinks: 'Messages on cut links are lost, so they are not listed.',
     deliver: 'Deliver',
+    deliverAll: 'Deliver all',
     drop: 'Drop',
     deliverThis: (message: string) => `Deliver: ${message}`,
     dropThis: (message: string) => `Drop: ${message}`,

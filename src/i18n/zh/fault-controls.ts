@@ -63,11 +63,12 @@ export const zhFaultControls: FaultWords = {
 
   hand: {
     title: '手动',
-    note: '时间已停止。点击一条消息，就会送达。',
+    note: '时间已停止。请送达一条消息，或让一台服务器超时。',
     messages: '在途消息',
     noMessages: '没有在途消息。',
     lostOnCutLinks: '已切断的链路上的消息会丢失，所以不在这里列出。',
     deliver: '送达',
+    deliverAll: '全部送达',
     drop: '丢弃',
     deliverThis: (message) => `送达：${message}`,
     dropThis: (message) => `丢弃：${message}`,

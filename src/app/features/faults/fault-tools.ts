@@ -4,11 +4,13 @@ import {
 } from '../../../core/simulation/partition-groups.js';
 import type { Tool } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
+import { deliverMessages } from './deliver-messages.js';
 
 /** Activates a tool, and switches to the cluster view because tools only work there. */
 function startTool(raftarium: Raftarium, tool: Tool): void {
   raftarium.showView('cluster');
   raftarium.toggleSheet(null);
+  raftarium.setViewpoint(null);
   raftarium.setTool(tool);
 }
 
@@ -24,9 +26,11 @@ export function startPartitionTool(
   });
 }
 
+/** Switches By hand on or off. Real processes cannot be run by hand. */
 export function toggleManualMode(raftarium: Raftarium): void {
-  if (raftarium.store.getState().tool?.name === 'by-hand') raftarium.setTool(null);
-  else startManualMode(raftarium);
+  const { tool, liveSource } = raftarium.store.getState();
+  if (tool?.name === 'by-hand') raftarium.setTool(null);
+  else if (liveSource === null) startManualMode(raftarium);
 }
 
 /** In manual mode, nothing happens by itself: pressing a message delivers it. */
@@ -36,6 +40,6 @@ export function startManualMode(raftarium: Raftarium): void {
     name: 'by-hand',
     // Open the server's menu without switching to the Inspect tab, which would hide the list of possible next events.
     onNodePress: (id) => raftarium.select({ kind: 'node', id }),
-    onMessagePress: ({ id }) => raftarium.dispatch({ do: 'deliver', exchange: id }),
+    onMessagePress: (exchange) => deliverMessages(raftarium, [exchange]),
   });
 }

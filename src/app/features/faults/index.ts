@@ -6,4 +6,4 @@ export { FrozenNodeMarkers } from './frozen-marker.js';
 export { ManualModePanel } from './manual-mode-panel.js';
 export { LinkInspector } from './link-inspector.js';
 export { PartitionHeadline } from './partition-headline.js';
-export { startPartitionTool, toggleManualMode } from './fault-tools.js';
+export { startManualMode, startPartitionTool, toggleManualMode } from './fault-tools.js';

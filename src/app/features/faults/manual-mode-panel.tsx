@@ -1,7 +1,6 @@
-import {
-  listNextEventChoices,
-  type ExpirableTimer,
-} from '../../../core/simulation/next-event-choices.js';
+import { Heart, Repeat } from 'lucide-react';
+import { useMemo } from 'react';
+import type { ExpirableTimer } from '../../../core/simulation/next-event-choices.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -9,6 +8,9 @@ import { termForMessageColor } from '../../diagrams/stage/messages/draw-message-
 import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
+import { useHighlightOnHoverProps } from '../../ui/use-pointed-name.js';
+import { deliverMessages } from './deliver-messages.js';
+import { listOrderedChoices, messageKeyOf } from './ordered-choices.js';
 import { useFaultWords } from './words.js';
 
 /** Lists the messages and timers that could come next, so that the user can pick the next event. */
@@ -16,15 +18,29 @@ export function ManualModePanel() {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
   const { dropAll } = useWords().messages;
-  const world = useAppState((state) => state.moment.world);
-  const { messages, timers } = listNextEventChoices(world);
+  // Read the playhead, because the state's moment lags behind it while a delivered message travels.
+  const world = useAppState(() => raftarium.playhead().moment.world);
+  const { messages, timers } = useMemo(
+    () => listOrderedChoices(raftarium.run(), raftarium.branch().id, world),
+    [raftarium, world],
+  );
   return (
     <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
-      <header className="spread">
-        <div>
-          <h3 className="subheading">{words.messages}</h3>
-          <p className="note">{words.note}</p>
+      <header>
+        <div className="timer-buttons" role="group" aria-label={words.timers}>
+          <span className="note">{words.runOut}</span>
+          {timers.map((choice) => (
+            <TimerButton key={`${choice.node} ${choice.kind}`} choice={choice} />
+          ))}
         </div>
+        <button
+          className="compact"
+          type="button"
+          disabled={messages.length === 0}
+          onClick={() => deliverMessages(raftarium, messages)}
+        >
+          {words.deliverAll}
+        </button>
         <button
           className="compact"
           type="button"
@@ -36,24 +52,15 @@ export function ManualModePanel() {
           {dropAll}
         </button>
       </header>
-      {messages.length === 0 && <p className="note">{words.noMessages}</p>}
-      {world.cuts.length > 0 && <p className="note">{words.lostOnCutLinks}</p>}
-      <ul>
+      <ul aria-label={words.messages}>
         {messages.map((exchange) => (
-          <MessageItem key={exchange.id} exchange={exchange} />
+          <MessageItem key={messageKeyOf(exchange)} exchange={exchange} />
         ))}
       </ul>
-      <h3 className="subheading">{words.timers}</h3>
+      {messages.length === 0 && <p className="note">{words.noMessages}</p>}
       {timers.length === 0 && <p className="note">{words.noTimers}</p>}
-      <ul>
-        {timers.map((choice) => (
-          <TimerItem
-            key={`${choice.node} ${choice.kind}`}
-            choice={choice}
-            now={raftarium.playhead().time}
-          />
-        ))}
-      </ul>
+      {world.cuts.length > 0 && <p className="note">{words.lostOnCutLinks}</p>}
+      <p className="note">{words.note}</p>
     </section>
   );
 }
@@ -67,6 +74,8 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const words = useFaultWords().hand;
   const pageWords = useWords();
   const { raftarium } = useApp();
+  const name = useMemo(() => ({ kind: 'message', exchange: exchange.id }) as const, [exchange.id]);
+  const highlightProps = useHighlightOnHoverProps(name);
   const [from, to] = senderAndReceiver(exchange);
   // A failed connection is not a message from the other server, so it has no term.
   const hasFailed = exchange.reply?.failure != null;
@@ -81,7 +90,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
     ? [http]
     : meaning.split(' · ').filter((part) => !description.includes(part));
   return (
-    <li>
+    <li {...highlightProps}>
       <span>
         <b translate="no">
           {from} → {to}
@@ -94,7 +103,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         className="compact"
         type="button"
         aria-label={words.deliverThis(description)}
-        onClick={() => raftarium.dispatch({ do: 'deliver', exchange: exchange.id })}
+        onClick={() => deliverMessages(raftarium, [exchange])}
       >
         {words.deliver}
       </button>
@@ -110,24 +119,21 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   );
 }
 
-function TimerItem({ choice, now }: { readonly choice: ExpirableTimer; readonly now: number }) {
+function TimerButton({ choice }: { readonly choice: ExpirableTimer }) {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
-  const kind = words.kinds[choice.kind];
+  const { node, kind, timer, command } = choice;
   return (
-    <li>
-      <span>
-        <b translate="no">{choice.node}</b> {kind}{' '}
-        <small className="note">{words.left(remainingTimerMs(choice.timer, now))}</small>
-      </span>
-      <button
-        className="compact"
-        type="button"
-        aria-label={words.runOutThis(choice.node, kind)}
-        onClick={() => raftarium.dispatch(choice.command)}
-      >
-        {words.runOut}
-      </button>
-    </li>
+    <button
+      className="compact"
+      type="button"
+      aria-label={words.runOutThis(node, words.kinds[kind])}
+      title={`${words.kinds[kind]} · ${words.left(remainingTimerMs(timer, raftarium.playhead().time))}`}
+      onClick={() => raftarium.dispatch(command)}
+    >
+      <span translate="no">{node}</span>
+      {kind === 'heartbeat' && <Heart size="0.9em" aria-hidden="true" />}
+      {kind === 'retry' && <Repeat size="0.9em" aria-hidden="true" />}
+    </button>
   );
 }

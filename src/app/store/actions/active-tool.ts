@@ -1,16 +1,17 @@
 import { isOnDetour } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
-import { lessonToolOf, predictionStateOf, type Tool } from '../state/app-state.js';
+import { byHandToolOf, lessonToolOf, predictionStateOf, type Tool } from '../state/app-state.js';
 
 /**
- * Activates a tool, or clears it if `tool` is null. A lesson is suspended while another tool is active, and resumes
+ * Activates a tool, or clears it if `requested` is null. A lesson is suspended while another tool is active, and resumes
  * afterwards.
  */
 export function setActiveTool(
   { store: { getState, setState: set } }: PlayheadController,
-  tool: Tool | null,
+  requested: Tool | null,
 ): void {
-  const { tool: current } = getState();
+  const { tool: current, playing } = getState();
+  const tool = playing ? requested : keepByHand(current, requested);
   // Clear the selection that a Predict question made. Otherwise, the selected element's action menu would open.
   if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
   const baseTool = lessonToolOf(current);
@@ -19,6 +20,15 @@ export function setActiveTool(
     const { stopAt, onCommand } = baseTool;
     set({ tool: { stopAt, onCommand, ...tool, suspendedLesson: baseTool } });
   } else set({ tool: baseTool });
+}
+
+/** Returns the tool to activate. By hand is suspended while a partition or a membership change is planned. */
+function keepByHand(current: Tool | null, requested: Tool | null): Tool | null {
+  const byHand = byHandToolOf(current);
+  if (byHand === undefined) return requested;
+  if (requested === null) return current === byHand ? null : byHand;
+  const isPlan = requested.name === 'partition' || requested.name === 'members';
+  return isPlan ? { ...requested, suspendedByHand: byHand } : requested;
 }
 
 /**

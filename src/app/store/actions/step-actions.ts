@@ -31,6 +31,7 @@ export function createStepActions(
    * had paused.
    */
   const stepOrigins = new WeakMap<Playhead, Playhead>();
+  let isAnimationHeld = false;
   let canAnimate: (() => boolean) | undefined;
 
   const steppedBranch = (): BranchHistoryWithStops => ({
@@ -102,6 +103,7 @@ export function createStepActions(
     const { playhead, branch, past } = controller;
     const step = planStepAnimation(origin, playhead, axisOf(branch), past.peek);
     if (step === null) return false;
+    isAnimationHeld = false;
     controller.animateStep(step, FIRST_FRAME_MS);
     set({ isAnimatingStep: true, pausedWhileHidden: false });
     return true;
@@ -121,9 +123,14 @@ export function createStepActions(
       canAnimate = condition;
     },
 
+    /** Freezes the current step's animation, or lets it continue. */
+    holdStepAnimation(isHeld: boolean): void {
+      isAnimationHeld = isHeld;
+    },
+
     advanceStepAnimation(realMs: number): void {
       if (get().playing) finishStepAnimation();
-      else controller.advanceWait(realMs);
+      else if (!isAnimationHeld) controller.advanceWait(realMs);
     },
 
     /**

@@ -1,4 +1,4 @@
-import type { AppState, StackedMode } from '../state/app-state.js';
+import { byHandToolOf, type AppState, type StackedMode } from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
 import { isSameScenarioOrLesson } from './same-content.js';
@@ -14,8 +14,8 @@ const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean 
 const IS_ACTIVE = {
   sheet: ({ sheet }) => sheet !== null,
   comparison: ({ comparison }) => comparison !== null,
-  tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
   viewpoint: ({ viewpoint }) => viewpoint !== null,
+  tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
   detour: isOnDetour,
   predict: ({ tool }) => isPredicting(tool),
   counterexample: (state) => isOnStack(state, 'counterexample') && !isOnStack(state, 'live'),
@@ -49,8 +49,11 @@ function wasRunOpenedWhilePresenting(state: AppState): boolean {
 }
 
 /** Returns the number of active modes, which is 0 in free play. */
-export const countActivePageModes = (state: AppState): number =>
-  MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
+export function countActivePageModes(state: AppState): number {
+  const isByHandSuspended =
+    state.tool?.name !== 'by-hand' && byHandToolOf(state.tool) !== undefined;
+  return MODES.filter((mode) => IS_ACTIVE[mode](state)).length + Number(isByHandSuspended);
+}
 
 /**
  * Returns whether a sheet hides the run. If the lecturer's popup is open, sheets appear in the popup and hide nothing.

@@ -41,6 +41,7 @@ export interface SavedBrowserTab {
   readonly ownRuns?: StoredFreePlayRuns | null;
   /** The last use of Make leader, if it belongs to the open branch. */
   readonly leaderAttempt?: MakeLeaderAttempt | null;
+  readonly isByHand?: boolean;
 }
 
 /** The stored format of a tab. The value may have been written by an earlier release. */
@@ -52,12 +53,22 @@ type StoredTab = readonly [
   detour?: StoredDetour | null,
   ownRuns?: StoredFreePlayRuns | null,
   leaderAttempt?: MakeLeaderAttempt | null,
+  isByHand?: boolean,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
 export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
   const { playing, run, url, previousRun, detour, ownRuns = null, leaderAttempt = null } = tab;
-  const stored: StoredTab = [playing, run, url, previousRun, detour, ownRuns, leaderAttempt];
+  const stored: StoredTab = [
+    playing,
+    run,
+    url,
+    previousRun,
+    detour,
+    ownRuns,
+    leaderAttempt,
+    tab.isByHand ?? false,
+  ];
   return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
 
@@ -77,6 +88,7 @@ export function takeSavedBrowserTab(): SavedBrowserTab | null {
     detour = null,
     ownRuns = null,
     leaderAttempt = null,
+    isByHand = false,
   ] = stored;
-  return { playing, run, url, previousRun, detour, ownRuns, leaderAttempt };
+  return { playing, run, url, previousRun, detour, ownRuns, leaderAttempt, isByHand };
 }

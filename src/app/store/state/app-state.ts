@@ -51,9 +51,13 @@ export interface ClientRequestStatus {
  * An interactive mode, such as a lesson or Predict. Its handlers can intercept presses in the diagram, commands and
  * playback.
  */
-export type Tool =
-  | LessonTool
-  | (ToolHandlers & ToolData & { readonly suspendedLesson?: LessonTool });
+export type Tool = LessonTool | (ToolHandlers & ToolData & SuspendedTools);
+
+/** The tools that resume when the active tool ends. */
+interface SuspendedTools {
+  readonly suspendedLesson?: LessonTool;
+  readonly suspendedByHand?: Tool;
+}
 
 export interface LessonTool extends ToolHandlers {
   readonly name: 'lesson';
@@ -401,6 +405,12 @@ export function activePanelToolName({ tool }: AppState): (typeof TOOLS_WITH_TAB)
 /** The tool of the current lesson, also while another tool takes its place. */
 export const lessonToolOf = (tool: Tool | null): LessonTool | undefined =>
   tool?.name === 'lesson' ? tool : tool?.suspendedLesson;
+
+/** The By hand tool, also while another tool takes its place. */
+export function byHandToolOf(tool: Tool | null): Tool | undefined {
+  if (tool === null || tool.name === 'lesson') return undefined;
+  return tool.name === 'by-hand' ? tool : tool.suspendedByHand;
+}
 
 export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined =>
   lessonToolOf(tool)?.lessonProgress;

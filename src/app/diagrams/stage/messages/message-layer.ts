@@ -4,7 +4,7 @@ import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
-import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
+import { isQueued, listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
@@ -36,15 +36,9 @@ interface DrawnMessage {
 }
 
 /** Everything besides the playhead that the picture depends on. */
-export interface MessageLayerState extends MessageFilter {
+export interface MessageLayerState extends Required<MessageFilter> {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
-  /** True if messages on the same lane are spaced out in a queue. That is needed while time does not advance. */
-  readonly linesUp: boolean;
-  /** True among events that were chosen by hand. The messages that they have sent are then in queues too. */
-  readonly isInStandstill: boolean;
-  /** The ID of the exchange whose message is being delivered by hand, or null. */
-  readonly travelling: number | null;
   readonly labelReach: MessageLabelScope;
   /** True if a request's label is the name of its RPC. */
   readonly namesRpcs: boolean;
@@ -181,9 +175,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     if (hasChanged || time !== last?.time || view.travelling !== null) {
       const messages = drawn.map(({ flight }) => flight);
       const progressOf = (message: StageMessage) => {
-        const isQueued = view.linesUp || (view.isInStandstill && message.sentAt > time - 1);
         const start =
-          isQueued && message.part !== 'cause'
+          isQueued(message, time, view) && message.part !== 'cause'
             ? queuedMessageLaneFraction(message, messages)
             : flightProgressAt(message, time);
         return message.exchange.id === view.travelling ? start + (1 - start) * slotProgress : start;

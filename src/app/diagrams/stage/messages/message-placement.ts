@@ -249,7 +249,7 @@ export function flightProgressAt(
 
 /**
  * Returns a message's position as a fraction of its lane, when the lane's messages are evenly spaced in a queue. The
- * first to arrive is in front. Returns 1 for a lost message.
+ * oldest is in front. Returns 1 for a lost message.
  */
 export function queuedMessageLaneFraction(
   { exchange, from, to, key }: StageMessage,
@@ -258,6 +258,6 @@ export function queuedMessageLaneFraction(
   if (exchange.lost) return 1;
   const queue = messages
     .filter((other) => other.from === from && other.to === to && !other.exchange.lost)
-    .toSorted((a, b) => b.arrivesAt - a.arrivesAt);
+    .toSorted((a, b) => b.sentAt - a.sentAt || b.exchange.id - a.exchange.id);
   return (queue.findIndex((other) => other.key === key) + 1) / (queue.length + 1);
 }
