@@ -30,10 +30,14 @@ import {
 } from '../features/presenter/presenter-window-lifecycle.js';
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
-import { lessonProgressOf } from '../store/state/app-state.js';
+import { activePanelToolName, lessonProgressOf } from '../store/state/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
-import { chooseHeadlineKind } from '../diagrams/headline/headline-kind.js';
-import { PartitionHeadline } from '../features/faults/lazy.js';
+import { chooseHeadlineKind, type HeadlineKind } from '../diagrams/headline/headline-kind.js';
+import { ScenarioButtons } from '../features/scenarios/lazy.js';
+import { currentPageMode } from '../store/modes/page-modes.js';
+import { panelVisibilityOf } from '../store/modes/story-layout.js';
+import { HeadlineOfKind } from './headline/headline-of-kind.js';
+import { DetailsPanel } from './panel/details-panel.js';
 import { senderOfDroppableMessages } from '../store/playback/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
@@ -41,6 +45,15 @@ import { MainView } from './main-view.js';
 import './layout/presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
+
+/** The kinds of headline that ask the lecturer to do something. They appear as on the projector, with their buttons. */
+const INTERACTIVE_KINDS: ReadonlySet<HeadlineKind> = new Set([
+  'tool',
+  'members',
+  'broken',
+  'load-problems',
+  'load-warnings',
+]);
 
 /**
  * The lecturer's popup, with the cluster, the logs, the controls and notes. The main page renders it through a React
@@ -119,7 +132,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
             <Suspense>
               <NowAndNext />
             </Suspense>
-            <PresenterNotes />
+            <NotesAndPanel />
             <MainView hasMenus />
             <LogView />
             <ActionBar />
@@ -130,6 +143,19 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
       </AppProvider>,
       container,
     )
+  );
+}
+
+/** Shows the notes, and the panel while it has a tool's choices or the lecturer has opened it. */
+function NotesAndPanel() {
+  const isRecorded = useIsRecorded();
+  const isOpened = useAppState((state) => panelVisibilityOf(state, isRecorded) === 'shown');
+  const hasChoices = useAppState((state) => activePanelToolName(state) !== null);
+  return (
+    <div className="notes-and-panel" data-can-hide-panel={isOpened ? '' : undefined}>
+      {(isOpened || hasChoices) && <DetailsPanel canHide={isOpened} />}
+      <PresenterNotes />
+    </div>
   );
 }
 
@@ -150,10 +176,14 @@ function NowAndNext() {
   const coming = useAppState(nextStop);
   const hasEnded = useAppState((state) => state.lastStop?.place === 'end');
   const language = useAppState((state) => state.preferences.language);
-  const tool = useAppState((state) => state.tool?.name);
+  const kind = useAppState(chooseHeadlineKind);
+  const isByHand = useAppState((state) => state.tool?.name === 'by-hand');
+  const hasLeftScenario = useAppState(
+    (state) => state.runDescription?.outline !== undefined && currentPageMode(state) === 'detour',
+  );
   const isRecorded = useIsRecorded();
   const sender = useAppState((state) =>
-    chooseHeadlineKind(state) === 'run' ? senderOfDroppableMessages(state, isRecorded) : null,
+    kind === 'run' ? senderOfDroppableMessages(state, isRecorded) : null,
   );
   function nextText(): ReactNode {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
@@ -162,10 +192,10 @@ function NowAndNext() {
     const next = raftarium.peekNextStep();
     return headlineForMoment(next, pageWords, next.world.event.facts).title;
   }
-  if (tool === 'partition')
+  if (INTERACTIVE_KINDS.has(kind))
     return (
       <header className="now-and-next headline-bar">
-        <PartitionHeadline />
+        <HeadlineOfKind kind={kind} />
       </header>
     );
   return (
@@ -177,12 +207,13 @@ function NowAndNext() {
           <h1>{isOver ? end : (stopTitle ?? title)}</h1>
         </>
       )}
-      {!isLesson && !playing && !isOver && (
+      {!isLesson && !playing && !isOver && !isByHand && (
         <p>
           <span className="note">{presenterWindow.next}</span> <Suspense>{nextText()}</Suspense>
         </p>
       )}
       {sender !== null && <DropMessagesButton sender={sender} />}
+      {hasLeftScenario && sender === null && <ScenarioButtons />}
       {coming !== null && sender === null && (
         <p className="headline-actions">
           <button type="button" onClick={() => raftarium.goToStop(coming)}>

@@ -17,8 +17,11 @@ export function panelVisibilityOf(state: AppState, isRecorded: boolean): PanelVi
   const hasTask =
     runDescription !== null &&
     (runDescription.lesson !== undefined || hasChallengeGoal(runDescription));
-  // The partition tool needs no panel, because it is drawn on the stage and confirmed beside the headline.
-  const needsPanel = hasTask || isRecorded || (tool !== null && tool.name !== 'partition');
+  // The partition tool needs no panel, because it is drawn on the stage and confirmed beside the headline. By hand
+  // needs none if the lecturer's window has its list.
+  const isToolElsewhere =
+    tool?.name === 'partition' || (tool?.name === 'by-hand' && state.presenterWindow !== null);
+  const needsPanel = hasTask || isRecorded || (tool !== null && !isToolElsewhere);
   if (!isStory || embedding === 'parts' || needsPanel) return 'fixed';
   return areControlsRequested || tab !== 'story' ? 'shown' : 'hidden';
 }

@@ -1,0 +1,64 @@
+import type { Page } from '@playwright/test';
+import { words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+const button = (page: Page, name: string) =>
+  page.getByRole('button', { name, exact: true }).first();
+
+async function openLecturersWindow(page: Page): Promise<Page> {
+  await page.keyboard.press('p');
+  const [popup] = await Promise.all([
+    page.waitForEvent('popup'),
+    button(page, words.page.top.presenterWindow).click(),
+  ]);
+  await expect(popup.getByRole('heading', { level: 1 })).toBeVisible();
+  return popup;
+}
+
+test.beforeEach(({ app }) => app.openEmptyRun());
+
+test('The lecturer elects a leader by hand, and the class sees no list', async ({ app, page }) => {
+  const { title, runOutThis, kinds, deliverAll } = words.faults.hand;
+  const laptop = await openLecturersWindow(page);
+  await laptop.keyboard.press('h');
+  await button(laptop, runOutThis('S1', kinds.election)).click();
+  await button(laptop, deliverAll).dblclick();
+  await expect(app.node('S1')).toHaveAccessibleName(new RegExp(words.page.roles.leader, 'i'));
+  await expect(page.getByRole('region', { name: title })).toHaveCount(0);
+});
+
+test('The lecturer’s window adds a server', async ({ app, page }) => {
+  await app.advance(400);
+  const laptop = await openLecturersWindow(page);
+  await button(laptop, words.page.actions.names.addServer).click();
+  await expect(laptop.getByRole('checkbox').first()).toBeVisible();
+  await button(laptop, words.members.draft.switchOn).click();
+  await expect(button(page, words.members.draft.switchOn)).toHaveCount(0);
+  await expect(app.nodes()).toHaveCount(4);
+});
+
+test('The lecturer’s window explains a violation, and fixes its bug', async ({ app, page }) => {
+  const bug = await app.pickBug('half-is-majority');
+  await bug.getByRole('button', { name: words.bugLab.showIt }).click();
+  await expect(bug).toHaveCount(0);
+  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
+  await expect(button(page, words.violationProof.rerunFixed)).toBeVisible();
+  const laptop = await openLecturersWindow(page);
+  await button(laptop, words.page.headline.ask).click();
+  await expect(laptop.getByRole('region', { name: words.violationProof.title })).toBeVisible();
+  // Why? has moved to the wrong decision, which is one step before the violation.
+  await laptop.keyboard.press('PageDown');
+  await button(laptop, words.violationProof.rerunFixed).click();
+  await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
+});
+
+test('The lecturer’s window returns to a scenario after a crash', async ({ app, page }) => {
+  const { descriptions, buttons } = words.scenarios;
+  await app.openScenario(descriptions['split-vote'].title);
+  const laptop = await openLecturersWindow(page);
+  for (const key of '1k') await laptop.keyboard.press(key);
+  await button(laptop, buttons.back).click();
+  await expect(app.modeName).toContainText(descriptions['split-vote'].title, {
+    useInnerText: true,
+  });
+});
