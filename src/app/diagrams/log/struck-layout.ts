@@ -14,9 +14,9 @@ export interface PlacedStruckOutEntry {
   readonly box: { readonly left: number; readonly width: number };
   /**
    * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `hanging` under the
-   * new entry, takes `half` of the slot, is a `tag` with its term before the new entry, or is only a red `corner`.
+   * new entry, is `side-by-side` with it, is a `tag` with its term before the new entry, or is only a red `corner`.
    */
-  readonly form: 'in-slot' | 'hanging' | 'half' | 'tag' | 'corner';
+  readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'tag' | 'corner';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */
   readonly taken: number;
@@ -101,7 +101,7 @@ export function layOutStruckOutEntries(
     }
     const half = commandIn(box.width / em / 2);
     if (half !== undefined)
-      return { ...placed, form: 'half', text: half, taken: widthEmOf(half) * em };
+      return { ...placed, form: 'side-by-side', text: half, taken: widthEmOf(half) * em };
     const tagEm = textWidth(term, SMALL_TEXT_EM, 'bold') + ROOM_EM.frame;
     if (tagEm + ROOM_EM.cell > box.width / em) return { ...placed, form: 'corner' };
     return { ...placed, form: 'tag', text: term, taken: tagEm * em };

@@ -7,6 +7,8 @@ import { textWidth } from '../../ui/text-width.js';
 /** The room for a write in a server's disc, as a multiple of the font size. */
 const MAX_WIDTH = 4.8;
 
+const fitsInDisc = (text: string): boolean => textWidth(text, 1, 'mono') <= MAX_WIDTH;
+
 /**
  * The last write in a server's log, for lessons that have not introduced logs yet. It ends with a question mark until
  * some server has committed it.
@@ -21,6 +23,5 @@ export function latestWriteLabel({ log, commitIndex }: RaftNode, { safety }: Mom
   const { applied } = safety;
   const isConfirmed =
     index <= commitIndex || (index <= applied.length && applied.at(index).entry.term === term);
-  const fits = (text: string) => textWidth(text, 1, 'mono') <= MAX_WIDTH;
-  return `${shortenCommand(shortCommand(command), fits)}${isConfirmed ? '' : '?'}`;
+  return `${shortenCommand(shortCommand(command), fitsInDisc)}${isConfirmed ? '' : '?'}`;
 }

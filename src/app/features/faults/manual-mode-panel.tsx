@@ -2,6 +2,7 @@ import { Heart, Repeat } from 'lucide-react';
 import { useMemo } from 'react';
 import type { ExpirableTimer } from '../../../core/simulation/next-event-choices.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
+import { messageKeyOf } from '../../../teaching/explain/message-flights.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { termForMessageColor } from '../../diagrams/stage/messages/draw-message-shapes.js';
@@ -10,7 +11,7 @@ import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
 import { useHighlightOnHoverProps } from '../../ui/use-pointed-name.js';
 import { deliverMessages } from './deliver-messages.js';
-import { listOrderedChoices, messageKeyOf } from './ordered-choices.js';
+import { listOrderedChoices } from './ordered-choices.js';
 import { useFaultWords } from './words.js';
 
 /** Lists the messages and timers that could come next, so that the user can pick the next event. */

@@ -6,9 +6,7 @@ import {
   type NextEventChoices,
 } from '../../../core/simulation/next-event-choices.js';
 import type { World } from '../../../core/simulation/world.js';
-
-/** Identifies a message. A request and its reply share their exchange's ID. */
-export const messageKeyOf = ({ id, phase }: Exchange): string => `${id} ${phase}`;
+import { messageKeyOf } from '../../../teaching/explain/message-flights.js';
 
 /** Lists the messages in the order in which they were sent, and the timers by server. */
 export function listOrderedChoices(run: Run, branch: number, world: World): NextEventChoices {
