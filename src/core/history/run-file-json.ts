@@ -66,10 +66,14 @@ function withoutDefaults<T extends object>(
 
 /**
  * Serializes a run as human-readable JSON (docs/reference/run-file.md). Defaults are omitted, and the view's time has a
- * precision of 0.001 ms.
+ * precision of 0.001 ms. `minVersion` is the version that the file's other fields need.
  */
-export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
-  const version = fileVersionOfRun(run);
+export function toRunFileJson(
+  run: RunData,
+  view: SavedPlaybackPosition,
+  minVersion: number = FIRST_RUN_FILE_VERSION,
+): object {
+  const version = Math.max(minVersion, fileVersionOfRun(run));
   const saved = withImplicitClockRule(run, version);
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
   const branches = saved.branches.map(({ actions, ...branch }) =>

@@ -1,6 +1,5 @@
 import {
   checkRunFileVersion,
-  fileVersionOfRun,
   maxClusterSizeIn,
   runDocumentValidator,
   toRunFileJson,
@@ -26,7 +25,6 @@ import {
   type ValidationResult,
   type Validator,
 } from '../../core/history/json-validators.js';
-import type { RunData } from '../../core/history/run.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import {
@@ -289,9 +287,6 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
       : 1,
     runDescription !== undefined && descriptionNeedsVersion7(runDescription) ? 7 : 1,
   );
-  const versionOf = (one: RunData) => ({
-    raftarium: Math.max(descriptionVersion, fileVersionOfRun(one)),
-  });
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
@@ -299,8 +294,7 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
     const fromEvents = scenario === null ? outline?.fromEvents : undefined;
     const hasStarted = view.time >= from && view.events >= (fromEvents ?? 0);
     return {
-      ...toRunFileJson(run, view),
-      ...versionOf(run),
+      ...toRunFileJson(run, view, descriptionVersion),
       ...presentFields,
       ...(hasStarted && startToJson({ from, fromEvents })),
       ...(marks && { marks }),
@@ -308,7 +302,7 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
     };
   }
   const { name, parts: runs, part, test } = lesson;
-  const [first, ...next] = runs.map((one) => ({ ...partToJson(one), ...versionOf(one.run) }));
+  const [first, ...next] = runs.map((one) => partToJson(one, descriptionVersion));
   return {
     ...first,
     ...(name !== null && { lesson: name }),
@@ -345,9 +339,12 @@ const partNeedsVersion7 = ({ fromEvents, steps, marks = {} }: LessonPart): boole
   listStopsAtEvents({ marks }).length > 0 ||
   steps.some((step) => endPointOfStep(step)?.events !== undefined);
 
-function partToJson({ run, view, steps, expect, marks, ...start }: LessonPart): object {
+function partToJson(
+  { run, view, steps, expect, marks, ...start }: LessonPart,
+  minVersion: number,
+): object {
   return {
-    ...toRunFileJson(run, view),
+    ...toRunFileJson(run, view, minVersion),
     ...startToJson(start),
     ...(expect.length > 0 && { expect }),
     ...(steps.length > 0 && { steps }),

@@ -260,3 +260,13 @@ describe('A scenario from a mixed run', () => {
     });
   });
 });
+
+it('keeps the forced timers of an old run when a lesson or a mark raises its version', () => {
+  const old = { ...fileOf(twoElectionsByHand()), raftarium: 5 };
+  const author = open(old);
+  askAt(author, [3]);
+  for (const page of [author, open({ ...old, marks: { a: { at: 0, events: 3 } } })]) {
+    expect(fileOf(page)).toMatchObject({ raftarium: 7 });
+    expect(read(fileOf(page)).run.branches[0]?.actions).toEqual(read(old).run.branches[0]?.actions);
+  }
+});

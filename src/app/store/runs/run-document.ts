@@ -156,9 +156,9 @@ function* replayDocument(
   const branch = run.branches[view.branch]?.id ?? 0;
   let { playedEvents } = replay;
   // Play up to the start. A default start never moves the run away from a saved event.
-  const start = scenarioStartOf(document, run.branch(branch).actions);
   const playsToStart = from > 0 || fromEvents !== undefined || view.events === 0;
-  while (playsToStart && !isNextEventPast(start, moment.world, run.nextAt(branch, moment))) {
+  const until = playsToStart ? scenarioStartOf(document, run.branch(branch).actions) : { at: -1 };
+  while (!isNextEventPast(until, moment.world, run.nextAt(branch, moment))) {
     // Count the events simulated to reach `from` towards `maxEvents`, even though the document does not list them.
     const isNew = moment.world.events === run.branch(branch).tip.world.events;
     if (isNew) playedEvents++;
