@@ -151,3 +151,17 @@ test.describe('The space-time diagram', () => {
     });
   }
 });
+
+test('Space-time has room for a request and its reply in a recording of a slow network', async ({
+  app,
+  page,
+}) => {
+  await app.open('/#scenario=real-etcd');
+  await page.locator('.timeline-stops button').nth(4).click();
+  await page.keyboard.press('v');
+  const ticks = page.locator('.space-time .axis text');
+  await expect(ticks.first()).toBeVisible();
+  const times = (await ticks.allTextContents()).map((text) => Number(text.replaceAll(',', '')));
+  // A message in this recording takes about 300 ms.
+  expect(Math.max(...times) - Math.min(...times)).toBeGreaterThanOrEqual(600);
+});

@@ -66,7 +66,15 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
   const showsCauses = useCausalChain() !== null;
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
-  const layout = useMemo(() => layOutSpaceTime(ids, size, textSize), [ids, size, textSize]);
+  // Latency plays no part in events that were chosen by hand.
+  const latencyMs = useAppState((state) => {
+    const { events, settings } = state.moment.world;
+    return axisOf(state.branch).hasSlot(events) ? 0 : settings.latency[1];
+  });
+  const layout = useMemo(
+    () => ({ ...layOutSpaceTime(ids, size, textSize), latencyMs }),
+    [ids, size, textSize, latencyMs],
+  );
   const [renderTime, setRenderTime] = useState(() =>
     quantizeRenderTime(playheadPosition(raftarium), false),
   );

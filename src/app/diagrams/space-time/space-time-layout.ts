@@ -29,6 +29,8 @@ export interface SpaceTimeLayout {
   readonly hasGlyphs: boolean;
   /** Top of the numbers on the time axis. */
   readonly axisTop: number;
+  /** The time that a slow message takes, in ms. The picture spans several times as much. */
+  readonly latencyMs?: number;
 }
 
 /* All of these are in em. */

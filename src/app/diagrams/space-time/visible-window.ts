@@ -6,6 +6,8 @@ import type { SpaceTimeLayout } from './space-time-layout.js';
 const EM_PER_MS = 0.25;
 /** Minimum and maximum length of the visible part, in ms. */
 const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
+/** On a slow network, the visible part grows to this many latencies, so that a request and its reply fit. */
+const MIN_LATENCIES = 4;
 /** The fraction of the visible part that lies before the playhead. */
 const PAST_FRACTION = 0.81;
 /** During playback, the picture is rendered again after this many simulated ms. In between, it only slides. */
@@ -16,10 +18,12 @@ export const OVERDRAW_MS = 40;
 /** The part of the run around the playhead, in ms, unless the user zoomed in. */
 export function windowAroundPlayhead(
   time: number,
-  { width, em }: Pick<SpaceTimeLayout, 'width' | 'em'>,
+  { width, em, latencyMs = 0 }: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs'>,
 ): TimeWindow {
   const [min, max] = WINDOW_LENGTH_LIMITS_MS;
-  const span = Math.round(Math.max(min, Math.min(max, width / (EM_PER_MS * em))));
+  const span = Math.round(
+    Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em))),
+  );
   const from = Math.max(0, time - Math.round(span * PAST_FRACTION));
   return [from, from + span];
 }
@@ -33,7 +37,7 @@ export function quantizeRenderTime(time: number, playing: boolean): number {
 export function earliestTimeKeptInView(
   renderTime: number,
   playing: boolean,
-  layout: Pick<SpaceTimeLayout, 'width' | 'em'>,
+  layout: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs'>,
 ): number {
   return windowAroundPlayhead(renderTime + (playing ? RENDER_STEP_MS : 1), layout)[0];
 }
