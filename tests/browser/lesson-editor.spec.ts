@@ -74,3 +74,39 @@ test('The editor keeps a question through a reload, a removal with Undo, and an 
   await page.getByRole('button', { name: make.continueDraft }).click();
   await expect(question).toHaveValue('Continued');
 });
+
+test('A lesson flags a violation only when the student gets there, and keeps its counter readable', async ({
+  app,
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await app.openEmptyRun();
+  await page.evaluate(`raftarium.dispatch({ do: 'edit', edits: { vote: 'true' } })`);
+  for (const node of ['S1', 'S2']) {
+    await app.advance(1);
+    await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: '${node}' })`);
+  }
+  await app.advance(80);
+  await app.seek(5);
+  await expect(page.locator('.violation-flag')).toBeVisible();
+  await app.openDoor('lessons');
+  const sheet = app.sheet();
+  await sheet.getByRole('button', { name: words.page.sheets.make }).click();
+  await sheet.getByLabel(make.ask).fill('Is this safe?');
+  for (const [i, answer] of ['Safe', 'Two leaders'].entries())
+    await sheet.getByLabel(make.answer(i + 1), { exact: true }).fill(answer);
+  await sheet.getByRole('radio', { name: make.right }).nth(1).click();
+  await sheet.getByRole('button', { name: words.share.copy }).click();
+  await expect(sheet.getByText(make.copied)).toBeVisible();
+
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const student = await context.newPage();
+  await student.goto(link);
+  await expect(student.getByRole('heading', { level: 1 })).toHaveText('Is this safe?');
+  await expect(student.locator('.term-labels')).toBeAttached();
+  await expect(student.locator('.violation-flag')).toHaveCount(0);
+  await student.getByRole('button', { name: 'Two leaders' }).click();
+  await expect(student.locator('.violation-flag')).toBeVisible({ timeout: 60_000 });
+  await expect(student.locator('.by-broken .step-number')).toHaveCSS('color', 'rgb(255, 255, 255)');
+});

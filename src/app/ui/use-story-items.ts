@@ -14,6 +14,10 @@ import { useApp, useAppState } from './app-context.js';
 export const hidesFutureStoryItems = ({ tool, runDescription }: AppState): boolean =>
   tool?.name === 'predict' || runDescription?.lesson !== undefined;
 
+/** The safety violations that may be shown. Those after the playhead could give an answer away. */
+export const revealedViolations = (state: AppState): AppState['moment']['safety']['violations'] =>
+  (hidesFutureStoryItems(state) ? state.moment : state.branch.tip).safety.violations;
+
 /** A cache for all panels of a page, so that opening one does not read the whole run again. */
 const lastMainEvents = new WeakMap<Raftarium, MainEvents>();
 

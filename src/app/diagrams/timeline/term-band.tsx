@@ -3,6 +3,7 @@ import { memo, useCallback, useId } from 'react';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { wasNeverReached } from '../../../core/server/raft-server.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
+import { revealedViolations } from '../../ui/use-story-items.js';
 import { termHueClass } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
 import { SEGMENT_PADDING_EM, termSegmentLabels, type TermSegment } from './term-segments.js';
@@ -69,9 +70,9 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
       [scale],
     ),
   );
-  const violationAt = useAppState(({ branch }) => {
-    const [violation] = branch.tip.safety.violations;
-    return violation ? axisOf(branch).positionOf(violation.at, violation.event) : null;
+  const violationAt = useAppState((state) => {
+    const [violation] = revealedViolations(state);
+    return violation ? axisOf(state.branch).positionOf(violation.at, violation.event) : null;
   });
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
   // Label a segment as leaderless only if the page has reached every server, because an unreached server may have been

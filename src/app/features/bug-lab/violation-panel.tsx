@@ -2,6 +2,7 @@ import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { revealedViolations } from '../../ui/use-story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
 import { ViolationEvidencePanel } from './violation-evidence.js';
@@ -16,7 +17,7 @@ export function ViolationPanel() {
   const { raftarium } = useApp();
   const branch = useAppState((state) => state.branch.id);
   const isLive = useIsLive();
-  const violations = useAppState((state) => state.branch.tip.safety.violations);
+  const violations = useAppState(revealedViolations);
   const primary = usePrimaryViolation(violations);
   const chain = useCausalChain();
   const explainedEvent = chain?.violationEvent ?? chain?.effect;

@@ -3,6 +3,7 @@ import { CausesPanel } from '../../features/causes/lazy.js';
 import { LinkInspector } from '../../features/faults/lazy.js';
 import { Inspector } from '../../features/inspector/lazy.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
+import { revealedViolations } from '../../ui/use-story-items.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 
 /**
@@ -15,8 +16,8 @@ export function InspectTab() {
   const isRecorded = useIsRecorded();
   // Skip a recording's violations here, because the Story tab already reports them.
   const hasVerdict = useAppState(
-    ({ branch }) =>
-      branch.parent !== null || (!isRecorded && branch.tip.safety.violations.length > 0),
+    (state) =>
+      state.branch.parent !== null || (!isRecorded && revealedViolations(state).length > 0),
   );
   if (!isExplaining && selection?.kind === 'link')
     return <LinkInspector from={selection.from} to={selection.to} />;
