@@ -1,4 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
+import { isNextEventPast } from '../../../core/history/stop-point.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../store/playback/highlight-finder.js';
@@ -122,8 +123,7 @@ function* playFrames(
     const stop = nextStop(state);
     const stopAt = stop?.at ?? Infinity;
     const stopsAfter = (moment: Moment): boolean =>
-      stop !== null &&
-      axis.positionOf(nextAt(moment), moment.world.events + 1) > storyItemPosition(stop, axis);
+      stop !== null && isNextEventPast(stop, moment.world, nextAt(moment));
     const playEvent = (before: Moment): PlayedEvent => {
       if (stopsAfter(before)) return { moment: before, interruptedBy: 'scenario-stop' };
       const moment = peek(before);
