@@ -107,9 +107,13 @@ function measureColumn(
   const widest = widestOf(
     entries.map((one) => cellWidthsFor(textOf(one, index), one.term, height)),
   );
-  // Entries with equal values need their keys to look different.
+  // Rival entries need their terms, which decide between them. With equal values, they also need their keys.
   const values = new Set(entries.map((one) => shortestCommand(textOf(one, index))));
-  const stored = values.size < entries.length ? { ...widest, value: widest.command } : widest;
+  const stored = {
+    ...widest,
+    ...(entries.length > 1 && { command: widest.entry }),
+    ...(values.size < entries.length && { value: widest.command }),
+  };
   const withDeleted = deletedAt(strikes, index).map((entry) =>
     widthsWithStruckEntry(stored, textOf(entry, index), height),
   );
