@@ -30,7 +30,7 @@ import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
- * When paused, it explains one event.
+ * When paused, it explains one event, except after Deliver all.
  */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
@@ -38,7 +38,7 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
   if (
-    !state.playing ||
+    (!state.playing && !followsDeliverAll(state)) ||
     (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
   )
     return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
@@ -51,6 +51,23 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
         state.cellsShowCommands,
       )
     : { title };
+}
+
+/**
+ * Returns whether the user has just delivered several messages at once. The last of them, such as a vote that was no
+ * longer needed, says little about the result.
+ */
+function followsDeliverAll({ undoHistory, moment, tool }: AppState): boolean {
+  const { event } = moment.world;
+  const commands = undoHistory.done.at(-1)?.name;
+  if (tool?.name !== 'by-hand' || typeof commands !== 'object' || moment.deviations.current)
+    return false;
+  const delivered = commands.flatMap((command) =>
+    command.do === 'deliver' ? command.exchange : [],
+  );
+  return (
+    new Set(delivered).size > 1 && event.kind === 'command' && event.command === commands.at(-1)
+  );
 }
 
 function headlineFactsOf(state: AppState): readonly Fact[] {
