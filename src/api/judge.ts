@@ -66,9 +66,14 @@ const traceFilesValidator: Validator<readonly TraceFile[]> = (value, path, ctx) 
 /**
  * Compares each step of a recorded run with what Figure 2 would do. It reads the formats of
  * docs/reference/recordings.md, and takes the text of one file or several files of the same run. Throws a TypeError if
- * a file holds no trace. With `noSplit`, the files are checked as one cluster, even if several servers restart with
- * empty state.
+ * a file holds no trace. It can be a callback, as in `texts.map(judge)`.
  */
+export function judge(trace: string | readonly TraceFile[]): Report;
+/** With `noSplit`, the files are checked as one cluster, even if several servers restart with empty state. */
+export function judge(
+  trace: string | readonly TraceFile[],
+  options?: { readonly noSplit?: boolean },
+): Report;
 export function judge(
   trace: string | readonly TraceFile[],
   options: { readonly noSplit?: boolean } = {},

@@ -36,7 +36,7 @@ describe('The npm package', () => {
     ['judge', 'Report TraceFile WrongStep judge'],
     ['element/element', 'RaftariumRun RunState'],
   ])('exports the released names from %s', (module, names) => {
-    expect(exportedNames(`src/api/${module}.ts`).join(' ')).toBe(names);
+    expect([...new Set(exportedNames(`src/api/${module}.ts`))].join(' ')).toBe(names);
   });
 
   it('returns nodes and steps with the released fields', async () => {
@@ -90,6 +90,11 @@ describe('The npm package', () => {
     expect(String(new FieldNames().add('report', report))).toBe(
       'report.wrong[]: file line node rule sentence weight\nreport: checked steps unread wrong\n',
     );
+  });
+
+  it('accepts the judge as a callback of map, which the type check also verifies', () => {
+    const text = formatOwnTrace(simulateWorlds({ seed: 1 }, 500));
+    expect([text, text].map(judge)).toEqual([judge(text), judge(text)]);
   });
 
   it('gives the element its released attributes and methods', () => {

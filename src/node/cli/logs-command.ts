@@ -64,7 +64,8 @@ export async function runLogsCommand(
   const isStdin = argument === STDIN_FILE_NAME;
   const input = isStdin ? await readInputFile(argument) : { text: argument };
   if ('error' in input) return refuse(`Standard input: ${input.error}`);
-  const parsed = parseLogs(input.text);
+  // If standard input is empty, - has its other meaning: one empty log.
+  const parsed = parseLogs(input.text.trim() === '' ? argument : input.text);
   if ('problem' in parsed && !isStdin && existsSync(argument)) return refuse(words.file(argument));
   if ('problem' in parsed)
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
@@ -145,7 +146,7 @@ const words = {
 
 Write the term of each entry, with | between the logs and - for an empty log: at most ${maxServers} logs of ${maxEntries} entries, with terms up to ${maxTerm}.
 You can add "| currentTerm: 4", "| leader: S1" and "| crashed: S2 S3". Logs can have names, as in "(a) 1 1 2 | (b) 1 1", or be a pasted table.
-A lone - reads the logs from standard input.
+A lone - reads the logs from standard input. If that is empty, it means one empty log.
 --json prints the answer as JSON; its "run" is a scenario file that leads from empty disks to these logs.
 
 The exit code is 2 if the logs cannot be read, and otherwise 0, even if they cannot occur.`,

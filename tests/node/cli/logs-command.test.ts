@@ -99,6 +99,19 @@ describe('raftarium logs', () => {
     expect(await run('-')).toEqual(await run(text));
   });
 
+  it.each(['', '\r\n'])('takes - as one empty log when standard input is %j', async (text) => {
+    const reading = vi.spyOn(process.stdin, Symbol.asyncIterator);
+    onTestFinished(() => reading.mockRestore());
+    reading.mockImplementation(() => Readable.from([Buffer.from(text)])[Symbol.asyncIterator]());
+    const { code, out } = await run('-', '--json');
+    expect(code).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({
+      possible: true,
+      electable: ['S1', 'S2', 'S3'],
+      safe: [],
+    });
+  });
+
   it('says how to read a file when given its name', async () => {
     const err: unknown = expect.stringContaining('- < "package.json"');
     expect(await run('package.json')).toEqual({ code: 2, out: '', err });
