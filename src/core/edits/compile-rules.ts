@@ -205,7 +205,9 @@ const RULE_BUILDERS: RuleBuilders = {
   matchIndexAfterStepDown(getLine, _, edits) {
     // Asking for the line makes this rule depend on it.
     getLine('first-match');
-    const isNeeded = usesVariable(edits['first-match'] ?? '', 'oldMatchIndex');
+    const text = edits['first-match'] ?? '';
+    if (usesVariable(text, 'ledBefore')) return (matchIndex) => matchIndex;
+    const isNeeded = usesVariable(text, 'oldMatchIndex');
     return (matchIndex) =>
       isNeeded && Object.values(matchIndex).some((match) => match !== 0) ? matchIndex : null;
   },
@@ -213,9 +215,11 @@ const RULE_BUILDERS: RuleBuilders = {
   firstMatchIndex(getLine, base) {
     const first = getLine('first-match');
     return (node, follower) => {
-      const { log, commitIndex } = node;
+      const { log, commitIndex, rememberedMatch } = node;
+      const oldMatchIndex = base.firstMatchIndex(node, follower);
+      const ledBefore = rememberedMatch?.[follower] === undefined ? 0 : 1;
       return clampToInteger(
-        first(base.firstMatchIndex(node, follower), log.length, commitIndex, log.length + 1),
+        first(oldMatchIndex, log.length, commitIndex, log.length + 1, ledBefore),
         0,
       );
     };

@@ -189,6 +189,7 @@ export const EDITABLE_LINES = {
     lastLogIndex: 'number',
     commitIndex: 'number',
     nextIndex: 'number',
+    ledBefore: 'number',
   }),
   /** The last entry that a leader keeps after it steps down. */
   'log-after-leading': defineFigure2Line(

@@ -3,6 +3,7 @@ import {
   type ForcedTimerCommand,
   type TimedCommand,
 } from '../simulation/command.js';
+import { mapRunCommands } from './run-commands.js';
 import type { RunData } from './run.js';
 
 /** The first file version in which a forced timer moves its server's clock. */
@@ -23,17 +24,8 @@ export function withImplicitClockRule(run: RunData, fileVersion: number): RunDat
   return mapForcedTimers(run, (command) => ({ do: command.do, node: command.node }));
 }
 
-function mapForcedTimers(
-  { origin, branches }: RunData,
+const mapForcedTimers = (
+  run: RunData,
   convert: (command: ForcedTimerCommand) => ForcedTimerCommand,
-): RunData {
-  const convertTimed = (timed: TimedCommand): TimedCommand =>
-    isForcedTimer(timed.command) ? { ...timed, command: convert(timed.command) } : timed;
-  return {
-    origin: origin.agenda ? { ...origin, agenda: origin.agenda.map(convertTimed) } : origin,
-    branches: branches.map((branch) => ({
-      ...branch,
-      actions: branch.actions.map((action) => ({ ...action, timed: convertTimed(action.timed) })),
-    })),
-  };
-}
+): RunData =>
+  mapRunCommands(run, (command) => (isForcedTimer(command) ? convert(command) : command));

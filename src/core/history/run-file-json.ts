@@ -19,6 +19,8 @@ import {
   withExplicitClockRule,
   withImplicitClockRule,
 } from './forced-timer-versions.js';
+import { dependsOnFirstMatchMeaning, withExplicitFirstMatch } from './first-match-versions.js';
+import { editsOfRun, timedCommandsOf } from './run-commands.js';
 import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
@@ -99,16 +101,15 @@ export function toRunFileJson(
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
 export function fileVersionOfRun(run: RunData): number {
+  if (editsOfRun(run).some(editsNeedVersion7)) return 7;
   if (needsVersion6(run)) return CLOCK_SKIP_VERSION;
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
 }
 
-const timedCommandsOf = ({ origin, branches }: RunData): readonly TimedCommand[] => [
-  ...(origin.agenda ?? []),
-  ...branches.flatMap(({ actions }) => actions.map(({ timed }) => timed)),
-];
+const editsNeedVersion7 = (edits: LineEdits): boolean =>
+  usesVariable(edits['first-match'] ?? '', 'ledBefore');
 
 /** The variables that editable lines have offered since file version 6. */
 const VERSION_6_VARIABLES: { readonly [Name in EditableLineName]?: readonly string[] } = {
@@ -117,21 +118,17 @@ const VERSION_6_VARIABLES: { readonly [Name in EditableLineName]?: readonly stri
   'append-reply': ['term'],
   success: ['term', 'currentTerm'],
   'match-index': ['nextIndex', 'matchIndex'],
-  'first-match': ['lastLogIndex', 'commitIndex', 'nextIndex'],
   'confirms-read': ['heardRound', 'readRound'],
 };
 
-const editsNeedVersion6 = (edits: LineEdits = {}): boolean =>
+const editsNeedVersion6 = (edits: LineEdits): boolean =>
+  dependsOnFirstMatchMeaning(edits) ||
   Object.entries(edits).some(([name, text]) =>
     VERSION_6_VARIABLES[name as EditableLineName]?.some((variable) => usesVariable(text, variable)),
   );
 
 const needsVersion6 = (run: RunData): boolean =>
-  editsNeedVersion6(run.origin.edits) ||
-  timedCommandsOf(run).some(
-    (timed) =>
-      skipsClock(timed) || (timed.command.do === 'edit' && editsNeedVersion6(timed.command.edits)),
-  );
+  editsOfRun(run).some(editsNeedVersion6) || timedCommandsOf(run).some(skipsClock);
 
 /**
  * True if a run needs file version 3. Releases of version 2 lack the `send` command, and let a membership change
@@ -236,7 +233,8 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   checkBranches(branches);
   checkView(view, branches);
   const origin = canonicalOrigin({ seed, edits, ...cluster, agenda });
-  return { run: withExplicitClockRule({ origin, branches }, value.raftarium), view };
+  const run = withExplicitClockRule({ origin, branches }, value.raftarium);
+  return { run: withExplicitFirstMatch(run, view, value.raftarium), view };
 };
 
 /** Rejects anything that is not a run, or has a newer version. */
