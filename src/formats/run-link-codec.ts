@@ -79,7 +79,7 @@ function arrayCodec(item: Codec): Codec {
 type LetterAndFields = readonly [letter: string, fields: Readonly<Record<string, Codec>>];
 
 /** A letter for each kind of command, and its fields; the rarely used ones come last. */
-const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndFields>> = {
+export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndFields>> = {
   request: ['r', { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs }],
   stream: ['R', { every: asIs, to: nodeCodec }],
   kill: ['k', { node: nodeCodec, loses: asIs }],
