@@ -26,11 +26,15 @@ function open(read: ValidationResult<ScenarioDocument>): Raftarium {
   return page;
 }
 
-function expectEarlierRun(page: Raftarium): void {
+const EARLIER_OUTCOME = { leader: 'S3', data: [{ a: '1' }, { a: '1' }, { a: '1' }], notes: null };
+
+function outcomeOf(page: Raftarium): object {
   const { world } = page.playhead().moment;
-  expect(findLeader(world)?.id).toBe('S3');
-  for (const { machine } of world.servers) expect(machine.toRecord()).toEqual({ a: '1' });
-  expect(page.store.getState().loadNotes).toBeNull();
+  return {
+    leader: findLeader(world)?.id,
+    data: world.servers.map(({ machine }) => machine.toRecord()),
+    notes: page.store.getState().loadNotes,
+  };
 }
 
 /** Saves a run with `first-match: 1` in a file of this version, and returns the line with which that file opens. */
@@ -55,13 +59,15 @@ const playWith = (text: string, ms = 1000): ScenarioDocument =>
   );
 
 it('opens a link with the earlier meaning of first-match as its release did', async () => {
-  expectEarlierRun(open(await decodeRunLink(EARLIER_LINK)));
+  expect(outcomeOf(open(await decodeRunLink(EARLIER_LINK)))).toEqual(EARLIER_OUTCOME);
 });
 
 it('keeps the earlier meaning when the run is shared again as a link or a file', async () => {
   const document = toRunDocument(open(await decodeRunLink(EARLIER_LINK)));
-  expectEarlierRun(open(await decodeRunLink((await encodeRunLink(document))!)));
-  expectEarlierRun(open(parseRunFile(formatRunFile(document), 0)));
+  expect(outcomeOf(open(await decodeRunLink((await encodeRunLink(document))!)))).toEqual(
+    EARLIER_OUTCOME,
+  );
+  expect(outcomeOf(open(parseRunFile(formatRunFile(document), 0)))).toEqual(EARLIER_OUTCOME);
 });
 
 it.each(['1', '1 * ledBefore'])('recognizes the meaning %s in a file of version 2', (text) => {
