@@ -15,6 +15,18 @@ import { loadLesson } from '../lesson/lazy.js';
 import { SHOWN_RULES_DRAFT_KEY } from '../bug-lab/rule-draft-keys.js';
 
 /**
+ * Returns whether a document has edited rules, but nothing to watch or read. Such a document opens in Break it. The
+ * links from "Ask your class" are of this kind.
+ */
+function hasOnlyEdits({ run, runDescription, says }: ScenarioDocument): boolean {
+  const { edits = {}, agenda = [] } = run.origin;
+  const hasEvents =
+    agenda.length > 0 ||
+    run.branches.some(({ events, actions }) => events > 0 || actions.length > 0);
+  return Object.keys(edits).length > 0 && !hasEvents && (runDescription ?? says) === undefined;
+}
+
+/**
  * Opens a parsed run, and returns whether that succeeded. If the run is invalid, its problems are shown and the current
  * run stays open. `text` is the file's content, or null for a link. Warnings are listed only for a file, because its
  * author can correct it.
@@ -33,9 +45,7 @@ async function openParsedRun(
   const isLesson = await resumeIfLesson(raftarium);
   // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
   if (!isLesson && runDescription !== undefined) raftarium.selectTab('story');
-  // If a run has edited rules but no description, open Break it to show the edits, because they are the point of the
-  // run.
-  if (runDescription === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
+  if (hasOnlyEdits(result.value)) {
     raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, undefined);
     raftarium.toggleSheet('break-it');
   }
