@@ -110,3 +110,14 @@ test('A lesson flags a violation only when the student gets there, and keeps its
   await expect(student.locator('.violation-flag')).toBeVisible({ timeout: 60_000 });
   await expect(student.locator('.by-broken .step-number')).toHaveCSS('color', 'rgb(255, 255, 255)');
 });
+
+test('The editor says at once that a recording cannot become a lesson', async ({ app, page }) => {
+  await page.goto('/#scenario=real-etcd');
+  await expect(
+    page.getByText(words.scenarios.recorded.descriptions['real-etcd'].title).first(),
+  ).toBeVisible();
+  await app.openDoor('lessons');
+  await page.getByRole('button', { name: words.page.sheets.make }).click();
+  await expect(app.sheet().getByText(make.notFromRecording)).toBeVisible();
+  await expect(app.sheet().getByRole('textbox')).toHaveCount(0);
+});

@@ -79,6 +79,10 @@ export const enLessonUi = {
     unmark: 'Remove this stop',
     begin: 'Make a step of each action',
     add: 'Ask another question at this moment',
+    notFromRecording:
+      'A recording cannot become a lesson, because a lesson replays a simulation. Open a simulated run, and then return to this editor.',
+    notFromLive:
+      'A run of real servers cannot become a lesson, because a lesson replays a simulation. Open a simulated run, and then return to this editor.',
     draft: 'Your latest draft',
     continueDraft: 'Continue the draft',
     take: 'Try it',

@@ -66,6 +66,10 @@ export const zhLessonUi: LessonWords = {
     unmark: '去掉这一站',
     begin: '每个操作生成一步',
     add: '就这一刻再出一道题',
+    notFromRecording:
+      '课程只能重放模拟，因此无法用真实系统的记录编写课程。请先打开一次模拟，再回到这里。',
+    notFromLive:
+      '课程只能重放模拟，因此连接真实服务器时无法编写课程。请先打开一次模拟，再回到这里。',
     draft: '你最新的草稿',
     continueDraft: '继续编辑草稿',
     take: '试学一遍',

@@ -70,6 +70,9 @@ export function LessonEditorSheet() {
   // Render again when the run description changes, because it determines whether the draft is open.
   useAppState(({ runDescription }) => runDescription);
   const closed = findUnopenedLessonDraft(raftarium)?.runDescription;
+  const words = useLessonWords().make;
+  const isLive = useAppState(({ liveSource }) => liveSource !== null);
+  const isSimulated = !useIsRecorded() && !isLive;
   function changeDraft(restored: string | undefined): void {
     if (restored === undefined) return discardLessonDraft(raftarium);
     setFile(restored);
@@ -78,9 +81,14 @@ export function LessonEditorSheet() {
   return (
     <div className="lesson-editor">
       <div className="lesson-fields scrolling stack">
-        {closed === undefined ? <LessonFields /> : <ClosedDraft draft={closed} />}
+        {!isSimulated && <p>{isLive ? words.notFromLive : words.notFromRecording}</p>}
+        {closed === undefined ? isSimulated && <LessonFields /> : <ClosedDraft draft={closed} />}
         <p className="row">
-          <DiscardDraftButton draft={file} usesRun={closed !== undefined} onChange={changeDraft} />
+          <DiscardDraftButton
+            draft={file}
+            usesRun={isSimulated && closed !== undefined}
+            onChange={changeDraft}
+          />
         </p>
       </div>
       <MomentPreview />
@@ -127,10 +135,9 @@ function LessonFields() {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const runDescription = useAppState((state) => state.runDescription);
-  const isRecorded = useIsRecorded();
   const draft = editableRunDescription(runDescription);
   const steps = lessonPartsInEditor(draft.lesson).flatMap(stepsWithStartMoments);
-  const isReady = steps.length > 0 && !isRecorded && findCustomLessonProblems(draft).length === 0;
+  const isReady = steps.length > 0 && findCustomLessonProblems(draft).length === 0;
   const { commandLabels } = useWords();
   const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const list = useRef<HTMLOListElement>(null);
