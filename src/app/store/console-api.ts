@@ -122,7 +122,7 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
           `A command looks like { do: 'kill', node: 'S1' }. ${sentences.join(' ')}`,
         );
       }
-      raftarium.dispatch(parsed.value);
+      raftarium.dispatchAll([parsed.value], { keepsTimers: true });
       return raftarium.playhead().moment.world.event;
     },
     world: () => plainWorld(raftarium.playhead().moment.world),

@@ -1,10 +1,11 @@
+import { SCRIPT_TIMINGS } from '../../core/history/script-timing.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import { movesToSimulationScript } from './confirm-in-simulation.js';
 import { annotateMovesWithResults, type CounterexampleStep } from './counterexample-steps.js';
-import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
+import type { ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
 
 /**
@@ -48,7 +49,10 @@ export function* confirmStall(
   const from = played.script.world.time + PAUSE_MS;
   const { agenda, world, violation } = played.script.advanceUntil(from).withCommands(from, [
     // Shorten the election timeouts, because the model's timeouts are too long for elections to start by themselves.
-    { do: 'configure', settings: { electionTimeout: [STICKY_TIMEOUT_MS, 2 * STICKY_TIMEOUT_MS] } },
+    {
+      do: 'configure',
+      settings: { electionTimeout: SCRIPT_TIMINGS.stickyLeader.timeoutAfterScript },
+    },
     { do: 'spread' },
     ...crashed.map((node) => ({ do: 'kill', node }) as const),
     ...(played.script.world.cuts.length > 0 ? [{ do: 'heal-all' } as const] : []),

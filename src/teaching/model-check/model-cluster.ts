@@ -1,5 +1,6 @@
 import type { LineEdits } from '../../core/edits/editable-lines.js';
 import { withEdits } from '../../core/edits/with-edits.js';
+import { SCRIPT_TIMINGS } from '../../core/history/script-timing.js';
 import { withCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import type { NumberRange } from '../../core/simulation/settings.js';
@@ -22,11 +23,13 @@ export interface ModelCluster {
 export const hasLeaderStickiness = (rules: Rules): boolean =>
   rules.usesPreVote() || rules.ignoresCandidates();
 
+const STICKY_SETTINGS = SCRIPT_TIMINGS.stickyLeader.settings;
+
 /** The minimum election timeout of a cluster with leader stickiness. A delayed call must outlast it. */
-export const STICKY_TIMEOUT_MS = 400;
+export const STICKY_TIMEOUT_MS: number = STICKY_SETTINGS.electionTimeout[0];
 
 /** The fixed latency of every message in the model. */
-export const MODEL_LATENCY_MS = 10;
+export const MODEL_LATENCY_MS: number = STICKY_SETTINGS.latency[0];
 
 export function createModelCluster(
   nodes: number,
@@ -36,7 +39,7 @@ export function createModelCluster(
   const correct = withCapabilities(FIGURE_2_RULES, capabilities);
   // Long enough that elections only start when a step says so.
   const electionTimeout: NumberRange = hasLeaderStickiness(correct)
-    ? [STICKY_TIMEOUT_MS, 20_000]
+    ? STICKY_SETTINGS.electionTimeout
     : [1000, 2000];
   const voters = nodes - countSpareNodes(nodes, correct);
   const origin: Origin = {

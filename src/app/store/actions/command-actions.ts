@@ -1,3 +1,7 @@
+import type { Moment } from '../../../core/history/moment.js';
+import type { Branch } from '../../../core/history/run-source.js';
+import type { Run } from '../../../core/history/run.js';
+import { commandsToRestoreTimers } from '../../../core/history/script-timing.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
 import { pausesForAnimations } from '../playback/visible-highlight.js';
@@ -34,6 +38,32 @@ const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'cluster',
 ]);
 
+interface DispatchOptions {
+  /** True if a generated run keeps its script's timers, so that a program gets only the commands that it sends. */
+  readonly keepsTimers?: boolean;
+}
+
+/**
+ * Adds a command at the playhead, and returns its branch and the moment before it. A generated run first gets ordinary
+ * timers.
+ */
+function addCommand(
+  run: Run,
+  start: Branch,
+  playhead: Playhead,
+  command: SimulationCommand,
+  { keepsTimers = false }: DispatchOptions = {},
+): { readonly branch: Branch; readonly before: Moment } {
+  const at = Math.floor(playhead.time);
+  let [branch, moment] = [start, playhead.moment];
+  const preparation = keepsTimers ? [] : commandsToRestoreTimers(run.origin, branch, moment.world);
+  for (const next of preparation) {
+    branch = run.addAction(branch.id, moment, { at, command: next });
+    moment = branch.tip;
+  }
+  return { branch: run.addAction(branch.id, moment, { at, command }), before: moment };
+}
+
 export function createCommandActions(
   controller: PlayheadController,
   recorder: UndoRecorder,
@@ -47,7 +77,7 @@ export function createCommandActions(
    * Carries out a command at the playhead. If the playhead is in the past, the command starts a new branch. A scripted
    * run always branches, so that the script can continue unchanged afterwards.
    */
-  function carryOut(command: SimulationCommand, publishes = true): void {
+  function carryOut(command: SimulationCommand, publishes = true, options?: DispatchOptions): void {
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
@@ -58,11 +88,17 @@ export function createCommandActions(
     }
     if (tool?.onCommand?.(command) === true) return;
     const { run, branch, playhead } = controller;
-    const { moment: before, time } = playhead;
+    const { time } = playhead;
     const state = { ...get(), branch };
     const startsDetour = isScriptedRun(state) && !isOnDetour(state);
-    const targetBranch = startsDetour ? run.fork(branch.id, before.world.events) : branch;
-    const nextBranch = run.addAction(targetBranch.id, before, { at: Math.floor(time), command });
+    const targetBranch = startsDetour ? run.fork(branch.id, playhead.moment.world.events) : branch;
+    const { branch: nextBranch, before } = addCommand(
+      run,
+      targetBranch,
+      playhead,
+      command,
+      options,
+    );
     const moment = nextBranch.tip;
     const forked = nextBranch.id !== branch.id;
     if (startsDetour || (forked && !isScriptedRun(state)))
@@ -86,14 +122,14 @@ export function createCommandActions(
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
    * where possible. In a paused run, delivered messages travel before the diagrams show the result, as in a step.
    */
-  function dispatchAll(commands: readonly SimulationCommand[]): void {
+  function dispatchAll(commands: readonly SimulationCommand[], options?: DispatchOptions): void {
     if (commands.length === 0) return;
     if (get().isAnimatingStep) controller.publish();
     const origin = controller.playhead;
     const travels = !get().playing && commands.some((command) => command.do === 'deliver');
     recorder.asOneAction(commands, () => {
       const attempt = cancelMakeLeaderAttempt(controller);
-      for (const command of commands) carryOut(command, !travels);
+      for (const command of commands) carryOut(command, !travels, options);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
@@ -108,12 +144,11 @@ export function createCommandActions(
 
   function startAttempt(node: NodeId): void {
     const { run, branch, playhead } = controller;
-    const { moment, time } = playhead;
+    const { moment } = playhead;
     const plan = planToElectServer(
       moment.world,
       node,
-      (command) =>
-        run.copy().addAction(branch.id, moment, { at: Math.floor(time), command }).tip.world,
+      (command) => addCommand(run.copy(), branch, playhead, command).branch.tip.world,
     );
     const first = plan?.first ?? commandToCampaign(moment.world, node);
     carryOut(first);

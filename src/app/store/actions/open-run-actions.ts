@@ -140,9 +140,10 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     /** Starts an empty cluster with the same setup, seed and speed. Playback stays running or paused, as it was. */
     startOver(): void {
       if (refuseIfLive()) return;
-      const { playhead, run } = controller;
+      const { playhead, run, branch } = controller;
+      const setup = clusterSetupOf(run.origin, branch, playhead.moment.world);
       recorder.asOneAction('start-over', () => {
-        replaceRun(startOf({ ...clusterSetupOf(playhead.moment.world), seed: run.origin.seed }));
+        replaceRun(startOf({ ...setup, seed: run.origin.seed }));
       });
     },
 

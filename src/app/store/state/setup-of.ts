@@ -1,15 +1,18 @@
+import type { Branch } from '../../../core/history/run-source.js';
+import { findTimeoutAfterScript } from '../../../core/history/script-timing.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { Origin, World } from '../../../core/simulation/world.js';
 
 /** What a new run needs to have the same cluster and settings. */
-export function clusterSetupOf(world: World): Omit<Origin, 'seed'> {
+export function clusterSetupOf(origin: Origin, branch: Branch, world: World): Omit<Origin, 'seed'> {
   const { servers, preset, settings, capabilities } = world;
+  const electionTimeout = findTimeoutAfterScript(origin, branch, world) ?? settings.electionTimeout;
   return {
     nodes: servers.length,
     preset,
     ...(capabilities.length > 0 && { capabilities }),
     ...initialMembersOf(world),
-    settings,
+    settings: { ...settings, electionTimeout },
   };
 }
 

@@ -1,3 +1,4 @@
+import { SCRIPT_TIMINGS } from '../../../core/history/script-timing.js';
 import type { RaftInput, RaftReply } from '../../../core/raft/messages.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -14,9 +15,11 @@ import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-r
 import { TESTED_SERVER } from '../node-under-test.js';
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 
+const SETTINGS = SCRIPT_TIMINGS.forcedElections.settings;
+
 /* Times in ms. */
-const TICK = 5;
-const LATENCY = 3 * TICK;
+const [LATENCY] = SETTINGS.latency;
+const TICK = LATENCY / 3;
 /** A duration in ms that is longer than any case. */
 const FOREVER = 60_000;
 export const SIMULATED_ELECTION_TIMEOUT = [400, 500] as const;
@@ -50,7 +53,7 @@ export class SimulatedPeers {
     this.script = new ScriptRecorder({
       seed: 1,
       nodes: servers,
-      settings: { latency: [LATENCY, LATENCY], electionTimeout: [FOREVER, FOREVER] },
+      settings: SETTINGS,
     });
     this.ids = this.script.world.servers.map(({ id }) => id).filter((id) => id !== TESTED_SERVER);
     this.script.do({ do: 'configure', settings: { electionTimeout: SIMULATED_ELECTION_TIMEOUT } });

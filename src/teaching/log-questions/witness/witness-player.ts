@@ -1,4 +1,5 @@
 import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { SCRIPT_TIMINGS } from '../../../core/history/script-timing.js';
 import type { RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../../core/simulation/world.js';
@@ -13,13 +14,15 @@ import {
   type TermLogs,
 } from '../term-logs.js';
 
+const SETTINGS = SCRIPT_TIMINGS.forcedElections.settings;
+
 /* Times in ms. */
-const LATENCY = 15;
+const [LATENCY] = SETTINGS.latency;
 const ROUND_TRIP = 2 * LATENCY;
 /** The pause between two steps. It is long enough for messages in flight and their replies to arrive. */
 const PAUSE = ROUND_TRIP + 10;
 /** The maximum election timeout that the settings allow, so that elections start only when the script forces them. */
-const ELECTION_TIMEOUT = 60_000;
+const [ELECTION_TIMEOUT] = SETTINGS.electionTimeout;
 
 /** The last millisecond before some followers delete entries that conflict with the leader's. */
 export interface MomentBeforeLogOverwrite {
@@ -50,10 +53,7 @@ export class LeaderRoundSimulator {
     this.script = new ScriptRecorder({
       seed: 1,
       nodes: this.#servers.length,
-      settings: {
-        latency: [LATENCY, LATENCY],
-        electionTimeout: [ELECTION_TIMEOUT, ELECTION_TIMEOUT],
-      },
+      settings: SETTINGS,
     });
     this.script.wait(PAUSE);
   }
