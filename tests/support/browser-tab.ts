@@ -13,6 +13,8 @@ export class BrowserTab {
   readonly session = new MemoryStorage();
   readonly #local: MemoryStorage;
   page: Raftarium;
+  /** Set this before `load` to open the page in a frame of another page. */
+  isEmbedded = false;
 
   constructor(local = new MemoryStorage()) {
     this.#local = local;
@@ -26,7 +28,7 @@ export class BrowserTab {
       location: new URL(ADDRESS + hash),
       matchMedia: () => ({ matches: false }),
     };
-    vi.stubGlobal('window', Object.assign(tab, { parent: tab }));
+    vi.stubGlobal('window', Object.assign(tab, { parent: this.isEmbedded ? {} : tab }));
     vi.stubGlobal('document', { baseURI: ADDRESS, querySelector: () => null });
     vi.stubGlobal('navigator', { language: 'en' });
     vi.stubGlobal('localStorage', this.#local);

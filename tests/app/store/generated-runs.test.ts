@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { createConsoleApi } from '../../../src/app/store/console-api.js';
+import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
+import type { Raftarium } from '../../../src/app/store/store.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { CASES } from '../../../src/node/check/cases.js';
+import { playsOf } from '../../../src/node/check/cases/case.js';
+import { simulatePlay } from '../../../src/node/check/failure-story.js';
+import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
+import { pageWith, SIMULATED_RUNS, worldOf, type RunMaker } from '../../support/kinds-of-run.js';
+
+const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } }] as const;
+
+const GENERATED_RUNS: Record<string, RunMaker> = {
+  'Show how': SIMULATED_RUNS['Show how'],
+  'a counterexample with pre-vote'(page) {
+    page.showCounterexample({ ...createModelCluster(3, {}, ['pre-vote']).origin, agenda });
+    page.seekBy(100);
+  },
+  async 'a case of raftarium check'(page) {
+    const { origin, endsAt } = (await simulatePlay(CASES[0]!.servers, playsOf(CASES[0]!)[0]!))!;
+    page.startNewRun(origin);
+    page.seekBy(endsAt);
+  },
+};
+
+const longestTimerOf = (page: Raftarium): number =>
+  Math.max(
+    ...worldOf(page).servers.map(({ status, node }) =>
+      status === 'up' ? (node.electionTimer?.duration ?? 0) : 0,
+    ),
+  );
+
+describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
+  it.each<[string, (page: Raftarium) => void]>([
+    [
+      'a crash',
+      (page) => page.dispatch({ do: 'kill', node: findLeader(worldOf(page))?.id ?? 'S1' }),
+    ],
+    ['Make leader', (page) => page.makeLeader('S2')],
+    ['Start over', (page) => page.startOver()],
+  ])('%s continues with short timers and a leader', async (_action, act) => {
+    const page = await pageWith(makeRun);
+    expect(longestTimerOf(page)).toBeGreaterThan(1000);
+    act(page);
+    expect(longestTimerOf(page)).toBeLessThan(1000);
+    page.seekBy(2000);
+    expect(longestTimerOf(page)).toBeLessThan(1000);
+    expect(findLeader(worldOf(page))).not.toBeNull();
+  });
+
+  it('a timeout that the user chooses stays', async () => {
+    const page = await pageWith(makeRun);
+    page.dispatch({ do: 'configure', settings: { electionTimeout: [60_000, 60_000] } });
+    page.dispatch({ do: 'heal-all' });
+    expect(worldOf(page).settings.electionTimeout).toEqual([60_000, 60_000]);
+  });
+
+  it('a command from a program is the only new event, also in the saved run', async () => {
+    const page = await pageWith(makeRun);
+    const { events, settings } = worldOf(page);
+    createConsoleApi(page).dispatch({ do: 'kill', node: 'S2' });
+    openRunDocument(page, toRunDocument(page));
+    expect(worldOf(page)).toMatchObject({ events: events + 1, settings });
+  });
+});
+
+it('A run keeps the long timeouts that its author chose', async () => {
+  const settings = { electionTimeout: [60_000, 60_000] } as const;
+  const page = await pageWith((one) => one.startNewRun({ seed: 1, settings, agenda }));
+  page.dispatch({ do: 'kill', node: 'S1' });
+  expect(worldOf(page).settings).toMatchObject(settings);
+});
