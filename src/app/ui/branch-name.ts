@@ -1,4 +1,5 @@
 import type { Branch } from '../../core/history/run-source.js';
+import { preparesTimersFor } from '../../core/history/script-timing.js';
 import type { Words } from '../../i18n/en/words.js';
 import { commandLabel } from '../../i18n/command-labels.js';
 import { binarySearch } from '../../core/util/binary-search.js';
@@ -13,7 +14,9 @@ export function branchDisplayName(
 ): string {
   if (name !== null) return name;
   if (parent === null) return branches.first;
-  const first = actions[binarySearch(0, actions.length, (i) => actions[i]!.after >= fork)];
+  let index = binarySearch(0, actions.length, (i) => actions[i]!.after >= fork);
+  while (preparesTimersFor(actions[index], actions[index + 1])) index++;
+  const first = actions[index];
   return first === undefined
     ? branches.number(id + 1)
     : commandLabel(commandLabels, first.timed.command);

@@ -7,7 +7,7 @@ import type { SimulationCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, type NumberRange } from '../simulation/settings.js';
 import type { Origin, World } from '../simulation/world.js';
 import { actionsBefore } from './mutable-branch.js';
-import type { Branch } from './run-source.js';
+import type { Branch, UserCommandAtEvent } from './run-source.js';
 
 interface ScriptTiming {
   readonly settings: { readonly latency: NumberRange; readonly electionTimeout: NumberRange };
@@ -69,3 +69,12 @@ export function commandsToRestoreTimers(
     commands.push({ do: 'spread' });
   return commands;
 }
+
+/** Returns whether an action only sets up the timers for the next action, which follows in the same millisecond. */
+export const preparesTimersFor = (
+  action?: UserCommandAtEvent,
+  next?: UserCommandAtEvent,
+): boolean =>
+  action !== undefined &&
+  action.timed.at === next?.timed.at &&
+  ['configure', 'clock', 'spread'].includes(action.timed.command.do);

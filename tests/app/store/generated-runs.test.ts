@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
+import { branchDisplayName } from '../../../src/app/ui/branch-name.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { en } from '../../../src/i18n/en/words.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import { playsOf } from '../../../src/node/check/cases/case.js';
 import { simulatePlay } from '../../../src/node/check/failure-story.js';
@@ -63,6 +65,13 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
     openRunDocument(page, toRunDocument(page));
     expect(worldOf(page)).toMatchObject({ events: events + 1, settings });
   });
+});
+
+it('A detour from Show how is named after the action of the user', async () => {
+  const page = await pageWith(SIMULATED_RUNS['Show how']);
+  const crash = { do: 'kill', node: 'S1' } as const;
+  page.dispatch(crash);
+  expect(branchDisplayName(page.branch(), en)).toBe(en.commandLabels.kill(crash));
 });
 
 it('A run keeps the long timeouts that its author chose', async () => {

@@ -38,7 +38,7 @@ const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'cluster',
 ]);
 
-interface DispatchOptions {
+export interface DispatchOptions {
   /** True if a generated run keeps its script's timers, so that a program gets only the commands that it sends. */
   readonly keepsTimers?: boolean;
 }
