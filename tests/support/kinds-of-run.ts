@@ -35,7 +35,7 @@ export async function pageWith(makeRun: RunMaker): Promise<Raftarium> {
   return page;
 }
 
-export function crashLeader(page: Raftarium): void {
+function crashLeader(page: Raftarium): void {
   page.dispatch({ do: 'kill', node: findLeader(worldOf(page))!.id });
 }
 
