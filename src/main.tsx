@@ -14,7 +14,7 @@ import './app/ui/styles/fonts.css';
 import './app/shell/index.css';
 
 // Do not start without the root element. In a browser that is too old, `index.html` has replaced it with a notice.
-if (document.getElementById('root') !== null) void startApp();
+if (document.getElementById('root') !== null) startApp().catch(startup.reportFailedStart);
 
 /** Starts the page. This is a function because a top-level `await` would block all modules that import from this one. */
 async function startApp(): Promise<void> {
@@ -40,5 +40,6 @@ async function startApp(): Promise<void> {
   installKeyboardShortcuts(raftarium);
   installUndoKeys(raftarium);
   const notLoaded = isOpen ? null : nameInUrl;
-  runWhenIdle(() => void finishSetupWhenIdle(raftarium, announcer, firstHash, notLoaded));
+  await new Promise<void>(runWhenIdle);
+  await finishSetupWhenIdle(raftarium, announcer, firstHash, notLoaded);
 }

@@ -59,18 +59,18 @@ function isOwnPage(url) {
 }
 
 /**
- * Fetches the page from the network, or returns the cached page if that fails or times out.
+ * Fetches the page from the network, or returns the cached page after a failure, a timeout or a server error.
  * The HTTP cache must be revalidated, because it may have a release's page without its scripts.
  */
 async function fetchPage(request) {
-  try {
-    return await Promise.race([fetch(request, { cache: 'no-cache' }), timeout(3000)]);
-  } catch {
-    const cache = await caches.open(cacheName);
-    const response = await cache.match(scope, { ignoreVary: true });
-    const html = (await response.text()).replace('<base href="./"', `<base href="${scope}"`);
-    return new Response(html, { headers: { 'content-type': 'text/html; charset=utf-8' } });
-  }
+  const fetched = fetch(request, { cache: 'no-cache' });
+  const response = await Promise.race([fetched, timeout(3000)]).catch(() => null);
+  if (response !== null && response.status < 500) return response;
+  const cache = await caches.open(cacheName);
+  const page = await cache.match(scope, { ignoreVary: true });
+  if (page === undefined) return fetched;
+  const html = (await page.text()).replace('<base href="./"', `<base href="${scope}"`);
+  return new Response(html, { headers: { 'content-type': 'text/html; charset=utf-8' } });
 }
 
 function timeout(ms) {

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from '@playwright/test';
 import { factPattern, words } from '../support/words.js';
 import { expect, test as base } from './support/fixtures.js';
+import { ReleaseServer } from './support/release-server.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 
 /** The example page in docs/reference/embed.md, whose frames come from `https://raftarium.example/`. */
@@ -325,6 +326,72 @@ for (const [kind, unknown, known] of [
     expect(await page.evaluate(`${run}.pause().then(({ playing }) => playing)`)).toBe(false);
   });
 }
+
+/** Calls the element, and returns `done` or the reason for the rejection. */
+const callElement = (page: Page): Promise<string> =>
+  page.evaluate(
+    `document.querySelector('raftarium-run').pause().then(() => 'done', ({ message }) => message)`,
+  );
+
+test('The element ignores empty attributes', async ({ page, serve, baseURL }) => {
+  await page.goto(await serve(element('scenario="figure-8" lesson="" run="" src="" parts=""')));
+  await expect(page.locator('iframe')).toHaveAttribute('src', `${baseURL}/#scenario=figure-8`);
+});
+
+test('An element far below the screen answers a call', async ({ page, serve }) => {
+  await page.goto(await serve(element('style="margin-top: 20000px"')));
+  expect(await callElement(page)).toBe('done');
+});
+
+test.describe('When files do not arrive', () => {
+  test.use({ expectedErrors: /^(?!uncaught)|dynamically imported/ });
+
+  test('an element opens although its cached page is from the previous release', async ({
+    page,
+    serve,
+  }) => {
+    const site = await ReleaseServer.open();
+    await page.goto(await serve(element(`src="${site.address}" scenario="figure-8"`)));
+    expect(await callElement(page)).toBe('done');
+    site.release('second');
+    await page.locator('raftarium-run').evaluate((run) => run.setAttribute('lesson', 'leader'));
+    expect(await callElement(page)).toBe('done');
+    await expect(page.frameLocator('iframe').locator('script[src*="index-second"]')).toBeAttached();
+    await site.close();
+  });
+
+  for (const file of ['index', 'words-en', 'link', 'lesson', 'console-api', 'embed']) {
+    test(`an element without ${file} rejects calls until Try again succeeds`, async ({
+      page,
+      serve,
+    }) => {
+      let isBlocked = true;
+      await page.route(`**/assets/${file}-*.js`, (route) =>
+        isBlocked ? route.abort() : route.continue(),
+      );
+      await page.goto(await serve(element('lesson="leader"')));
+      expect(await callElement(page)).toContain('could be loaded');
+      isBlocked = false;
+      await page.frameLocator('iframe').locator('.start-failed button').click();
+      await expect.poll(() => callElement(page)).toBe('done');
+    });
+  }
+
+  test('an element rejects a call when its frame shows an error page', async ({
+    page,
+    serve,
+    baseURL,
+  }) => {
+    await page.clock.install();
+    await page.route(`${baseURL}/`, (route) => route.fulfill({ status: 503, body: 'Unavailable' }));
+    await page.goto(await serve(element('lesson="leader"')));
+    await page.evaluate(
+      `void document.querySelector('raftarium-run').pause().catch(({ message }) => (document.title = message))`,
+    );
+    await page.clock.fastForward('01:00');
+    await expect(page).toHaveTitle(/did not open/);
+  });
+});
 
 test('The "Whole page" link opens an embedded exercise', async ({ page, serve }) => {
   await page.goto(await serve(element('run="#exercise=occur.elect.safe-5-1-m7q2-v2"')));

@@ -86,6 +86,30 @@ test('The service worker does not answer for other pages in its folder', async (
   }
 });
 
+test('The offline copy opens when the host answers with a server error', async ({ app, page }) => {
+  const site = await ReleaseServer.open();
+  await page.goto(site.address);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  site.breakDown();
+  await page.goto(`${site.address}scenario/figure-8/`);
+  await expect(app.nodes()).toHaveCount(5);
+  await site.close();
+});
+
+test('The page starts in a sandboxed tab, where service workers are forbidden', async ({
+  page,
+}) => {
+  const headers = {
+    'content-security-policy': 'sandbox allow-scripts',
+    'access-control-allow-origin': '*',
+  };
+  await page.route('**/*', (route) =>
+    route.fulfill({ path: `dist${new URL(route.request().url()).pathname}`, headers }),
+  );
+  await page.goto('/lesson/leader/index.html');
+  await expect.poll(() => page.evaluate(() => 'raftarium' in window)).toBe(true);
+});
+
 const entryScript = (tab: Page, build: string) => tab.locator(`script[src*="index-${build}"]`);
 
 test.describe('After a new release', () => {

@@ -23,11 +23,11 @@ export class BrowserTab {
   }
 
   focus(hash = ''): void {
-    const tab = {
+    const tab = Object.assign(new EventTarget(), {
       history: { replaceState() {} },
       location: new URL(ADDRESS + hash),
       matchMedia: () => ({ matches: false }),
-    };
+    });
     vi.stubGlobal('window', Object.assign(tab, { parent: this.isEmbedded ? {} : tab }));
     vi.stubGlobal('document', { baseURI: ADDRESS, querySelector: () => null });
     vi.stubGlobal('navigator', { language: 'en' });

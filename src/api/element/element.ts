@@ -44,6 +44,11 @@ const notLoadedMessage = (name: string): string =>
 
 const CLOSED_MESSAGE = 'The run was closed before this was done.';
 
+const NO_ANSWER_MESSAGE = 'raftarium-run: the run did not open within a minute.';
+
+/** How long a call waits for the run to open. A frame gives no sign if it shows a server's error page instead. */
+const OPEN_TIMEOUT_MS = 60_000;
+
 /** Falls back to `Object` in Node.js, which has no `HTMLElement` but may import this file while it builds a site. */
 const BaseElement = globalThis.HTMLElement ?? (Object as unknown as typeof HTMLElement);
 
@@ -145,13 +150,18 @@ export class RaftariumRun extends BaseElement {
     if (oldValue !== newValue && this.isConnected) this.#render();
   }
 
+  /** Returns null for an empty attribute too, because templates write one when they have no value. */
+  #readAttribute(name: string): string | null {
+    return this.getAttribute(name) || null;
+  }
+
   /** The page's URL for the current attributes; null if no page is known. */
   #buildUrl(): string | null {
-    const page = this.getAttribute('src') ?? findPageBesideScript();
+    const page = this.#readAttribute('src') ?? findPageBesideScript();
     const url = page === null ? null : parseUrl(page);
     if (url === null) return null;
     for (const kind of ['scenario', 'lesson']) {
-      const name = this.getAttribute(kind);
+      const name = this.#readAttribute(kind);
       // The URL of a lesson's file, relative to the embedding page.
       if (name?.includes('/') === true || name?.endsWith('.json') === true)
         url.searchParams.set('lesson', new URL(name, document.baseURI).href);
@@ -163,11 +173,11 @@ export class RaftariumRun extends BaseElement {
       }
     }
     for (const name of URL_PARAMETERS) {
-      const value = this.getAttribute(name);
+      const value = this.#readAttribute(name);
       if (value !== null) url.searchParams.set(name, value);
     }
     // The attribute holds a link from Share, or only the part after its #.
-    const run = this.getAttribute('run');
+    const run = this.#readAttribute('run');
     if (run !== null) url.hash = run.slice(run.indexOf('#') + 1);
     return url.href;
   }
@@ -183,7 +193,7 @@ export class RaftariumRun extends BaseElement {
       this.#failure = null;
       this.#frame = document.createElement('iframe');
       this.#frame.allow = 'clipboard-write; fullscreen';
-      this.#frame.loading = 'lazy';
+      this.#frame.loading = this.#queuedSends.length > 0 ? 'eager' : 'lazy';
       this.#frame.src = url;
       const spacer = document.createElement('div');
       spacer.className = 'spacer';
@@ -221,9 +231,21 @@ export class RaftariumRun extends BaseElement {
         this.#pendingCalls.set(id, { resolve, reject });
         this.#frame?.contentWindow?.postMessage({ raftarium: name, with: argument, id }, '*');
       };
-      if (this.state === null && this.#failure === null) this.#queuedSends.push(send);
+      if (this.state === null && this.#failure === null) this.#sendWhenOpen(send, reject);
       else send();
     });
+  }
+
+  #sendWhenOpen(send: () => void, reject: PendingCall['reject']): void {
+    // A lazy frame would not load until the reader scrolls to it.
+    if (this.#frame !== null) this.#frame.loading = 'eager';
+    this.#queuedSends.push(send);
+    setTimeout(() => {
+      const index = this.#queuedSends.indexOf(send);
+      if (index === -1) return;
+      this.#queuedSends.splice(index, 1);
+      reject(new Error(NO_ANSWER_MESSAGE));
+    }, OPEN_TIMEOUT_MS);
   }
 
   /** Rejects the pending calls, because the page that would have replied is gone. */
@@ -252,7 +274,7 @@ export class RaftariumRun extends BaseElement {
       notLoaded,
       ...rest
     } = Object(data) as Record<string, unknown>;
-    // The frame explains what is wrong with a lesson's file, so it stays in view.
+    // The frame explains what is wrong with a lesson's file or with its own files, so it stays in view.
     if (typeof notLoaded === 'string')
       this.#fail(notLoadedMessage(notLoaded), notLoaded.includes('://'));
     else if (kind === 'ready') {

@@ -4,11 +4,13 @@ import {
   fileProblemWords,
 } from '../../i18n/catalogs/file-problems.js';
 import { useAnnouncedRef } from '../ui/use-announced-ref.js';
-import { useApp, useAppState, useLocalizedCatalog } from '../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../ui/app-context.js';
+import { hasUnfetchedFile } from './save-browser-tab.js';
 
 /** The reasons why a link or file could not be opened. The previous run stays on the page. */
 export function LoadProblemsBanner() {
   const words = useLocalizedCatalog(fileProblemWords);
+  const { again } = useWords().missing;
   const { raftarium } = useApp();
   const problems = useAppState((state) => state.problems);
   return (
@@ -19,6 +21,11 @@ export function LoadProblemsBanner() {
         )}
         {problems.map((problem) => formatFileProblem(problem, words)).join(' ')}
       </p>
+      {hasUnfetchedFile(raftarium) && (
+        <button type="button" onClick={() => window.location.reload()}>
+          {again}
+        </button>
+      )}
       <button type="button" onClick={() => raftarium.showProblems([])}>
         {words.dismiss}
       </button>

@@ -41,9 +41,15 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   // Read the hash first, because opening a run closes any sheet and can change the URL.
   const { hash } = window.location;
   const savedTab = takeSavedBrowserTab();
+  const saveAgain = (): void => {
+    if (savedTab !== null) writeSavedBrowserTab(savedTab);
+  };
+  // Vite fires this event when an import fails. The saved run is not at fault then, so keep it for the next attempt.
+  window.addEventListener('vite:preloadError', saveAgain);
   const isOpen = await openRunFromUrlOrTab(raftarium, savedTab);
+  window.removeEventListener('vite:preloadError', saveAgain);
   // Save the tab again, because a second reload can come before the page has begun to save its runs.
-  if (isOpen && savedTab !== null) writeSavedBrowserTab(savedTab);
+  if (isOpen) saveAgain();
   offerLiveClusterFromHash(raftarium, hash);
   return isOpen;
 }
@@ -101,22 +107,11 @@ export async function openRunFromUrl(
   return isOpen;
 }
 
-/**
- * Removes the run from the URL, since the run will soon differ from the link. An iframe keeps its URL, because it has
- * no other copy of the run.
- */
-function removeRunFromAddress({ pathname, search }: URL | Location): void {
-  if (!isEmbedded()) window.history.replaceState(window.history.state, '', `${pathname}${search}`);
-}
-
 async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Promise<boolean> {
   const { hash } = url;
-  if (hash.startsWith(RUN_HASH_PREFIX)) {
-    removeRunFromAddress(url);
+  if (hash.startsWith(RUN_HASH_PREFIX))
     return openRunLink(raftarium, hash.slice(RUN_HASH_PREFIX.length));
-  }
   if (hash.startsWith(TRACE_HASH_PREFIX)) {
-    removeRunFromAddress(url);
     return openFilesFromUrls(
       raftarium,
       hash.slice(TRACE_HASH_PREFIX.length).split(',').map(decodeIfEncoded),
@@ -150,8 +145,12 @@ async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Prom
   return (await loadRecordings()).openBundledRecording(raftarium, recording);
 }
 
+/** True if the address holds a run, or the URLs of a recording. Such a link is removed once its run is open. */
+export const hasRunLinkInAddress = (): boolean =>
+  [RUN_HASH_PREFIX, TRACE_HASH_PREFIX].some((prefix) => window.location.hash.startsWith(prefix));
+
 function canRestore({ url, run }: SavedBrowserTab): boolean {
-  if (url !== window.location.href) return false;
+  if (url !== window.location.href || hasRunLinkInAddress()) return false;
   // Restore a recording only if its files were saved in time. Otherwise, it is loaded from its URL.
   if (typeof run !== 'string') return run.packed !== null;
   // A lesson from another server may have been corrected, so it is fetched again.

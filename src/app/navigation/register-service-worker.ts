@@ -1,8 +1,9 @@
 /** Caches the page for offline use, if it has a manifest. */
-export function registerServiceWorker(): void {
+export async function registerServiceWorker(): Promise<void> {
   if (document.querySelector('link[rel="manifest"]') === null) return;
-  // If registration fails, the page still works online.
-  void navigator.serviceWorker
-    ?.register(new URL('service-worker.js', document.baseURI))
-    .catch(() => {});
+  try {
+    await navigator.serviceWorker.register(new URL('service-worker.js', document.baseURI));
+  } catch {
+    // The page still works online. In a sandbox, even reading `navigator.serviceWorker` throws.
+  }
 }

@@ -12,8 +12,8 @@ import {
   pageBaseUrl,
   scenarioUrl,
 } from '../urls/page-urls.js';
-import { offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
-import { saveBrowserTab } from './save-browser-tab.js';
+import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
+import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 
@@ -23,6 +23,7 @@ import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js'
  */
 export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   listenForDropAndPaste(raftarium);
+  removeLinkFromAddress(raftarium, firstHash);
   const updateAddress = () => {
     const isLesson = raftarium.store.getState().runDescription?.lesson !== undefined;
     if (!isLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
@@ -31,9 +32,11 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   // Takes a copy of the address, because opening a run can change it again in the meantime.
   const openAddress = (address: string) => {
     const url = new URL(address);
-    void openRunFromUrl(raftarium, url).finally(() => {
-      if (!isEmbedded()) offerLiveClusterFromHash(raftarium, url.hash);
-    });
+    void openRunFromUrl(raftarium, url)
+      .then(() => removeLinkFromAddress(raftarium, url.hash))
+      .finally(() => {
+        if (!isEmbedded()) offerLiveClusterFromHash(raftarium, url.hash);
+      });
   };
   window.addEventListener('hashchange', ({ newURL }) => {
     // Do not reopen the URL after Back or Forward to one of the page's own history entries, because the page still has
@@ -46,7 +49,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   const hasWrittenHash = initial.lecture !== null || initial.liveSource !== null;
   if (hash !== '' && hash !== firstHash && !hasWrittenHash) openAddress(href);
   if (isEmbedded()) return;
-  if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
+  if (lessonNameInUrl() === null && !hasRunLinkInAddress()) showScenarioInUrl(raftarium);
   raftarium.store.subscribe((state, before) => {
     const { runDescription, liveSource } = state;
     const descriptionChanged = (['name', 'title'] as const).some(
@@ -58,6 +61,17 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   });
   window.addEventListener('pagehide', () => saveBrowserTab(raftarium));
   saveAfterActions(raftarium);
+}
+
+/**
+ * Removes a link that has been read from the address, since the run will soon differ from it. The link stays if its
+ * files did not arrive. An iframe always keeps its URL, because it has no other copy of the run.
+ */
+function removeLinkFromAddress(raftarium: Raftarium, readHash: string): void {
+  const { pathname, search, hash } = window.location;
+  if (isEmbedded() || hasUnfetchedFile(raftarium)) return;
+  if (hash === readHash && hasRunLinkInAddress())
+    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
 }
 
 /**

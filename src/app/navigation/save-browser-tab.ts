@@ -12,6 +12,7 @@ import {
 import { LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
+import { pageBaseUrl } from '../urls/page-urls.js';
 import { serializeDetour } from './stored-detour.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
@@ -25,7 +26,8 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   const tab = {
     playing,
     run,
-    url: window.location.href,
+    // If the address did not open, this run is not its content, and a reload must try the address again.
+    url: hasUnfetchedFile(raftarium) ? pageBaseUrl() : window.location.href,
     previousRun: null,
     detour: serializeDetour(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
@@ -43,6 +45,10 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   if (hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
   return isSaved ? run : null;
 }
+
+/** True while the page reports that a linked lesson or recording could not be fetched. */
+export const hasUnfetchedFile = ({ store }: Raftarium): boolean =>
+  store.getState().problems.some(({ kind }) => kind === 'not-fetched');
 
 function fileOf(suspended: SuspendedRun | null | undefined): string | null {
   const document = suspended && suspendedRunDocument(suspended);

@@ -1,4 +1,5 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import type { ConsoleApi } from '../store/console-api.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
@@ -16,7 +17,8 @@ import { loadScenarios } from '../features/scenarios/lazy.js';
 
 /**
  * Starts everything that the first render does not need, once the page is idle. From then on, the run is saved and
- * announced to screen readers, and responds to the URL, the console and an embedding page.
+ * announced to screen readers, and responds to the URL, the console and an embedding page. Rejects if a part that
+ * the page needs cannot be loaded.
  */
 export async function finishSetupWhenIdle(
   raftarium: Raftarium,
@@ -31,15 +33,25 @@ export async function finishSetupWhenIdle(
   if (!isEmbedded()) {
     enablePrintAtScreenSize();
     reconnectPresenterWindow(raftarium);
-    registerServiceWorker();
+    void registerServiceWorker();
   }
   (await loadNavigation()).syncRunWithBrowser(raftarium, firstHash);
-  const api = (await import('../store/console-api.js')).createConsoleApi(raftarium);
-  Object.assign(window, { raftarium: api });
-  if (isEmbedded())
-    (await loadEmbed()).servePostMessageApi(window.parent, raftarium, api, notLoaded);
+  const consoleApi = installConsoleApi(raftarium);
+  if (isEmbedded()) {
+    const [api, { servePostMessageApi }] = await Promise.all([consoleApi, loadEmbed()]);
+    servePostMessageApi(window.parent, raftarium, api, notLoaded);
+  } else {
+    // Outside a frame, the page works without the console.
+    await consoleApi.catch(console.error);
+  }
   // Prefetch Share's code, so that the menu opens at once. Do this last, so that it delays nothing that the page needs.
   void loadShare();
+}
+
+async function installConsoleApi(raftarium: Raftarium): Promise<ConsoleApi> {
+  const api = (await import('../store/console-api.js')).createConsoleApi(raftarium);
+  Object.assign(window, { raftarium: api });
+  return api;
 }
 
 function watchChallenges(raftarium: Raftarium): void {

@@ -34,6 +34,12 @@ export function warnOfInvalidUrlOptions(): void {
     console.warn(`Unknown in this address: ${option}. Known: ${validValues.join(', ')}`);
 }
 
+/** Logs the error, and asks `index.html` to say that the page could not be loaded. */
+export function reportFailedStart(error: unknown): void {
+  console.error(error);
+  window.dispatchEvent(new Event('raftarium:start-failed'));
+}
+
 export function createStoreFor(plan: StartupPlan, preferences: Preferences): Raftarium {
   const origin = plan.greets ? GREETING_RUN_ORIGIN : DEFAULT_RUN_ORIGIN;
   const raftarium = createRaftarium(origin, preferences, plan);
@@ -62,13 +68,13 @@ export async function openSavedRun(raftarium: Raftarium): Promise<boolean> {
 
 /**
  * Resolves when the saved run has opened, or when it starts to report loading progress. Waiting for this keeps the
- * default run from flashing on screen first.
+ * default run from flashing on screen first. Rejects if opening the run throws before that.
  */
 export function waitForRunOrProgress(
   runOpened: Promise<boolean>,
   { store }: Raftarium,
 ): Promise<void> {
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
     const unsubscribe = store.subscribe(({ loadProgress }) => {
       if (loadProgress !== null) finish();
     });
@@ -76,6 +82,6 @@ export function waitForRunOrProgress(
       unsubscribe();
       resolve();
     };
-    void runOpened.then(finish, finish);
+    void runOpened.then(finish, reject);
   });
 }

@@ -68,7 +68,7 @@ export class ErrorBoundary extends Component<
 
 /**
  * Reports that part of the page's code failed to load, and offers a reload, which keeps the run. Fetching the code
- * again would not help, because browsers remember failed imports, and a new release has other file names.
+ * again may not help, because older browsers remember failed imports, and a new release has other file names.
  */
 export function LoadFailedNotice() {
   const words = useWords().missing;

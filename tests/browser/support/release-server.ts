@@ -18,12 +18,13 @@ const ENTRY_SCRIPT = /assets\/(index-[\w-]+)\.js/;
 export class ReleaseServer {
   readonly #server: Server;
   #files = filesOfBuild('first');
+  #missingStatus = 404;
 
   private constructor(folderIndex: string) {
     this.#server = createServer((request, response) => {
       const path = new URL(request.url ?? '', 'http://site').pathname.slice(1) || folderIndex;
       const file = this.#files.get(path);
-      response.writeHead(file === undefined ? 404 : 200, {
+      response.writeHead(file === undefined ? this.#missingStatus : 200, {
         'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',
         'cache-control': 'max-age=3600',
       });
@@ -53,6 +54,12 @@ export class ReleaseServer {
     this.#files = new Map([...this.#files].filter(([path]) => !ENTRY_SCRIPT.test(path)));
   }
 
+  /** Answers every request with a server error from now on. */
+  breakDown(): void {
+    this.#files = new Map();
+    this.#missingStatus = 503;
+  }
+
   async close(): Promise<void> {
     this.#server.closeAllConnections();
     await new Promise((resolve) => {
@@ -61,12 +68,11 @@ export class ReleaseServer {
   }
 }
 
-/** The built page as another build would have made it, with a different name for its first script. */
+/** The built page as another build would have made it, with other names for its scripts. */
 function filesOfBuild(build: string): ReadonlyMap<string, Buffer | string> {
-  const [, entry = ''] = ENTRY_SCRIPT.exec(readFileSync('dist/index.html', 'utf8')) ?? [];
   const renameBuild = (text: string) =>
     text
-      .replaceAll(entry, `index-${build}`)
+      .replaceAll(/-([\w-]{8}\.js)\b/g, `-${build}-$1`)
       // The service worker stores the build under this name.
       .replace(/(\$\{scope\} )[\da-f]{12}`/, `$1${build}\``);
   const names = readdirSync('dist', { recursive: true, withFileTypes: true }).filter((file) =>
