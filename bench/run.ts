@@ -10,6 +10,7 @@ import { measureKeys } from './keys.js';
 import { measureLinks } from './link-length.js';
 import { measureLinkStartup } from './link-startup.js';
 import { measureLongRuns } from './long-run.js';
+import { measureMarking } from './marking.js';
 import { measurePage } from './page.js';
 import { measurePhone } from './phone.js';
 import { measureSafeSearch, measureSearch } from './search.js';
@@ -18,7 +19,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '61003d9a' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: '579c74b1' } },
   allowPositionals: true,
 });
 
@@ -50,6 +51,7 @@ const groups: Readonly<
       ...(await measureStartup(bench, release)),
       ...(await measureLinkStartup(bench)),
     ]),
+  marking: () => withBenchBrowser(measureMarking),
   strangers: () => withBenchBrowser(measureDamagedInputs),
   http: measureHttp,
 };

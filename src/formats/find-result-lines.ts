@@ -24,10 +24,12 @@ const RESULT_LINE = /R1\.([\w\s>=-]*)\.([\w\s>=-]*)/y;
  */
 export function findResultLines(text: string): readonly SubmittedResultLine[] {
   const found = new Map<string, SubmittedResultLine>();
+  let [at, countedUpTo] = [1, 0];
   for (const { line, start } of allLinesIn(text)) {
     if (found.has(line)) continue;
     const result = parseResultLine(line);
-    const at = text.slice(0, start).split('\n').length;
+    at += text.slice(countedUpTo, start).split('\n').length - 1;
+    countedUpTo = start;
     found.set(line, {
       line,
       at,

@@ -3,6 +3,7 @@ import type { BenchBrowser } from '../../bench/bench-browser.js';
 import { measureDamagedInputs } from '../../bench/damaged-inputs.js';
 import { measureLongRuns } from '../../bench/long-run.js';
 import { measureLinkStartup } from '../../bench/link-startup.js';
+import { measureMarking } from '../../bench/marking.js';
 import type { Measurement } from '../../bench/measurements.js';
 import { measurePage } from '../../bench/page.js';
 import { measurePhone } from '../../bench/phone.js';
@@ -40,6 +41,10 @@ test('Each kind of link is shown after at most 20 files', async ({ bench }) => {
   const fileCounts = figures.filter(({ name }) => name.endsWith('.files'));
   expect(fileCounts).toHaveLength(5);
   expect(fileCounts.filter(({ value }) => value > 20)).toEqual([]);
+});
+
+test('The "marking" benchmark reports a finite value for each metric', async ({ bench }) => {
+  expectFinite(await measureMarking(bench, { students: 2, rounds: 1 }));
 });
 
 test('The "phone" benchmark measures tap latency', async ({ bench }) => {

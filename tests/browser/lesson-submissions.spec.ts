@@ -60,6 +60,8 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   await expect(results.getByRole('row').filter({ hasText: 'Bob' }).first()).toContainText('0/1');
   await expect(results.getByRole('columnheader', { name: check.columns[1]! })).toHaveCount(0);
   await expect(results).toContainText(textPattern(check.damaged(ANY_VALUE, 'Cleo', ANY_VALUE)));
+  await expect(results).not.toContainText('Bob counts votes');
+  await results.getByLabel(check.answers('Bob')).click();
   await expect(results).toContainText('Bob counts votes');
   await expect(results.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 });
 });

@@ -1,5 +1,6 @@
 import { mean } from 'd3';
 import { Check, X } from 'lucide-react';
+import { useState } from 'react';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
@@ -137,13 +138,15 @@ function AnswerList({
 }) {
   const words = useLessonWords();
   const { openLogs } = useLocalizedCatalog(logExerciseWords).check;
+  // Render the answers only on request. For a large class, they would be hundreds of thousands of elements.
+  const [isOpen, setIsOpen] = useState(false);
   return (
-    <details>
+    <details onToggle={(event) => setIsOpen(event.currentTarget.open)}>
       <summary translate="no" aria-label={words.check.answers(studentName)}>
         {studentName}
       </summary>
       <ol>
-        {answers.map(({ key, question, answer, correctAnswer, isRight, logs }) => (
+        {(isOpen ? answers : []).map(({ key, question, answer, correctAnswer, isRight, logs }) => (
           <li key={key}>
             {question} <b>{answer ?? words.unknown}</b>{' '}
             {isRight === true && <Check size={14} role="img" aria-label={words.isRight} />}

@@ -1,0 +1,67 @@
+import { formatResultLine } from '../src/formats/lesson-result.js';
+import { en } from '../src/i18n/en/words.js';
+import { waitForConsole, waitForPaint, type BenchBrowser } from './bench-browser.js';
+import { median, type Measurement } from './measurements.js';
+
+const QUESTIONS = 14;
+
+function resultOfStudent(number: number): string {
+  return formatResultLine({
+    about: 'test-a',
+    studentName: `Student ${number}`,
+    word: '',
+    firstAnswers: Array.from({ length: QUESTIONS }, (_, i) => (number + i) % 3),
+    correctAnswers: Array.from({ length: QUESTIONS }, (_, i) => i % 3),
+    minutes: 10,
+    run: null,
+    at: 1_800_000_000 + number,
+  });
+}
+
+/** Returns the ms from pasting a class's results until their table is painted. */
+async function timeMarking({ browser, url }: BenchBrowser, students: number): Promise<number> {
+  const page = await browser.newPage({
+    permissions: ['clipboard-read', 'clipboard-write'],
+    serviceWorkers: 'block',
+  });
+  await page.goto(`${url}?play=no`);
+  await waitForConsole(page);
+  await page.locator('.bar .to-lessons:visible').click();
+  await page.getByRole('button', { name: en.sheets.results }).click();
+  await page.locator('.check-results textarea').click();
+  async function paste(count: number): Promise<number> {
+    const text = Array.from({ length: count }, (_, i) => resultOfStudent(i)).join('\n');
+    await page.evaluate((lines) => navigator.clipboard.writeText(lines), text);
+    await page.keyboard.press('ControlOrMeta+A');
+    const start = performance.now();
+    await page.keyboard.press('ControlOrMeta+V');
+    await page.waitForFunction(
+      (rows) => document.querySelectorAll('.check-results tbody tr').length === rows,
+      count,
+      { timeout: 120_000 },
+    );
+    await page.evaluate(waitForPaint);
+    return performance.now() - start;
+  }
+  // The first result loads the lessons, which is not part of the marking.
+  await paste(1);
+  const ms = await paste(students);
+  await page.close();
+  return ms;
+}
+
+/** Measures how the time to mark a class grows with ten times as many students. */
+export async function measureMarking(
+  bench: BenchBrowser,
+  { students, rounds } = { students: 200, rounds: 3 },
+): Promise<readonly Measurement[]> {
+  const [small, large]: [number[], number[]] = [[], []];
+  for (let round = 0; round < rounds; round++) {
+    small.push(await timeMarking(bench, students));
+    large.push(await timeMarking(bench, 10 * students));
+  }
+  return [
+    { name: 'marking.large-class', value: median(large), unit: 'ms' },
+    { name: 'marking.growth', value: median(large) / median(small), unit: '×', atMost: 12 },
+  ];
+}
