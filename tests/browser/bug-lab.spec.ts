@@ -114,10 +114,9 @@ test('A node whose code throws goes down with its error, and the others keep run
   await app.advance(400);
   await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
   await app.filterStory();
-  await expect(app.feed).toContainText(storyPattern('panicked', { node: 'S3' }));
+  await expect(app.feed).toContainText(storyPattern('panics-on-empty-log', { node: 'S3' }));
   await app.selectNode('S3');
-  await expect(app.panel).toContainText(words.inspector.panic);
-  await expect(app.panel).toContainText('no position 1 in a sequence of 0');
+  await expect(app.panel).toContainText(/prevLogIndex\s1/);
   await expect(app.node('S1')).toHaveAccessibleName(textPattern(nodeName('S1', 'leader')));
 
   await expect(app.modeName).toContainText(words.page.modes.counterexample);

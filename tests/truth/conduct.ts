@@ -55,6 +55,14 @@ export function showsConduct(scene: Scene, id: string, said: ServerBehaviour): b
     case 'deny-vote':
     case 'reject':
       return answer !== true && scene.input?.from === said.peer;
+    case 'reject-past-end': {
+      const message = scene.received('/append_entries', 'request');
+      return (
+        answer !== true &&
+        message?.from === said.peer &&
+        message.request.prevLogIndex > was.log.length
+      );
+    }
     case 'accept':
       return answer !== false && scene.input?.from === said.peer;
     case 'count-votes':

@@ -8,6 +8,7 @@ import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
+import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode/pseudocode-line.js';
@@ -101,6 +102,10 @@ const PLAYING_TEXTS = {
   ...enEpisodeNoteHeadlines,
 };
 
+/** `panics.test.ts` checks these texts, on runs in which servers crash in every way. */
+const isAboutPanic = (phrases: readonly Phrase[]): boolean =>
+  phrases.some(({ text }) => text in enPanicHeadlines);
+
 export const TEXT_SOURCES: readonly TextSource[] = [
   { name: 'verdicts', claims: verdictClaims, texts: enVerdicts, textsOf: verdictsIn },
   {
@@ -120,11 +125,12 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...actionClaims.filter(({ sentence }) => sentence === 'repeated-message-dropped'),
     ],
     texts: enHeadlines,
-    textsOf: (scene) => [
-      ...scene.after.event.facts.map(factHeadlinePhrases),
-      ...scene.after.event.facts.map(serverStateChangePhrases),
-      headlinePhrasesOf(scene),
-    ],
+    textsOf: (scene) =>
+      [
+        ...scene.after.event.facts.map(factHeadlinePhrases),
+        ...scene.after.event.facts.map(serverStateChangePhrases),
+        headlinePhrasesOf(scene),
+      ].filter((phrases) => !isAboutPanic(phrases)),
   },
   { name: 'a whole run', claims: overviewClaims, textsOf: overviewsOf },
   {

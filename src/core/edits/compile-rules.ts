@@ -4,6 +4,7 @@
  * that the node calls, and clamps indexes, terms and times to usable integers. Only the rules that use an edited line
  * are rebuilt.
  */
+import { MissingEntryError } from '../raft/missing-entry-error.js';
 import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
@@ -22,7 +23,14 @@ import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 /** Shortest and longest timer in ms. A timer of 0 ms would stop time. */
 const TIMER_RANGE_MS = [10, 60_000] as const;
 
-const termLookupOf = (log: Log) => (index: number) => termAt(log, index);
+/** Returns the function behind `log[i].term`. An edited line can pass it any number, even a fraction. */
+const termLookupOf = (log: Log) => (index: number) => {
+  try {
+    return termAt(log, index);
+  } catch (failure) {
+    throw new MissingEntryError(failure, index, log);
+  }
+};
 
 const RULE_BUILDERS: RuleBuilders = {
   majority: (getLine) => getLine('majority'),
@@ -94,7 +102,13 @@ const RULE_BUILDERS: RuleBuilders = {
     return (log, prevLogIndex, entries) => {
       const lastNewIndex = prevLogIndex + entries.length;
       const newEntry = (index: number) => entries[index - prevLogIndex - 1] as Entry;
-      const newTerm = (index: number) => newEntry(index).term;
+      const newTerm = (index: number) => {
+        try {
+          return newEntry(index).term;
+        } catch (failure) {
+          throw new MissingEntryError(failure, index, 'request');
+        }
+      };
       let stored = log;
       for (let i = prevLogIndex + 1; i <= stored.length; i++) {
         if (!conflicts(i, lastNewIndex, newTerm, termLookupOf(stored), stored.length)) continue;

@@ -116,7 +116,7 @@ export function* rerunWithCorrectRaft(
 
 /**
  * Returns the id of the faulty branch that a corrected rerun repeats, or null if `branch` is not a rerun. If several
- * branches qualify, the newest with a safety violation is chosen.
+ * branches qualify, the newest with a safety violation or a panic is chosen.
  */
 export function findOriginalOfRerun(run: Run, branch: number): number | null {
   const { parent, fork, actions } = run.branch(branch);
@@ -129,10 +129,15 @@ export function findOriginalOfRerun(run: Run, branch: number): number | null {
       run.lastSharedMoment(id, branch).world.events === fork &&
       (run.isRecorded || isCorrectedBy(run.at(id, fork + 1).world, first)),
   );
-  const broken = siblings.findLast(({ tip }) => tip.safety.violations.length > 0);
+  const broken = siblings.findLast(
+    ({ tip }) => tip.safety.violations.length > 0 || hasPanicked(tip),
+  );
   // Choosing Figure 2 at the start is not a rerun if nothing was broken.
   return (broken ?? (first.do === 'mistake' ? siblings[0] : undefined))?.id ?? null;
 }
+
+const hasPanicked = ({ feed }: Moment): boolean =>
+  [...feed].some(({ fact }) => fact.kind === 'panicked');
 
 const isCorrection = (command: SimulationCommand) =>
   (command.do === 'edit' && Object.keys(command.edits).length === 0) ||

@@ -22,7 +22,13 @@ export interface ServerBeforeAndAfter {
  */
 type Aspect = (own: ServerBeforeAndAfter, other: ServerBeforeAndAfter) => ServerBehaviour | null;
 
-const status: Aspect = ({ is }) => ({ does: is.panic === null ? 'run' : 'panic' });
+const status: Aspect = ({ is, after }, other) => {
+  if (is.panic !== null) return { does: 'panic' };
+  if (other.is.panic === null) return { does: 'run' };
+  const refusal = after.event.facts.find((fact) => fact.kind === 'append-refused');
+  const isShort = refusal && 'ownTerm' in refusal && refusal.ownTerm === null;
+  return isShort ? { does: 'reject-past-end', peer: refusal.leader } : { does: 'run' };
+};
 
 const role: Aspect = ({ was, is }) => {
   const { leadership, candidacy, currentTerm: term } = is.node;

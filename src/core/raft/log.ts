@@ -1,5 +1,6 @@
 import type { Configuration } from './configuration.js';
 import { PersistentList } from '../util/persistent-list.js';
+import { MissingEntryError } from './missing-entry-error.js';
 
 /** A log entry: the term in which a leader received it, and a command that Raft does not interpret. */
 export interface Entry {
@@ -86,9 +87,13 @@ export class Log implements Iterable<Entry> {
     return index > this.start && index <= this.length;
   }
 
-  /** Returns the entry at an index. Throws a RangeError unless the log `has` the index. */
+  /** Returns the entry at an index. Throws a `MissingEntryError` unless the log `has` the index. */
   at(index: number): Entry {
-    return this.#entries.at(index - this.start);
+    try {
+      return this.#entries.at(index - this.start);
+    } catch (failure) {
+      throw new MissingEntryError(failure, index, this);
+    }
   }
 
   last(): Entry | undefined {

@@ -82,6 +82,16 @@ export interface EntryExecutionResult extends ReplicatedState {
   readonly skippedBy: ClientSession | null;
 }
 
+/** Thrown by a state machine that does not know the empty entry of a new leader. */
+export class EmptyCommandError extends RangeError {
+  readonly index: number;
+
+  constructor(index: number) {
+    super('empty command');
+    this.index = index;
+  }
+}
+
 /** Applies the entry at an index, unless its client's session shows that it is a retry. */
 export function executeEntry(
   { machine: before, sessions }: ReplicatedState,
@@ -90,7 +100,7 @@ export function executeEntry(
   rules: Rules,
   isLeader = false,
 ): EntryExecutionResult {
-  if (command === NO_OP_COMMAND && !rules.appliesNoOp()) throw new RangeError('empty command');
+  if (command === NO_OP_COMMAND && !rules.appliesNoOp()) throw new EmptyCommandError(index);
   const lastSession = session && findClientSession(sessions, session.client);
   if (lastSession && rules.isDuplicate(session.sequence, lastSession.sequence)) {
     return { machine: before, sessions, result: null, skippedBy: lastSession };

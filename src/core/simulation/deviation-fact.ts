@@ -25,6 +25,7 @@ export type ServerBehaviour =
       readonly does:
         | 'accept'
         | 'reject'
+        | 'reject-past-end'
         | 'count-no-copies'
         | 'keep-position'
         | 'send-timeout-now'

@@ -8,6 +8,7 @@ import type { ClientReply, ClientRequest, DiskLoss } from '../server/raft-server
 import type { CommandSource, NetworkLink } from './command.js';
 import type { Exchange, ExchangeFailure, MessageLossReason } from './exchange.js';
 import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
+import type { PanicCause } from '../server/panic-cause.js';
 
 /** Identifies a message without retaining the whole exchange in memory. */
 export interface MessageRef {
@@ -170,7 +171,12 @@ export type WorldFact =
       readonly node: NodeId | null;
     })
   // Events that no command causes directly
-  | { readonly kind: 'panicked'; readonly node: NodeId; readonly message: string }
+  | {
+      readonly kind: 'panicked';
+      readonly node: NodeId;
+      readonly message: string;
+      readonly cause?: PanicCause;
+    }
   /** A message reached a frozen process and waits. */
   | ({ readonly kind: 'message-held' } & MessageRef)
   | ({ readonly kind: 'message-lost'; readonly loss: MessageLossReason } & MessageRef)

@@ -9,6 +9,7 @@ import {
   type ServerInput,
   type ServerStepResult,
 } from '../server/raft-server.js';
+import { findPanicCause } from '../server/panic-cause.js';
 import { stepServer } from '../server/step-server.js';
 import type { CommandSource } from './command.js';
 import {
@@ -115,7 +116,7 @@ export class WorldDraft {
     try {
       result = stepServer(server, input, this.stepTime(index), rulesOf(this.#base, server.id));
     } catch (error) {
-      this.#panic(index, error instanceof Error ? error.message : String(error));
+      this.#panic(index, input, error);
       return null;
     }
     this.setServer(index, result.server);
@@ -148,11 +149,14 @@ export class WorldDraft {
   }
 
   /** Crashes a process whose step threw an error. */
-  #panic(index: number, message: string): void {
+  #panic(index: number, input: ServerInput, error: unknown): void {
     const server = this.servers[index] as RaftServer;
     const { id } = server;
-    this.emit({ kind: 'panicked', node: id, message });
-    this.stopServer(index, crashServer(server, rulesOf(this.#base, id), message));
+    const rules = rulesOf(this.#base, id);
+    const message = error instanceof Error ? error.message : String(error);
+    const cause = findPanicCause(error, server.node, input, this.stepTime(index), rules);
+    this.emit({ kind: 'panicked', node: id, message, ...(cause && { cause }) });
+    this.stopServer(index, crashServer(server, rules, message));
   }
 
   /** Ends a process and its connections. */

@@ -1,6 +1,7 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { DiskLoss } from '../../core/server/raft-server.js';
 import { phrase } from '../phrases.js';
+import { panicPhrases } from './panics.js';
 
 const DISK_PARTS = { currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const;
 
@@ -45,7 +46,7 @@ export const nodeProcessPhrases = {
         : phrase('keeps-snapshot', { ...fact, snapshot, entries: fact.entries - snapshot });
     return [title, fact.loses.length === 0 ? phrase('is-silent') : diskLossPhrase(fact.loses), log];
   },
-  panicked: (fact: FactOfKind<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
+  panicked: panicPhrases,
   restarted: (fact: FactOfKind<'restarted'>) => [
     phrase(fact.by === 'you' ? 'you-restarted' : 'is-restarted', fact),
     ...restoredStatePhrases(fact),

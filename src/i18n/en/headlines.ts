@@ -4,6 +4,7 @@ import { enLeadershipHeadlines } from './headlines/leadership.js';
 import { enMembershipHeadlines } from './headlines/members.js';
 import { enBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { enDeviationHeadlines } from './headlines/deviations.js';
+import { enPanicHeadlines } from './headlines/panics.js';
 import { enSnapshotHeadlines } from './headlines/snapshots.js';
 import { enViolationHeadlines } from './headlines/violations.js';
 import { enBriefHeadlines } from './headlines/brief.js';
@@ -37,6 +38,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enMembershipHeadlines,
   ...enBugAndRealNodeHeadlines,
   ...enDeviationHeadlines,
+  ...enPanicHeadlines,
   ...enViolationHeadlines,
   ...enCapabilityNames,
   ...enBugNames,

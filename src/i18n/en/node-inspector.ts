@@ -38,7 +38,6 @@ export const enNodeInspector = {
   machine: 'Its values',
   machineEmpty: 'no values in memory',
   none: 'none',
-  panic: 'It crashed because of an error in its code:',
   offNotVoter: 'off: not a voter',
 
   noOp: {

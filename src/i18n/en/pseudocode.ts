@@ -11,6 +11,7 @@ export interface PseudocodeWords {
   readonly ran: string;
   /** The label for lines where the node departed from the pseudocode. */
   readonly otherwise: string;
+  readonly panics: string;
   readonly nothing: string;
   /** The label before the edited text that replaces part of a line in this run. */
   readonly edited: string;
@@ -25,6 +26,7 @@ export const enPseudocode: PseudocodeWords = {
   edited: 'edited',
   edit: 'Edit a rule',
   otherwise: 'not as written',
+  panics: 'crashes here',
   nothing: 'No server took a step in this event.',
   at: (node, names) => `${node}: ${names.join(', ')}.`,
   procedures: {

@@ -4,6 +4,7 @@ import { zhLeadershipHeadlines } from './headlines/leadership.js';
 import { zhMembershipHeadlines } from './headlines/members.js';
 import { zhBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { zhDeviationHeadlines } from './headlines/deviations.js';
+import { zhPanicHeadlines } from './headlines/panics.js';
 import { zhSnapshotHeadlines } from './headlines/snapshots.js';
 import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhBriefHeadlines } from './headlines/brief.js';
@@ -34,6 +35,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhMembershipHeadlines,
   ...zhBugAndRealNodeHeadlines,
   ...zhDeviationHeadlines,
+  ...zhPanicHeadlines,
   ...zhViolationHeadlines,
   ...zhCapabilityNames,
   ...zhBugNames,

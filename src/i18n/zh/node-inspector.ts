@@ -35,7 +35,6 @@ export const zhNodeInspector: NodeInspectorWords = {
   machine: '它的数据',
   machineEmpty: '内存中没有数据',
   none: '无',
-  panic: '该服务器因自身代码出错而崩溃：',
   offNotVoter: '未计时：非投票成员',
 
   noOp: {

@@ -5,6 +5,7 @@ export const zhPseudocode: PseudocodeWords = {
   edit: '修改规则',
   ran: '刚刚执行',
   otherwise: '没有照此执行',
+  panics: '在这里崩溃',
   nothing: '这个事件中没有服务器执行任何步骤。',
   at: (node, names) => `${node}：${names.join('、')}。`,
   procedures: {

@@ -190,7 +190,9 @@ describe('an error in a node', () => {
     let current: World = { ...world, servers };
     for (let events = 0; events < 100 && !hasPanicked(current); events++)
       current = advanceWorldOneEvent(current);
-    expect(current.event.facts).toEqual([{ kind: 'panicked', node: leader, message }]);
+    expect(current.event.facts).toMatchObject([
+      { kind: 'panicked', node: leader, message, cause: { during: 'send', nextIndex: 99 } },
+    ]);
     expect(findServer(current, leader)).toMatchObject({
       status: 'down',
       node: { currentTerm: 1, votedFor: leader, electionTimer: null },

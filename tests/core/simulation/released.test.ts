@@ -150,8 +150,11 @@ const sortKeys = (_: string, value: unknown) =>
 /** The fields that facts have gained since, to explain a hint in a rejection. */
 const ADDED_FACT_FIELDS = new Set(['reportsLength', 'hint', 'conflictTerm']);
 
+/** A `panicked` fact has gained its cause too. */
+const isPanicCause = (value: unknown) => value instanceof Object && 'during' in value;
+
 const releasedFactFields = (key: string, value: unknown) =>
-  ADDED_FACT_FIELDS.has(key) ? undefined : sortKeys(key, value);
+  ADDED_FACT_FIELDS.has(key) || isPanicCause(value) ? undefined : sortKeys(key, value);
 
 /** The fields that decide when a message arrives, and what it contains. */
 const messageFields = ({

@@ -39,16 +39,6 @@ export const processClaims: readonly Claim[] = [
   claim('is-silent', ({ titleNode, processIs }) => processIs(titleNode).status === 'down'),
   claim('keeps-entries', ({ titleNode, is }, { entries }) => is(titleNode).log.length === entries),
   claim('is-lost', (scene, { loses }) => hasLost(scene, scene.titleNode, loses)),
-  claim(
-    'panicked',
-    ({ processIs }, { node, message }) =>
-      processIs(node).status === 'down' && processIs(node).panic === message,
-  ),
-  claim(
-    'own-error',
-    ({ titleNode, processWas, processIs }) =>
-      processWas(titleNode).panic === null && processIs(titleNode).panic !== null,
-  ),
   ...claimsByUserOrNot(
     'you-restarted',
     'is-restarted',

@@ -50,6 +50,19 @@ export function editedRuleEffectHeadline(
   words: Words,
 ): Headline {
   const { title, why = '' } = formatFactHeadline(words.facts, deviation);
+  const panic = facts.find((fact) => fact.kind === 'panicked');
+  if (panic !== undefined) {
+    const phrases = factHeadlinePhrases(panic);
+    // The last phrase is Raft's general rule. It is not needed if the deviation says more than "keep running".
+    const crash = formatHeadline(
+      words.facts,
+      deviation.correct.does === 'run' ? phrases : phrases.slice(0, -1),
+    );
+    return {
+      title: crash.title,
+      why: joinSentences(words.facts, crash.why ? [crash.why, why] : [why]),
+    };
+  }
   const occasion = occasionPhrases(deviation, facts);
   if (occasion.length === 0) return { title, why };
   return {

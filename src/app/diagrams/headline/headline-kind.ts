@@ -3,6 +3,7 @@ import { isOnDetour } from '../../store/modes/detour.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleSenderNote } from '../../store/actions/view-actions.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
+import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
 
@@ -29,6 +30,7 @@ export function chooseHeadlineKind(state: AppState) {
   if (causalChain?.entry?.events === moment.world.events) return 'entry';
   if (moment.safety.violations.length > 0) return 'broken';
   if (tool?.name === 'members') return 'members';
+  if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
   const showsLessonStep = isLessonTool && state.tab === 'story' && !isOnDetour(state);
   if (showsLessonStep && !isInvestigating) return 'lesson';
   if (slide === 'title') return 'description';

@@ -1,20 +1,19 @@
 import { useMemo } from 'react';
 import { findCorrectionForRerun, activeBugsAt } from '../../../core/history/corrected-rerun.js';
-import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { openRerunWithoutBug } from './rerun-without-bug.js';
 import { useViolationProofWords } from './words.js';
 
-/** A button that replays the run's commands without the bug. It is shown only if a correction is known. */
-export function RerunWithoutBugButton({ violation }: { readonly violation: SafetyViolation }) {
+/** A button that replays the run's commands without the bug behind `event`. It is shown only if a correction is known. */
+export function RerunWithoutBugButton({ event }: { readonly event: number }) {
   const words = useViolationProofWords();
   const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
   const isLive = useIsLive();
   const branch = useAppState((state) => state.branch.id);
   const violationMoment = useMemo(
-    () => raftarium.runSource().at(branch, violation.event),
-    [branch, raftarium, violation],
+    () => raftarium.runSource().at(branch, event),
+    [branch, raftarium, event],
   );
   const fix = useMemo(
     () => (isLive ? null : findCorrectionForRerun(raftarium.run(), violationMoment)),

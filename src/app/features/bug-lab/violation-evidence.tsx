@@ -95,7 +95,7 @@ function revealStep(button: HTMLElement | null): void {
 }
 
 /** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
-function RootCause({ violationMoment }: { readonly violationMoment: Moment }) {
+export function RootCause({ violationMoment }: { readonly violationMoment: Moment }) {
   const words = useViolationProofWords();
   const labWords = useBugLabWords();
   const bugNames = useWords().bugNames;

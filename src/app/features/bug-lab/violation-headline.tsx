@@ -10,10 +10,12 @@ import { WhyButton } from '../../diagrams/headline/why-button.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
 import { RerunWithoutBugButton } from './rerun-button.js';
 import { ChallengeGoalButton } from './challenge-goal-button.js';
+import { PanicHeadline } from './panic-headline.js';
 
 /**
  * Reports a violated safety property. At the violating event, the headline explains the violation. At later events, a
- * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation.
+ * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation. If no
+ * property is violated, the run is broken because a bug has crashed a server.
  */
 export function ViolationHeadline() {
   const words = useWords();
@@ -35,8 +37,9 @@ export function ViolationHeadline() {
   useEffect(() => {
     if (current !== undefined) announcer.announceNow(name ?? '');
   }, [announcer, current, name]);
-  if (first === undefined || violation === undefined || name === undefined) return null;
-  const rerunButton = <RerunWithoutBugButton violation={first} />;
+  if (first === undefined || violation === undefined || name === undefined)
+    return <PanicHeadline event={moment.world.events} />;
+  const rerunButton = <RerunWithoutBugButton event={first.event} />;
   const { why = '' } = current ? headline : formatViolationHeadline(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   const isInFigure3 = PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property);

@@ -15,6 +15,7 @@ import { InspectorField, InspectorSection, KeyValueList } from './inspector-sect
 import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js';
 import { DetailsToggle, useShowsDetails } from './details-toggle.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { PanicNote } from './panic-note.js';
 
 interface ServerProps {
   readonly server: RaftServer;
@@ -43,11 +44,7 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
     <>
       <NodeHeader server={server} isViewpoint={isViewpoint} />
       <Suspense>{isViewpoint && <PeerKnowledgeList />}</Suspense>
-      {server.panic !== null && (
-        <p className="panic own error-box">
-          {words.panic} <code>{server.panic}</code>
-        </p>
-      )}
+      {server.panic !== null && <PanicNote node={id} />}
       <TimerField server={server} />
       {showsDetails && (
         <>

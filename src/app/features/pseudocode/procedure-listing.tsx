@@ -40,7 +40,7 @@ export function ProcedureListing({ marked: { procedure, markers, ran }, words, e
               text={text}
               marker={markers[i] ?? null}
               ran={words.ran}
-              otherwise={words.otherwise}
+              otherwise={markers[i]?.panics ? words.panics : words.otherwise}
             />
             {editable.map((part) => (
               <EditedPart key={part} part={part} edits={edits} words={words} />

@@ -1,9 +1,18 @@
 import { useEffect, useRef } from 'react';
 import { proceduresForCapabilities } from '../../../teaching/explain/pseudocode/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode/pseudocode-line.js';
+import { lineExecutionForPanic } from '../../../teaching/explain/pseudocode/panic-marks.js';
+import { BUG_EDITS } from '../../../core/edits/bugs.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useApp, useAppState, useLocalizedCatalog, useIsLive } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useLocalizedCatalog,
+  useIsLive,
+  useWords,
+} from '../../ui/app-context.js';
 import { ProcedureListing, type ProcedureWithLineMarkers } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
@@ -17,14 +26,22 @@ export function PseudocodePanel() {
   const isLive = useIsLive();
   const event = useAppState((state) => state.moment.world.event);
   const capabilities = useAppState((state) => state.moment.world.capabilities);
+  const { facts: factWords } = useWords();
+  const panic = event.facts.find((fact) => fact.kind === 'panicked');
   const procedures = proceduresForCapabilities(capabilities).map(
     (procedure): ProcedureWithLineMarkers => {
-      const markers = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
+      const markers = procedure.lines.map((line) =>
+        panic?.cause
+          ? lineExecutionForPanic(line, panic.cause)
+          : lineExecutionForFacts(line, event.facts),
+      );
       return { procedure, markers, ran: markers.some((marker) => marker !== null) };
     },
   );
   const executed = procedures.filter(({ ran }) => ran);
-  const edits = useAppState((state) => state.moment.world.edits);
+  const runEdits = useAppState((state) => state.moment.world.edits);
+  const bug = useAppState(({ moment }) => panic && moment.world.oddities.mistakes[panic.node]);
+  const edits = { ...runEdits, ...(bug && BUG_EDITS[bug]) };
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
   const playing = useAppState((state) => state.playing);
@@ -40,17 +57,12 @@ export function PseudocodePanel() {
   }, [playing, event]);
 
   const node = event.facts.find((fact) => 'rule' in fact)?.node;
+  const names = executed.map(({ procedure }) => words.procedures[procedure.id].name);
+  const status = node === undefined ? words.nothing : words.at(node, names);
   return (
     <div className="code" ref={panel}>
       <div className="code-now spread">
-        <p ref={statusRef}>
-          {node === undefined
-            ? words.nothing
-            : words.at(
-                node,
-                executed.map(({ procedure }) => words.procedures[procedure.id].name),
-              )}
-        </p>
+        <p ref={statusRef}>{panic ? formatFactHeadline(factWords, panic).title : status}</p>
         {!isLive && (
           <button
             className="compact"

@@ -1,4 +1,4 @@
-import { ViolationPanel } from '../../features/bug-lab/lazy.js';
+import { PanicPanel, ViolationPanel } from '../../features/bug-lab/lazy.js';
 import { CausesPanel } from '../../features/causes/lazy.js';
 import { LinkInspector } from '../../features/faults/lazy.js';
 import { Inspector } from '../../features/inspector/lazy.js';
@@ -8,10 +8,11 @@ import { useCausalChain } from '../../ui/use-causal-chain.js';
 
 /**
  * The Inspect tab. It shows an event's causes if the user has asked for them, and otherwise the selected element or the
- * current step. The evidence for a safety violation appears above the causes.
+ * current step. The evidence for a safety violation, or the bug behind a crash, appears above the causes.
  */
 export function InspectTab() {
-  const isExplaining = useCausalChain() !== null;
+  const chain = useCausalChain();
+  const isExplaining = chain !== null;
   const selection = useAppState((state) => state.selection);
   const isRecorded = useIsRecorded();
   // Skip a recording's violations here, because the Story tab already reports them.
@@ -23,7 +24,11 @@ export function InspectTab() {
     return <LinkInspector from={selection.from} to={selection.to} />;
   return (
     <>
-      {hasVerdict && (isExplaining || selection === null) && <ViolationPanel />}
+      {chain?.fact?.kind === 'panicked' ? (
+        <PanicPanel event={chain.effect} />
+      ) : (
+        hasVerdict && (isExplaining || selection === null) && <ViolationPanel />
+      )}
       {isExplaining ? <CausesPanel /> : <Inspector />}
     </>
   );

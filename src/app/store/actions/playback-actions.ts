@@ -1,7 +1,7 @@
 /*
  * Plays a run in real time. On each frame, `tick` gets the speed from `PlaybackPacer`, and `advancePlayhead` converts
  * the elapsed real time to simulated time and plays the events that are due. The simulated clock waits during highlight
- * animations and at scenario stops. A question or a safety violation can pause playback.
+ * animations and at scenario stops. A question, a safety violation or a crash caused by a bug can pause playback.
  *
  * The playhead is kept in `PlayheadController`, outside the store. React renders only when the playhead is published to
  * the store, which is throttled, so the store's moment can be a few events behind.
@@ -20,9 +20,11 @@ import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/red
 import { startTimeSlice } from '../util/time-slicing.js';
 import { adjacentSpeed } from '../state/playback-speeds.js';
 import { pendingMakeLeaderAttempt } from './leader-attempt.js';
+import { isUnscriptedPanic } from '../playback/unscripted-panic.js';
 
 const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
   'violation',
+  'panic',
   'question',
   'election-result',
 ]);
@@ -90,6 +92,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     const isSafe = controller.recordMoment(moment, before);
     const isExplained = stop?.title !== undefined && stops.endsAtStop;
     if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
+    if (isUnscriptedPanic(get(), moment)) return { moment, interruptedBy: 'panic' };
     if (question === 'after') return { moment, interruptedBy: 'question' };
     if (moment.world.events === attempt?.resultEvent)
       return { moment, interruptedBy: 'election-result' };

@@ -70,6 +70,7 @@ type InterruptionReason =
   | 'question'
   | 'election-result'
   | 'violation'
+  | 'panic'
   | 'time-slice';
 
 /**

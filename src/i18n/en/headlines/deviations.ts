@@ -11,6 +11,8 @@ export const enDeviationHeadlines = {
 
   'to-panic': '{s|crashes|crash} on an error in its own code',
   'to-run': '{s|keeps|keep} running',
+  'to-reject-past-end':
+    '{s|sees|see} that its log is too short and {s|rejects|reject} the request, so that {peer} can retry from an earlier entry',
   'to-win': '{s|declares|declare} itself leader of term {term}',
   'to-stay-leader': '{s|carries|carry} on as leader of term {term}',
   'to-step-down': '{s|steps|step} down',

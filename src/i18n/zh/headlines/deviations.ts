@@ -11,6 +11,7 @@ export const zhDeviationHeadlines = {
 
   'to-panic': '因自身代码出错而崩溃',
   'to-run': '继续运行',
+  'to-reject-past-end': '发现日志太短并拒绝请求，让 {peer} 从更早的条目重试',
   'to-win': '宣布当选任期 {term} 的领导者',
   'to-stay-leader': '继续担任任期 {term} 的领导者',
   'to-step-down': '退位',

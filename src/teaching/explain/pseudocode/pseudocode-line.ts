@@ -3,6 +3,7 @@ import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { RaftFact, RuleId } from '../../../core/raft/facts.js';
 import type { OldVotersTallyField } from '../../../core/raft/quorum.js';
 import type { Fact } from '../../../core/simulation/facts.js';
+import type { PanicCause } from '../../../core/server/panic-cause.js';
 
 type RaftFactKind = RaftFact['kind'];
 type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
@@ -14,6 +15,8 @@ type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
 export interface LineExecution {
   readonly asWritten: boolean;
   readonly values: string;
+  /** Set if the node crashed at this line. */
+  readonly panics?: true;
 }
 
 /** A line of pseudocode. It ran if a fact cites one of its rules and yields a `LineExecution`. */
@@ -28,6 +31,8 @@ export interface PseudocodeLine {
   readonly replacedBy?: CapabilityName;
   /** The rules that the user can edit at this line. */
   readonly editable?: readonly EditableLineName[];
+  /** The kinds of panic that happen at this line. */
+  readonly panicsDuring?: readonly PanicCause['during'][];
 }
 
 /** A box of Figure 2, or a part of one. */
@@ -113,6 +118,14 @@ export function editableLine(
   base: PseudocodeLine,
 ): PseudocodeLine {
   return { ...base, editable: names };
+}
+
+/** A line at which a bug can crash the server. */
+export function fallibleLine(
+  panicsDuring: readonly PanicCause['during'][],
+  base: PseudocodeLine,
+): PseudocodeLine {
+  return { ...base, panicsDuring };
 }
 
 /** A line without facts. It only structures the lines around it. */

@@ -7,6 +7,7 @@ import { SNAPSHOT_AND_SESSION_PROCEDURES } from './snapshot-session-pseudocode.j
 import {
   capabilityLine,
   editableLine,
+  fallibleLine,
   formatMajorityCheck,
   codeLine,
   lineExecution,
@@ -209,7 +210,10 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
         ['heartbeat-interval', 'leader-timer', 'heartbeat-entries'],
         structuralLine(1, 'every heartbeat interval:'),
       ),
-      codeLine(2, 'send AppendEntries to all other servers', 'leaders-1', 'heartbeat-sent'),
+      fallibleLine(
+        ['send'],
+        codeLine(2, 'send AppendEntries to all other servers', 'leaders-1', 'heartbeat-sent'),
+      ),
     ],
   },
   {
@@ -258,21 +262,25 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           (f) => (f.bySnapshot ? null : `leader = ${f.leader}`),
         ),
       ),
-      editableLine(
-        ['log-matches', 'checked', 'tells-length'],
-        codeLine(
-          1,
-          'if log[prevLogIndex].term ≠ prevLogTerm:',
-          'append-entries-2',
-          ['append-refused', 'append-accepted'],
-          (f) => {
-            if ('despite' in f && f.despite === 'no-match') return lineExecution(false, 'true');
-            if ('uncompared' in f || ('snapshot' in f && f.prevLogIndex < f.snapshot)) return null;
-            if (!('ownTerm' in f)) return 'false';
-            return f.ownTerm === null
-              ? `${f.prevLogIndex} > ${f.lastLogIndex}`
-              : `log[${f.prevLogIndex}].term = ${f.ownTerm} ≠ ${f.prevLogTerm}`;
-          },
+      fallibleLine(
+        ['consistency-check'],
+        editableLine(
+          ['log-matches', 'checked', 'tells-length'],
+          codeLine(
+            1,
+            'if log[prevLogIndex].term ≠ prevLogTerm:',
+            'append-entries-2',
+            ['append-refused', 'append-accepted'],
+            (f) => {
+              if ('despite' in f && f.despite === 'no-match') return lineExecution(false, 'true');
+              if ('uncompared' in f || ('snapshot' in f && f.prevLogIndex < f.snapshot))
+                return null;
+              if (!('ownTerm' in f)) return 'false';
+              return f.ownTerm === null
+                ? `${f.prevLogIndex} > ${f.lastLogIndex}`
+                : `log[${f.prevLogIndex}].term = ${f.ownTerm} ≠ ${f.prevLogTerm}`;
+            },
+          ),
         ),
       ),
       codeLine(2, 'return (currentTerm, false)', 'append-entries-2', 'append-refused'),
@@ -292,17 +300,20 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           ),
         ),
       ),
-      editableLine(
-        ['conflict'],
-        codeLine(
-          1,
-          'if an entry conflicts with a new one:',
-          'append-entries-3',
-          'entries-deleted',
-          (f) =>
-            f.despite === 'no-conflict'
-              ? lineExecution(false, 'false')
-              : `log[${f.from}].term = ${f.ownTerm} ≠ ${f.leaderTerm}`,
+      fallibleLine(
+        ['conflict-check', 'read-request'],
+        editableLine(
+          ['conflict'],
+          codeLine(
+            1,
+            'if an entry conflicts with a new one:',
+            'append-entries-3',
+            'entries-deleted',
+            (f) =>
+              f.despite === 'no-conflict'
+                ? lineExecution(false, 'false')
+                : `log[${f.from}].term = ${f.ownTerm} ≠ ${f.leaderTerm}`,
+          ),
         ),
       ),
       editableLine(
@@ -414,17 +425,20 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
             `${f.copies} / ${f.clusterSize}`,
           ),
       ),
-      editableLine(
-        ['commit'],
-        codeLine(
-          3,
-          'log[N].term = currentTerm:',
-          'leaders-4',
-          ['committed', 'commit-withheld'],
-          (f) => {
-            if (f.kind === 'commit-withheld') return `${f.term} ≠ ${f.currentTerm}`;
-            return f.despite === 'earlier-term' ? lineExecution(false, 'false') : '';
-          },
+      fallibleLine(
+        ['commit-check'],
+        editableLine(
+          ['commit'],
+          codeLine(
+            3,
+            'log[N].term = currentTerm:',
+            'leaders-4',
+            ['committed', 'commit-withheld'],
+            (f) => {
+              if (f.kind === 'commit-withheld') return `${f.term} ≠ ${f.currentTerm}`;
+              return f.despite === 'earlier-term' ? lineExecution(false, 'false') : '';
+            },
+          ),
         ),
       ),
       codeLine(2, 'commitIndex ← N', 'leaders-4', 'committed', (f) => `commitIndex = ${f.to}`),
@@ -448,7 +462,10 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
         'applied',
         (f) => `lastApplied = ${f.to}`,
       ),
-      codeLine(2, 'apply log[lastApplied] to state machine', 'all-servers-1', 'applied'),
+      fallibleLine(
+        ['apply', 'apply-no-op'],
+        codeLine(2, 'apply log[lastApplied] to state machine', 'all-servers-1', 'applied'),
+      ),
     ],
   },
   {
