@@ -218,6 +218,31 @@ describe('A built-in lesson that was rewritten', () => {
   });
 });
 
+describe('A class with results of both versions of test B', () => {
+  it('has each result marked and described by its own version', async () => {
+    const page = await loadPageWith('{}');
+    const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
+    const test = readLesson('tests/test-b');
+    const oldKey = [1, 0, 2, 1, 0, 1, 2, 2, 0, 2, 1, 0, 1, 2];
+    for (const [step, answer] of oldKey.entries()) page.saveLessonAnswer(test, step, answer);
+    const student = { studentName: 'Ada', word: '', run: null };
+    const results = [
+      { about: 'test-b', firstAnswers: oldKey, correctAnswers: oldKey, minutes: 5 },
+      buildLessonResult(test, english),
+    ].map((result) => parseResultLine(formatResultLine({ ...result, ...student }))!);
+    expect(results.map(scoreLessonResult)).toEqual([
+      { right: 14, questions: 14 },
+      { right: 5, questions: 14 },
+    ]);
+    expect(new Set(results.map(page.assignmentKeyOf)).size).toBe(2);
+    const words = { question: String, answer: String };
+    expect(results.map((one) => page.describeAnswers(one, test, english, words)[3])).toMatchObject([
+      { answer: 'The first two', isRight: true },
+      { answer: 'The first two', correctAnswer: 'Only the first', isRight: false },
+    ]);
+  });
+});
+
 describe('Lesson 1, which had 13 steps in its first version', () => {
   const runDescription = readLesson('lessons/one-two');
   const title = 'One server, two servers';

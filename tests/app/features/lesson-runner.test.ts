@@ -254,10 +254,10 @@ describe('A course test', () => {
   });
 
   it('has an explanation and a related lesson for every question', () => {
-    for (const courseTest of ['../tests/test-a', '../tests/test-b'].map(readLesson)) {
-      const asked = listLessonQuestions(courseTest.lesson!).map(({ id }) => id);
-      expect(reasons.map(({ question }) => question)).toEqual(asked);
-    }
+    const asked = ['../tests/test-a', '../tests/test-b']
+      .flatMap((path) => listLessonQuestions(readLesson(path).lesson!))
+      .map(({ id }) => id);
+    expect(reasons.flatMap(({ questions }) => questions).toSorted((a, b) => a - b)).toEqual(asked);
     for (const { lesson } of reasons) expect(LESSON_NAMES).toContain(lesson);
   });
 

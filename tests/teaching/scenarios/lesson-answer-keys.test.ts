@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import { roleOf } from '../../../src/core/raft/node.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { nextEventAt } from '../../../src/core/simulation/world.js';
 import { leaderQuorumContact } from '../../../src/teaching/explain/members/leader-quorum-contact.js';
@@ -17,6 +18,15 @@ import {
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { createFollowers, ManualCluster } from '../../support/manual-cluster.js';
+import {
+  appendEntries,
+  entriesFrom,
+  logOf,
+  nodeWith,
+  stepNode,
+  termsOf,
+} from '../../support/nodes.js';
 import { sampleOf } from '../../support/sample.js';
 
 /* A lesson shows one run, but its answer keys must not depend on that run's luck. */
@@ -155,17 +165,157 @@ function hasWonWithSlowMessages(electionTimeout: readonly [number, number]): Set
   return new Set(runs.map((run) => hasWon(playOn(run, reaches(10_000)))));
 }
 
-describe.each(['test-a', 'test-b'])('In %s', (name) => {
+describe('In test A', () => {
   it('five servers with messages of 200 ms elect a leader only with longer timeouts', () => {
-    stepWithKey(`${name} 10`, 'Longer election timeouts');
+    stepWithKey('test-a 10', 'Longer election timeouts');
     expect(hasWonWithSlowMessages([150, 300])).toEqual(new Set([false]));
     expect(hasWonWithSlowMessages([2000, 4000])).toEqual(new Set([true]));
   });
 
   it('no run loses the first two entries of the five logs', () => {
-    const { figure } = stepWithKey(`${name} 4`, 'The first two');
+    const { figure } = stepWithKey('test-a 4', 'The first two');
     const answer = answerLogQuestion({ logs: figure!.map(({ log }) => log as number[]) });
     const safe = answer.possible ? answer.entries.filter(({ safety }) => safety === 'safe') : [];
     expect(safe.map(({ index }) => index)).toEqual([1, 2]);
+  });
+});
+
+type Logs = readonly (readonly number[])[];
+
+const ones = (length: number): number[] => Array<number>(length).fill(1);
+
+const logsOfB = (question: number, key: string): Logs =>
+  stepWithKey(`test-b ${question}`, key).figure!.map(({ log }) => log as number[]);
+
+/** Asks the solver about five servers. Those without a given log are empty, so they can vote for anyone. */
+const solve = (logs: Logs) =>
+  answerLogQuestion({ logs: Array.from({ length: 5 }, (_, i) => logs[i] ?? []) });
+
+/** Followers in term 5 with these logs. */
+const clusterWith = (logs: Logs): ManualCluster =>
+  new ManualCluster(
+    createFollowers(logs.length, (id) => ({
+      currentTerm: 5,
+      log: logOf(...logs[Number(id.slice(1)) - 1]!),
+    })),
+  );
+
+function elect(cluster: ManualCluster, candidate: string, ...voters: string[]): ManualCluster {
+  cluster.timeOut(candidate);
+  cluster.deliverAllAmong(candidate, ...voters);
+  return cluster;
+}
+
+function write(cluster: ManualCluster, leader: string, ...followers: string[]): void {
+  cluster.command(leader);
+  cluster.heartbeat(leader);
+  cluster.deliverAllAmong(leader, ...followers);
+}
+
+/** Returns a follower's log length after it receives the entries from `first` to `last`, all from term 1. */
+function lengthAfterMessage(length: number, first: number, last: number): number {
+  const follower = nodeWith({ currentTerm: 1, log: logOf(...ones(length)) });
+  const entries = entriesFrom(first, ...ones(last - first + 1));
+  const message = appendEntries({ prevLogIndex: first - 1, prevLogTerm: 1, entries });
+  return stepNode(follower, message).node.log.length;
+}
+
+function withReplacedLeader(): ManualCluster {
+  const cluster = elect(new ManualCluster(createFollowers(5)), 'S1', 'S2', 'S3', 'S4', 'S5');
+  write(cluster, 'S1', 'S2');
+  return elect(cluster, 'S3', 'S4', 'S5');
+}
+
+describe('In test B', () => {
+  it('the first log is impossible only because of its last entry', () => {
+    const [log] = logsOfB(1, 'No, term 3 can’t follow term 4');
+    expect([solve([log!]).possible, solve([log!.slice(0, -1)]).possible]).toEqual([false, true]);
+  });
+
+  it('another log can have entries from the skipped terms', () => {
+    const logs = logsOfB(2, 'Other logs may have entries from them');
+    expect(solve([...logs, [2, 2, 3, 4]]).possible).toBe(true);
+  });
+
+  it('a follower does not store an entry after a missing one', () => {
+    stepWithKey('test-b 3', 'Only entries 1 and 2');
+    expect([lengthAfterMessage(2, 4, 4), lengthAfterMessage(3, 4, 4)]).toEqual([2, 4]);
+  });
+
+  it('only the first entry of the five logs is safe', () => {
+    const answer = solve(logsOfB(4, 'Only the first'));
+    const safe = answer.possible ? answer.entries.filter(({ safety }) => safety === 'safe') : [];
+    expect(safe.map(({ index }) => index)).toEqual([1]);
+  });
+
+  it('the conflicting logs are impossible only because they share the third entry', () => {
+    const [leader, follower] = logsOfB(5, 'No, the third entry is the same but the second is not');
+    expect(solve([leader!, follower!]).possible).toBe(false);
+    expect(solve([leader!, follower!.slice(0, 2)]).possible).toBe(true);
+  });
+
+  it('the entries that the new leader lacks cannot have been committed, even if a majority has them', () => {
+    const [leader, follower] = logsOfB(6, 'No, or S1 would have those entries');
+    const answer = solve([leader!, follower!, follower!, follower!]);
+    const entries = answer.possible ? answer.entries.filter(({ term }) => term === 3) : [];
+    expect(entries.map(({ mayBeCommitted }) => mayBeCommitted)).toEqual([false, false, false]);
+  });
+
+  it('the server with the longer log grants its vote', () => {
+    const logs = logsOfB(7, 'Yes, S1’s last entry has a higher term');
+    expect(solve(logs).possible).toBe(true);
+    expect(elect(clusterWith(logs), 'S1', 'S2').node('S2').votedFor).toBe('S1');
+  });
+
+  it('a late message deletes no entries, even if they are uncommitted', () => {
+    stepWithKey('test-b 8', 'Yes, nothing conflicts');
+    expect(lengthAfterMessage(5, 2, 3)).toBe(5);
+  });
+
+  it('a leader sends the missing entries after a rejection', () => {
+    stepWithKey('test-b 9', 'It goes back and sends earlier entries');
+    const cluster = elect(clusterWith([ones(6), ones(4), []]), 'S1', 'S3');
+    write(cluster, 'S1', 'S2');
+    expect(termsOf(cluster.node('S2').log)).toHaveLength(7);
+  });
+
+  it('five servers with messages of 200 ms elect a leader', () => {
+    stepWithKey('test-b 10', 'Yes, they can keep all their settings');
+    expect(hasWonWithSlowMessages([2000, 4000])).toEqual(new Set([true]));
+  });
+
+  it('a term gets a second leader only if the voter forgets its vote', () => {
+    stepWithKey('test-b 11', 'Its term, and whom it voted for');
+    const before = elect(new ManualCluster(createFollowers(3)), 'S1', 'S2');
+    const roles = [{ votedFor: null }, {}].map((lost) => {
+      const nodes = [before.node('S1'), { ...before.node('S2'), ...lost }, before.node('S3')];
+      const cluster = new ManualCluster(nodes);
+      cluster.crash('S2');
+      cluster.restart('S2');
+      return roleOf(elect(cluster, 'S3', 'S2').node('S3'));
+    });
+    expect(roles).toEqual(['leader', 'candidate']);
+  });
+
+  it('S3 is elected and overwrites the entry that S2 has lost', () => {
+    stepWithKey('test-b 12', 'Yes, nothing stops S2 from voting for it');
+    const cluster = elect(clusterWith([[5], [], []]), 'S3', 'S2');
+    write(cluster, 'S3', 'S1', 'S2');
+    expect(termsOf(cluster.node('S1').log)).toEqual([6]);
+  });
+
+  it.each(['S3', 'S4', 'S5'])('the replaced leader gets no third copy from %s', (id) => {
+    stepWithKey('test-b 13', 'No, a majority has moved on to term 2');
+    const cluster = withReplacedLeader();
+    cluster.heartbeat('S1');
+    cluster.deliverAllAmong('S1', 'S2', id);
+    expect([termsOf(cluster.node(id).log), cluster.node('S1').commitIndex]).toEqual([[], 0]);
+  });
+
+  it('the new leader overwrites the entry of the replaced leader', () => {
+    stepWithKey('test-b 14', 'The new leader’s entry overwrites it');
+    const cluster = withReplacedLeader();
+    write(cluster, 'S3', 'S1', 'S2', 'S4', 'S5');
+    expect([termsOf(cluster.node('S1').log), termsOf(cluster.node('S2').log)]).toEqual([[2], [2]]);
   });
 });

@@ -1,26 +1,39 @@
 import { describe, expect, it } from 'vitest';
 import {
   CORE_LESSON_NAMES,
+  COURSE_EXAM_LOADERS,
   LESSON_LOADERS,
   LESSON_NAMES,
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
-import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
+import {
+  listLessonQuestions,
+  type MultipleChoiceQuestion,
+} from '../../../src/teaching/scenarios/lesson-questions.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 
-const lessons = await Promise.all(
-  LESSON_NAMES.filter((name) => !CORE_LESSON_NAMES.includes(name)).map(async (name) => {
-    const read = parseScenario((await LESSON_LOADERS[name]()).default);
-    if (!read.ok) throw new Error(name);
-    return { name, questions: listLessonQuestions(read.value.runDescription!.lesson!) };
-  }),
-);
+type Questions = readonly MultipleChoiceQuestion[];
 
-type Questions = (typeof lessons)[number]['questions'];
+async function loadQuestions(load: () => Promise<{ default: unknown }>): Promise<Questions> {
+  const read = parseScenario((await load()).default);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return listLessonQuestions(read.value.runDescription!.lesson!);
+}
+
+const lessons = await Promise.all(
+  LESSON_NAMES.filter((name) => !CORE_LESSON_NAMES.includes(name)).map(async (name) => ({
+    name,
+    questions: await loadQuestions(LESSON_LOADERS[name]),
+  })),
+);
+const testA = await loadQuestions(COURSE_EXAM_LOADERS['test-a']);
+const testB = await loadQuestions(COURSE_EXAM_LOADERS['test-b']);
 
 /** Rates an answer without understanding it. The guesser picks one of the best rated at random. */
-type Strategy = (text: string, position: number) => number;
+type Strategy = (text: string, position: number, question: number, language: string) => number;
 
-const STRATEGIES: Readonly<Record<string, Strategy>> = {
+type Strategies = Readonly<Record<string, Strategy>>;
+
+const STRATEGIES: Strategies = {
   first: (_, position) => -position,
   second: (_, position) => Number(position === 1),
   third: (_, position) => Number(position === 2),
@@ -32,12 +45,16 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
 };
 
 /** The strategies, in either language, whose expected share of right answers is above `limit`. */
-function strategiesAbove(limit: number, questions: Questions): readonly string[] {
+function strategiesAbove(
+  limit: number,
+  questions: Questions,
+  strategies: Strategies = STRATEGIES,
+): readonly string[] {
   return ['en', 'zh'].flatMap((language) =>
-    Object.entries(STRATEGIES).flatMap(([name, rate]) => {
-      const chances = questions.map(({ answers }) => {
+    Object.entries(strategies).flatMap(([name, rate]) => {
+      const chances = questions.map(({ answers }, question) => {
         const ratings = answers.map(({ say }, i) =>
-          rate((say as Record<string, string>)[language]!, i),
+          rate((say as Record<string, string>)[language]!, i, question, language),
         );
         const best = answers.filter((_, i) => ratings[i] === Math.max(...ratings));
         return best.filter(({ right }) => right).length / best.length;
@@ -60,5 +77,59 @@ describe('The questions of the optional lessons', () => {
   it('let guessing score at most 45% overall', () => {
     const all = lessons.flatMap(({ questions }) => questions);
     expect(strategiesAbove(0.45, all)).toEqual([]);
+  });
+});
+
+/** Returns 1 for an answer that begins with yes, -1 for no, and 0 for any other answer. */
+const verdictOf = (text: string): number =>
+  Number(/^(Yes|可能|能|会|提交过)[,，]/.test(text)) -
+  Number(/^(No|不可能|不能|不会|没有)[,:，]/.test(text));
+
+const wordsOf = (text: string): Set<string> =>
+  new Set(text.toLowerCase().match(/\p{Script=Han}|[a-z\d’]+/gu));
+
+/** The share of English words or Chinese characters that two texts have in common. */
+function similarity(first: string, second: string): number {
+  const [a, b] = [wordsOf(first), wordsOf(second)];
+  return [...a].filter((word) => b.has(word)).length / new Set([...a, ...b]).size;
+}
+
+/** The strategies of a student who remembers the right answers of another test, each with its opposite. */
+function rememberedFrom(seen: Questions): Strategies {
+  const positions = seen.map(({ answers }) => answers.findIndex(({ right }) => right));
+  const keys = seen.map(({ answers }, i) => answers[positions[i]!]!.say as Record<string, string>);
+  const repeating: Strategies = {
+    'same position': (_, position, i) => Number(position === positions[i]),
+    'next position': (_, position, i) => Number(position === (positions[i]! + 1) % 3),
+    'mirrored position': (_, position, i) => Number(position === 2 - positions[i]!),
+    'same verdict': (text, _, i, language) => verdictOf(text) * verdictOf(keys[i]![language]!),
+    'same words': (text, _, i, language) => similarity(text, keys[i]![language]!),
+    'words of any key': (text, _, _i, language) =>
+      Math.max(...keys.map((key) => similarity(text, key[language]!))),
+  };
+  return Object.fromEntries(
+    Object.entries(repeating).flatMap(([name, rate]): [string, Strategy][] => [
+      [name, rate],
+      [`opposite of ${name}`, (...answer) => -rate(...answer)],
+    ]),
+  );
+}
+
+describe('In the course tests, where chance scores 4.7 of 14', () => {
+  it('guessing scores at most 45% in B', () => {
+    const strategies: Strategies = {
+      ...STRATEGIES,
+      yes: verdictOf,
+      no: (text) => -verdictOf(text),
+    };
+    expect(strategiesAbove(0.45, testB, strategies)).toEqual([]);
+  });
+
+  it('remembering the answers of A scores at most 45% in B', () => {
+    expect(strategiesAbove(0.45, testB, rememberedFrom(testA))).toEqual([]);
+  });
+
+  it('remembering the answers of B scores at most half in A', () => {
+    expect(strategiesAbove(0.5, testA, rememberedFrom(testB))).toEqual([]);
   });
 });

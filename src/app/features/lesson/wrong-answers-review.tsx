@@ -61,8 +61,8 @@ function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
 }
 
 /**
- * Returns whether this is one of the two built-in tests. They cover the same topics in the same order, so they share
- * their explanations. Custom tests have none.
+ * Returns whether this is one of the two built-in tests. Their explanations are listed by question id in
+ * `reasons.json`. Custom tests have none.
  */
 const isBuiltInTest = ({ lesson }: RunDescription) => lesson?.name?.startsWith('test-') === true;
 
@@ -71,7 +71,7 @@ function Reason({ question }: { readonly question: number }) {
   const words = useLessonWords();
   const localize = useLocalizer();
   const course = use(loadCourseLessons());
-  const reason = reasons.find((one) => one.question === question);
+  const reason = reasons.find((one) => one.questions.includes(question));
   const number = LESSON_NAMES.findIndex((name) => name === reason?.lesson);
   const lesson = course[number];
   if (reason === undefined || lesson === undefined) return null;
