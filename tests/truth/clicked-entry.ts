@@ -80,6 +80,13 @@ const hasSame = (scene: Scene, leader: NodeId, stored: Stored) => {
   return stored.index <= log.length && log.at(stored.index).term === termOf(scene, stored);
 };
 
+type StoredWithLeader = Stored & { readonly leader: NodeId };
+
+const leaderKnows = (scene: Scene, entry: StoredWithLeader): boolean =>
+  leads(scene, entry.leader) &&
+  hasSame(scene, entry.leader, entry) &&
+  scene.is(entry.leader).commitIndex >= entry.index;
+
 /** Claims about an entry in a node's log. */
 export const clickedEntryClaims: readonly Claim[] = [
   claim('uncommitted', (scene, entry) => isStored(scene, entry) && !isCommitted(scene, entry)),
@@ -117,12 +124,13 @@ export const clickedEntryClaims: readonly Claim[] = [
       entriesIn(calledLost).every((entry) => !scene.isCommitted(...entry))
     );
   }),
+  // knowledge.test.ts sends a real heartbeat to check whether the leader's news arrives and is accepted.
+  claim('leader-tells', leaderKnows),
+  claim('leader-cannot-tell', leaderKnows),
   claim(
-    'leader-tells',
-    (scene, entry) =>
-      leads(scene, entry.leader) &&
-      hasSame(scene, entry.leader, entry) &&
-      scene.is(entry.leader).commitIndex >= entry.index,
+    'rejects-old-leader',
+    ({ is }, { node, leader, term, ownTerm }) =>
+      is(leader).currentTerm === term && is(node).currentTerm === ownTerm && term < ownTerm,
   ),
   claim('nobody-tells', (scene) => !hasLeader(scene)),
   claim(

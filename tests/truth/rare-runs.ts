@@ -249,6 +249,14 @@ export const EARLIER_LOG_RUNS = {
 } as const satisfies Record<string, Origin>;
 
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'a follower is cut off before it learns of a commit': {
+    seed: 36,
+    nodes: 3,
+    agenda: [
+      { at: 280, command: { do: 'request', to: 'S3', command: 'SET x = 1' } },
+      { at: 304, command: { do: 'partition', groups: [['S2', 'S3']] } },
+    ],
+  },
   'several reads in a row': {
     seed: 1,
     nodes: 3,

@@ -38,6 +38,10 @@ const byReason = {
     phrase(entry.isCommitted === false ? 'leader-needed' : 'nobody-tells', entry),
   ],
   unaware: (entry: ClickedEntryOf<'unaware'>) => [phrase('leader-tells', entry)],
+  'outdated-leader': (entry: ClickedEntryOf<'outdated-leader'>) => [
+    phrase('rejects-old-leader', entry),
+  ],
+  'out-of-reach': (entry: ClickedEntryOf<'out-of-reach'>) => [phrase('leader-cannot-tell', entry)],
   replaced: (entry: ClickedEntryOf<'replaced'>) => [phrase('other-entry', entry)],
   lacking: (entry: ClickedEntryOf<'lacking'>) => [
     phrase('no-entry', entry),

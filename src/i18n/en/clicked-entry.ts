@@ -15,6 +15,9 @@ export const enClickedEntry = defineEnglishTemplates<ClickedEntryPhrase>()({
   'can-be-lost-to': 'It can still be lost: {rival} could become leader without it.',
   'will-be-lost': 'It will be lost, because it conflicts with a committed entry.',
   'leader-tells': '{leader} knows, and uses AppendEntries to tell {node}.',
+  'rejects-old-leader':
+    '{node} rejects {leader}’s requests from term {term}, so only a leader of term {ownTerm} or later can tell it.',
+  'leader-cannot-tell': '{leader} knows, but cannot reach {node} at the moment.',
   'nobody-tells': 'There is no leader to tell it.',
   'is-down': '{node} is down.',
   'leader-needed': 'Only a leader can commit an entry, and there is no leader.',

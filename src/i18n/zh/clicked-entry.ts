@@ -14,6 +14,9 @@ export const zhClickedEntry = defineChineseTemplates<ClickedEntryPhrase>()({
   'can-be-lost-to': '它仍可能丢失：{rival} 没有它，却可能当选。',
   'will-be-lost': '它与已提交的条目冲突，终将丢失。',
   'leader-tells': '{leader} 已经知道，并会通过 AppendEntries 告诉 {node}。',
+  'rejects-old-leader':
+    '{node} 会拒绝 {leader} 在任期 {term} 的请求，只能从任期不小于 {ownTerm} 的领导者那里得知。',
+  'leader-cannot-tell': '{leader} 已经知道，但目前联系不上 {node}。',
   'nobody-tells': '当前没有领导者来告诉它。',
   'is-down': '{node} 已宕机。',
   'leader-needed': '条目只能由领导者提交，而当前没有领导者。',

@@ -15,6 +15,7 @@ import {
   type EntryRisk,
 } from './entry-status.js';
 import { findLeftoverEntries } from './leftover-entries.js';
+import { nodesReachableFrom } from './reachable-nodes.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
 
 export interface EntryOnServer {
@@ -37,6 +38,10 @@ export type ClickedEntry =
   | (EntryOnServer & { readonly kind: 'known' | 'down' | 'leaderless' })
   /** The leader knows that the entry is committed, and will inform the node. */
   | (EntryWithLatestLeader & { readonly kind: 'unaware' })
+  /** The leader knows that the entry is committed, but the node is in a later term and rejects its requests. */
+  | (EntryWithLatestLeader & { readonly kind: 'outdated-leader'; readonly ownTerm: number })
+  /** The leader knows that the entry is committed, but its link to the node is cut, or one of the two is frozen. */
+  | (EntryWithLatestLeader & { readonly kind: 'out-of-reach' })
   /** The leader knows that the entry is committed, but no longer sends the node anything. */
   | (EntryWithLatestLeader & { readonly kind: 'removed' })
   /** The leader's log has a different entry at this index. */
@@ -93,8 +98,13 @@ export function explainClickedEntry(
   }
   if (index <= leader.log.start) return { ...withLeader, kind: 'compacted' };
   if (leader.log.at(index).term !== entry.term) return { ...withLeader, kind: 'replaced' };
-  if (index <= leader.commitIndex)
-    return { ...withLeader, kind: followersOf(leader).includes(id) ? 'unaware' : 'removed' };
+  if (index <= leader.commitIndex) {
+    if (!followersOf(leader).includes(id)) return { ...withLeader, kind: 'removed' };
+    if (rulesOf(world, id).isStale(leader.currentTerm, own.currentTerm))
+      return { ...withLeader, kind: 'outdated-leader', ownTerm: own.currentTerm };
+    const isReachable = nodesReachableFrom(world, leader.id).includes(id);
+    return { ...withLeader, kind: isReachable ? 'unaware' : 'out-of-reach' };
+  }
   if (entry.term < leader.currentTerm) {
     const isOnMajority =
       hasFixedMembers(leader) && hasQuorum(voterSetsOf(leader), nodesWithEntry(leader, index));

@@ -43,14 +43,18 @@ export type VariableRow = Variable & { readonly cells: readonly VariableCell[] }
 
 /**
  * Returns the table's rows: one per variable, with a cell per server. Each server that leads in `before` or `after`
- * adds a nextIndex row and a matchIndex row.
+ * adds a nextIndex row and a matchIndex row. With a `viewer`, the variables of all other servers are unknown.
  */
 export function variableRowsOf(
   before: World,
   after: World,
   unknownFields: ReadonlySet<string> = new Set(),
+  viewer?: NodeId,
 ): readonly VariableRow[] {
-  const nodes = [...before.servers, ...after.servers].map(({ node }) => node);
+  const isVisible = (id: NodeId): boolean => viewer === undefined || id === viewer;
+  const nodes = [...before.servers, ...after.servers]
+    .filter(({ id }) => isVisible(id))
+    .map(({ node }) => node);
   const hasSnapshots =
     after.capabilities.includes('snapshots') || nodes.some(({ log }) => log.start > 0);
   const leaderVariables = after.servers
@@ -59,6 +63,7 @@ export function variableRowsOf(
   const toRow = (variable: Variable): VariableRow => ({
     ...variable,
     cells: after.servers.map(({ id }) => {
+      if (!isVisible(variable.leader ?? id)) return { id, value: UNKNOWN_VALUE, old: null };
       const old = valueIn(before, variable, id, unknownFields);
       const value = valueIn(after, variable, id, unknownFields);
       return { id, value, old: old === value ? null : old };

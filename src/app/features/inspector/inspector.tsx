@@ -69,9 +69,11 @@ function useInspectedStep(): InspectedStep | null {
 
 function InspectedSelection({ step }: { readonly step: InspectedStep | null }): Markup {
   const selection = useAppState((state) => state.selection);
+  const viewer = useAppState(({ viewpoint }) => viewpoint?.node);
   if (selection?.kind === 'node') return <NodeInspector id={selection.id} />;
   if (selection?.kind === 'message')
     return <SelectedMessage key={selection.exchange.id} exchange={selection.exchange} />;
+  if (viewer !== undefined) return <NodeInspector id={viewer} />;
   if (step?.received)
     return <MessageInspector exchange={step.received} isReply={step.received.phase === 'reply'} />;
   return <EventDescription />;

@@ -25,7 +25,7 @@ import { FieldName } from './field-name.js';
 /** With more servers, a column has no room for the icon of a role. */
 const MAX_SERVERS_WITH_ICONS = 7;
 
-/** All servers' variables, with the differences between two worlds as old → new. */
+/** All servers' variables, with the differences between two worlds as old → new. One server's view hides the others' values. */
 export function VariableTable({
   before,
   after,
@@ -34,7 +34,8 @@ export function VariableTable({
   readonly after: World;
 }): Markup {
   const words = useLocalizedCatalog(nodeInspectorWords);
-  const rows = variableRowsOf(before, after, useUnrecordedFields());
+  const viewer = useAppState(({ viewpoint }) => viewpoint?.node);
+  const rows = variableRowsOf(before, after, useUnrecordedFields(), viewer);
   const { servers } = after;
   const hasDisk = after.preset !== 'memory-only';
   const mayDiffer =
@@ -57,6 +58,7 @@ export function VariableTable({
               <ServerHeading
                 key={server.id}
                 server={server}
+                showsRole={viewer === undefined || server.id === viewer}
                 hasIcon={servers.length <= MAX_SERVERS_WITH_ICONS}
               />
             ))}
@@ -80,9 +82,11 @@ export function VariableTable({
 
 function ServerHeading({
   server,
+  showsRole,
   hasIcon,
 }: {
   readonly server: RaftServer;
+  readonly showsRole: boolean;
   readonly hasIcon: boolean;
 }): Markup {
   const { roles } = useWords();
@@ -98,9 +102,9 @@ function ServerHeading({
       title={id}
       {...useHighlightOnHoverProps({ kind: 'server', id })}
     >
-      {hasIcon && <RoleIcon role={role} />}
+      {showsRole && hasIcon && <RoleIcon role={role} />}
       <span translate="no">{id}</span>
-      <span className="in-words">{` ${roles[role]}`}</span>
+      {showsRole && <span className="in-words">{` ${roles[role]}`}</span>}
     </th>
   );
 }

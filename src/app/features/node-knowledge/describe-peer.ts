@@ -1,5 +1,9 @@
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge/knowledge-from-messages.js';
 import type { NodeKnowledge } from '../../../teaching/explain/knowledge/node-knowledge.js';
+import {
+  lastSharedIndex,
+  type NodePerspective,
+} from '../../../teaching/explain/knowledge/node-perspective.js';
 import type { NodeKnowledgeWords } from '../../../i18n/en/node-knowledge.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { nodeKnowledgeWords } from '../../../i18n/catalogs/node-knowledge.js';
@@ -10,7 +14,7 @@ export function useNodeViewWords(): NodeKnowledgeWords {
   return useLocalizedCatalog(nodeKnowledgeWords);
 }
 
-/** Describes how many ms ago a peer was last heard from, or says that it has not been. */
+/** Describes how many ms ago a peer was last heard from, and whether a call to it has failed since. */
 export function describeLastContact(
   { heard, silent }: PeerKnowledge,
   { since, isComplete }: NodeKnowledge,
@@ -18,8 +22,11 @@ export function describeLastContact(
   words: NodeKnowledgeWords,
 ): string {
   const ago = (at: number) => formatMs(Math.max(0, time - at));
-  if (silent !== null) return words.silent[silent.failure](ago(silent.at));
-  if (heard !== null) return time - heard.at < 1 ? words.now : words.heard(ago(heard.at));
+  const parts = [
+    heard && (time - heard.at < 1 ? words.now : words.heard(ago(heard.at))),
+    silent && words.silent[silent.failure](ago(silent.at)),
+  ].filter((part) => part !== null);
+  if (parts.length > 0) return words.list(parts);
   return isComplete ? words.never : words.neverLately(ago(since));
 }
 
@@ -43,17 +50,19 @@ export function describeLastContactBriefly(
  */
 export function describeKnownPeerState(
   peer: PeerKnowledge,
+  view: NodePerspective,
   words: NodeKnowledgeWords,
   { roles }: Words,
 ): string {
-  const { heard, term, role, votedFor, log, reaches, commitIndex } = peer;
+  const { heard, term, role, votedFor, reaches, commitIndex } = peer;
   if (heard === null) return '';
+  const shared = lastSharedIndex(view, peer);
   const parts = [
     term !== null && (role === null ? words.inTerm(term) : words.asWhat(roles[role], term)),
     votedFor !== null && words.votedFor(votedFor),
-    log.length > 0 && words.holds(log.length),
+    shared > 0 && words.holds(shared),
     reaches?.exactly === true && words.ends(reaches.index),
-    reaches?.exactly === false && reaches.index > log.length && words.reaches(reaches.index),
+    reaches?.exactly === false && reaches.index > shared && words.reaches(reaches.index),
     commitIndex !== null && words.committed(commitIndex),
   ];
   return words.list(parts.filter((part) => part !== false));

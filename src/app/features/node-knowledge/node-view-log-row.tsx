@@ -38,7 +38,10 @@ export function NodeViewLogRow({
   return (
     <li
       className={`log-row ${roleOrStatusOf(knownServer)}`}
-      aria-label={words.row(id, describeKnownPeerState(known, words, pageWords) || words.never)}
+      aria-label={words.row(
+        id,
+        describeKnownPeerState(known, view, words, pageWords) || words.never,
+      )}
     >
       <RowHeading
         server={knownServer}

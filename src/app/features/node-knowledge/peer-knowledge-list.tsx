@@ -50,7 +50,7 @@ function PeerItem({
         {words.list(
           [
             membership === null ? '' : words.places[membership],
-            describeKnownPeerState(peer, words, pageWords),
+            describeKnownPeerState(peer, view, words, pageWords),
           ].filter((part) => part !== ''),
         )}
       </span>

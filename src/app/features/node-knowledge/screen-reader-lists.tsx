@@ -4,11 +4,8 @@ import { describeMessageInFlight } from '../../diagrams/stage/messages/message-d
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 
 /** A node's knowledge as text lists for screen readers. */
-export function NodeViewScreenReaderLists({
-  view: { knowledge, world },
-}: {
-  readonly view: NodePerspective;
-}) {
+export function NodeViewScreenReaderLists({ view }: { readonly view: NodePerspective }) {
+  const { knowledge, world } = view;
   const pageWords = useWords();
   const words = useNodeViewWords();
   const time = useAppState((state) => state.moment.world.time);
@@ -21,7 +18,7 @@ export function NodeViewScreenReaderLists({
             {words.list(
               [
                 peer.id,
-                describeKnownPeerState(peer, words, pageWords),
+                describeKnownPeerState(peer, view, words, pageWords),
                 describeLastContact(peer, knowledge, time, words),
               ].filter(Boolean),
             )}

@@ -12,14 +12,15 @@ import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
 /**
- * The kinds of headline that an author writes. While their code loads, the current event's headline is not shown as a
- * placeholder, because that unrelated text would flash up.
+ * While the code for these kinds of headline loads, the current event's headline is not shown as a placeholder. It is
+ * unrelated to an author's text, and in one server's view it could reveal what that server cannot know.
  */
-const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
+const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
   'description',
   'stop',
   'lecture-slide',
   'lesson',
+  'node-view',
 ]);
 
 /**
@@ -43,7 +44,7 @@ export function HeadlineBar() {
       className={`headline-bar by-${kind === 'stop' && isBroken ? 'broken' : kind}`}
       aria-label={label}
     >
-      <Suspense fallback={WRITTEN_KINDS.has(kind) ? null : <CurrentEventHeadline />}>
+      <Suspense fallback={KINDS_WITHOUT_PLACEHOLDER.has(kind) ? null : <CurrentEventHeadline />}>
         <HeadlineOfKind kind={kind} />
       </Suspense>
       <FastForwardNote />

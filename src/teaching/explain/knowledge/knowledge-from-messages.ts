@@ -8,11 +8,21 @@ import type {
 } from '../../../core/simulation/exchange.js';
 import { termOrNullAt } from '../log-lookup.js';
 
-/** One node's knowledge about another, from the newest message and its implications. Times in ms. */
+/** When a message arrived and was sent, in ms, and the number of the event that sent it. */
+export interface MessageTimes {
+  readonly at: number;
+  readonly sentAt: number;
+  readonly sentInEvent: number;
+}
+
+/**
+ * One node's knowledge about another. All of it was true when the peer sent its newest message, provided that the
+ * servers follow Raft and keep their disks.
+ */
 export interface PeerKnowledge {
   readonly id: NodeId;
   /** When the peer's newest message arrived and was sent; null if no message has arrived. */
-  readonly heard: { readonly at: number; readonly sentAt: number } | null;
+  readonly heard: MessageTimes | null;
   readonly term: number | null;
   /** The peer's role when it sent its newest message; null if the message does not reveal the role. */
   readonly role: Role | null;
@@ -27,6 +37,8 @@ export interface PeerKnowledge {
   readonly silent: { readonly at: number; readonly failure: ExchangeFailure } | null;
 }
 
+const UNKNOWN_LOG = { log: Log.empty, reaches: null } as const;
+
 export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
   return {
     id,
@@ -34,8 +46,7 @@ export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
     term: null,
     role: null,
     votedFor: null,
-    log: Log.empty,
-    reaches: null,
+    ...UNKNOWN_LOG,
     commitIndex: null,
     silent: null,
   };
@@ -93,10 +104,7 @@ export function learnFromTimeoutNow(
   return { ...withTermAndRole(peer, request.term, 'leader'), votedFor: from };
 }
 
-/**
- * Records what AppendEntries reveals about the leader's log. Earlier knowledge from the same term stays valid, because
- * a leader's log only grows (§5.3).
- */
+/** Records what AppendEntries reveals about the leader's log and commitIndex. */
 export function learnFromAppendEntries(
   peer: PeerKnowledge,
   { from, request }: AppendExchange,
@@ -104,39 +112,24 @@ export function learnFromAppendEntries(
 ): PeerKnowledge {
   const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
   const prefix = findLogPrefix(prevLogIndex, prevLogTerm, log, peer.log);
-  const sentLog =
-    prefix === null ? null : entries.reduce((all, entry) => all.append(entry), prefix);
-  const wasLeader = peer.role === 'leader' && peer.term === term;
-  const knownLog =
-    wasLeader && peer.log.length > (sentLog?.length ?? 0) ? peer.log : (sentLog ?? Log.empty);
-  const minLength = Math.max(
-    prevLogIndex + entries.length,
-    wasLeader ? (peer.reaches?.index ?? 0) : 0,
-  );
+  const sentLog = prefix && entries.reduce((all, entry) => all.append(entry), prefix);
+  const leader = withTermAndRole(peer, term, 'leader');
   return {
-    ...withTermAndRole(peer, term, 'leader'),
+    ...withLogPrefix(leader, prevLogIndex + entries.length, sentLog),
     votedFor: from,
-    log: knownLog,
-    reaches: { index: minLength, exactly: false },
     commitIndex: leaderCommit,
   };
 }
 
-/** Records what InstallSnapshot reveals: a committed prefix of the leader's log. */
+/** Records what InstallSnapshot reveals: a prefix of the leader's log. */
 export function learnFromInstallSnapshot(
   peer: PeerKnowledge,
   { from, request }: Exchange<'/install_snapshot'>,
 ): PeerKnowledge {
   const { term, leaderId: _, ...snapshot } = request;
-  const { lastIncludedIndex: index } = snapshot;
-  const earlier = peer.role === 'leader' && peer.term === term ? peer : emptyPeerKnowledge(from);
-  return {
-    ...withTermAndRole(peer, term, 'leader'),
-    votedFor: from,
-    log: earlier.log.withSnapshot(snapshot),
-    reaches: { index: Math.max(index, earlier.reaches?.index ?? 0), exactly: false },
-    commitIndex: Math.max(index, earlier.commitIndex ?? 0),
-  };
+  const leader = withTermAndRole(peer, term, 'leader');
+  const log = Log.of([], snapshot);
+  return { ...withLogPrefix(leader, log.length, log), votedFor: from };
 }
 
 /** Records that a follower has all entries of a snapshot, if it replied in the same term. */
@@ -149,9 +142,7 @@ export function learnFromSnapshotReply(
   if (term !== requestTerm) return withTermAndRole(peer, term, null);
   const updated = withTermAndRole(peer, term, 'follower');
   const log = Log.of([], snapshot);
-  return log.length < peer.log.length
-    ? updated
-    : { ...updated, log, reaches: { index: log.length, exactly: false } };
+  return withLogPrefix(updated, log.length, log);
 }
 
 /** Records a voter's term, and its vote if granted. A rejection does not reveal whom it voted for. */
@@ -172,18 +163,36 @@ export function learnFromAppendReply(
 ): PeerKnowledge {
   const { term, success } = reply?.body ?? { term: request.term, success: false };
   const updated = withTermAndRole(peer, term, term === request.term ? 'follower' : null);
-  if (!success) return updated;
   const { prevLogIndex, prevLogTerm, entries } = request;
+  if (!success) {
+    // A follower that rejects an entry which it has acknowledged must have lost data.
+    const hasLostData = term === request.term && prevLogIndex <= (updated.reaches?.index ?? 0);
+    return hasLostData ? { ...updated, ...UNKNOWN_LOG } : updated;
+  }
   const index = prevLogIndex + entries.length;
   const knownLog = findLogPrefix(index, entries.at(-1)?.term ?? prevLogTerm, log, peer.log);
-  if (knownLog === null || knownLog.length < peer.log.length) return updated;
-  return { ...updated, log: knownLog, reaches: { index, exactly: false } };
+  return withLogPrefix(updated, index, knownLog);
 }
 
-/** Sets a peer's known term and role. Clears the known vote if the term has changed. */
+/**
+ * Sets a peer's term and role from a new message, and forgets what may have changed since the previous one. Only two
+ * things last for a whole term: the vote, and the entries that the peer shares with that term's leader (§5.3). A
+ * candidate's log, whose exact end is known, may have been overwritten since.
+ */
 function withTermAndRole(peer: PeerKnowledge, term: number, role: Role | null): PeerKnowledge {
   const isSameTerm = peer.term === term;
-  return { ...peer, term, role, votedFor: isSameTerm ? peer.votedFor : null };
+  const { log, reaches } = isSameTerm && peer.reaches?.exactly === false ? peer : UNKNOWN_LOG;
+  const votedFor = isSameTerm ? peer.votedFor : null;
+  return { ...peer, term, role, votedFor, log, reaches, commitIndex: null };
+}
+
+/** Records that a peer has the log of its term's leader up to `index`. `prefix` is null if those entries are unknown. */
+function withLogPrefix(peer: PeerKnowledge, index: number, prefix: Log | null): PeerKnowledge {
+  return {
+    ...peer,
+    log: prefix !== null && prefix.length >= peer.log.length ? prefix : peer.log,
+    reaches: { index: Math.max(index, peer.reaches?.index ?? 0), exactly: false },
+  };
 }
 
 /**

@@ -6,9 +6,11 @@ import { findReceivedExchange } from '../find-exchange-of-event.js';
 import {
   emptyPeerKnowledge,
   type ReceiverLogAndTime,
+  type MessageTimes,
   type PeerKnowledge,
 } from './knowledge-from-messages.js';
 import { RPC_INTERPRETERS } from './rpc-interpreters.js';
+import { updateSendOrder, type SendOrder } from './send-order.js';
 import type { RunSource } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 
@@ -23,6 +25,8 @@ export interface NodeKnowledge {
   /** True if no message from before `since` is missing from this knowledge. */
   readonly isComplete: boolean;
   readonly others: readonly PeerKnowledge[];
+  /** The replay needs this to recognize a message that a newer one has overtaken. */
+  readonly sendOrder: SendOrder;
 }
 
 export const MAX_KNOWLEDGE_REPLAY_EVENTS = 4096;
@@ -72,7 +76,8 @@ function replayMessages(
   let knowledge = before;
   while (moment.world.events < upTo.world.events) {
     const next = run.next(branch, moment);
-    knowledge = applyEvent(knowledge, moment.world, next.world);
+    const sendOrder = updateSendOrder(knowledge.sendOrder, next.world, knowledge.node);
+    knowledge = { ...applyEvent(knowledge, moment.world, next.world), sendOrder };
     moment = next;
   }
   return knowledge;
@@ -83,12 +88,13 @@ function emptyKnowledge(node: NodeId, world: World): NodeKnowledge {
   const { time, events, servers } = world;
   const isUp = findServer(world, node)?.status !== 'down';
   const others = servers.filter(({ id }) => id !== node).map(({ id }) => emptyPeerKnowledge(id));
-  return { node, since: time, isComplete: events === 0 || !isUp, others };
+  const sendOrder = updateSendOrder(new Map(), world, node);
+  return { node, since: time, isComplete: events === 0 || !isUp, others, sendOrder };
 }
 
 /** The knowledge after an event. If the node starts or stops, it is empty. */
 function applyEvent(knowledge: NodeKnowledge, before: World, world: World): NodeKnowledge {
-  const { node } = knowledge;
+  const { node, sendOrder } = knowledge;
   const server = findServer(world, node);
   const isUp = server !== undefined && server.status !== 'down';
   const wasUp = findServer(before, node)?.status !== 'down';
@@ -99,10 +105,14 @@ function applyEvent(knowledge: NodeKnowledge, before: World, world: World): Node
   const receiver = { log: server.node.log, now: world.time };
   const exchange = findReceivedExchange(before, world);
   if (exchange?.phase === 'request' && exchange.to === node) {
-    return updatePeer(knowledge, exchange.from, (other) => applyRequest(other, exchange, receiver));
+    return updatePeer(knowledge, exchange.from, (other) =>
+      applyMessage(other, 'request', exchange, receiver, sendOrder),
+    );
   }
   if (exchange?.phase === 'reply' && exchange.from === node) {
-    return updatePeer(knowledge, exchange.to, (other) => applyReply(other, exchange, receiver));
+    return updatePeer(knowledge, exchange.to, (other) =>
+      applyMessage(other, 'reply', exchange, receiver, sendOrder),
+    );
   }
   for (const fact of world.event.facts) {
     if (fact.kind !== 'call-failed' || fact.failure !== 'timed-out' || fact.from !== node) continue;
@@ -120,33 +130,22 @@ function updatePeer(
   return { ...knowledge, others };
 }
 
-/** Updates the knowledge about the sender of a request. A delayed request about earlier times adds nothing. */
-function applyRequest(
+/** Updates the knowledge about the sender of a message. A message that a newer one has overtaken adds nothing. */
+function applyMessage(
   peer: PeerKnowledge,
+  leg: 'request' | 'reply',
   exchange: Exchange,
   receiver: ReceiverLogAndTime,
+  sendOrder: SendOrder,
 ): PeerKnowledge {
-  const { sentAt } = exchange;
-  return isOutdated(sentAt, peer)
-    ? peer
-    : learnFromExchange('request', withContactTime(peer, sentAt, receiver), exchange, receiver);
-}
-
-/** Updates the knowledge about the receiver of a request, once its reply arrives or the call fails. */
-function applyReply(
-  peer: PeerKnowledge,
-  exchange: Exchange,
-  receiver: ReceiverLogAndTime,
-): PeerKnowledge {
-  const { reply } = exchange;
-  if (reply === null || isOutdated(reply.sentAt, peer)) return peer;
-  if (reply.failure !== null) return applyFailure(peer, reply.failure, receiver);
-  return learnFromExchange(
-    'reply',
-    withContactTime(peer, reply.sentAt, receiver),
-    exchange,
-    receiver,
-  );
+  const reply = leg === 'reply' ? exchange.reply : null;
+  const { sentAt } = reply ?? exchange;
+  const heard = { at: receiver.now, sentAt, sentInEvent: sendOrder.get(exchange.id) ?? 0 };
+  if (peer.heard !== null && wasSentBefore(heard, peer.heard)) return peer;
+  if (reply?.failure) return applyFailure(peer, reply.failure, receiver);
+  // A forwarded client request reveals nothing about the peer's state, so the known state keeps its age.
+  if (exchange.path === '/request') return { ...peer, silent: null };
+  return learnFromRpc(leg, { ...peer, heard, silent: null }, exchange, receiver);
 }
 
 function applyFailure(
@@ -157,28 +156,8 @@ function applyFailure(
   return { ...peer, silent: { at: now, failure } };
 }
 
-const isOutdated = (sentAt: number, { heard }: PeerKnowledge) =>
-  heard !== null && sentAt < heard.sentAt;
-
-const withContactTime = (
-  peer: PeerKnowledge,
-  sentAt: number,
-  { now }: ReceiverLogAndTime,
-): PeerKnowledge => ({
-  ...peer,
-  heard: { at: now, sentAt },
-  silent: null,
-});
-
-/** Updates the knowledge about a peer from a request or reply. Client requests reveal nothing and are ignored. */
-function learnFromExchange(
-  leg: 'request' | 'reply',
-  peer: PeerKnowledge,
-  exchange: Exchange,
-  receiver: ReceiverLogAndTime,
-): PeerKnowledge {
-  return exchange.path === '/request' ? peer : learnFromRpc(leg, peer, exchange, receiver);
-}
+const wasSentBefore = (a: MessageTimes, b: MessageTimes): boolean =>
+  a.sentAt === b.sentAt ? a.sentInEvent < b.sentInEvent : a.sentAt < b.sentAt;
 
 function learnFromRpc<Path extends RpcPath>(
   leg: 'request' | 'reply',

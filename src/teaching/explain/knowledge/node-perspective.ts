@@ -6,6 +6,7 @@ import {
 } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
+import { termOrNullAt } from '../log-lookup.js';
 import type { PeerKnowledge } from './knowledge-from-messages.js';
 import { createNodeKnowledgeCache, type NodeKnowledge } from './node-knowledge.js';
 import type { RunSource } from '../../../core/history/run-source.js';
@@ -30,6 +31,20 @@ export function membershipInPerspective(
   if (isOld !== isNew) return isOld ? 'old' : 'new';
   if (isOld) return 'voter';
   return learners.includes(id) ? 'learner' : 'none';
+}
+
+/** Returns the last index up to which a peer's known log equals the viewing node's present log, or 0. */
+export function lastSharedIndex(
+  { world, knowledge }: NodePerspective,
+  { log }: PeerKnowledge,
+): number {
+  const own = findServer(world, knowledge.node)?.node.log;
+  if (own === undefined) return 0;
+  const first = Math.max(own.start, log.start);
+  for (let index = Math.min(own.length, log.length); index >= first; index--) {
+    if (termOrNullAt(own, index) === termOrNullAt(log, index)) return index;
+  }
+  return 0;
 }
 
 export type NodePerspectiveGetter = (

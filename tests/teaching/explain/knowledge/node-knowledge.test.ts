@@ -189,6 +189,20 @@ describe('A node’s knowledge', () => {
     });
   });
 
+  it('drops the acknowledged entries of a follower that rejects them after losing its disk', () => {
+    const testRun = runUntilElected().untilQuiet();
+    const { leader, followers } = testRun;
+    const [one] = followers as [NodeId];
+    testRun.do({ do: 'request', to: leader, command: 'SET x = 1' }).untilQuiet();
+    expect(testRun.peerKnowledge(leader, one).log.length).toBe(1);
+    testRun.do({ do: 'wipe', node: one }).do({ do: 'restart', node: one });
+    testRun.until(
+      ({ event }) =>
+        event.kind === 'message' && event.exchange.to === one && event.exchange.phase === 'reply',
+    );
+    expect(testRun.peerKnowledge(leader, one)).toMatchObject({ log: { length: 0 }, reaches: null });
+  });
+
   it('ignores a message that is older than one already received', () => {
     const testRun = runUntilElected().untilQuiet();
     const { leader, followers } = testRun;
