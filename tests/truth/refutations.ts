@@ -105,10 +105,6 @@ function isTrue(scene: Scene, { question, answer }: WrongAnswerPhrase['values'])
         now - (was.leaderHeardAt ?? -Infinity) >= (at.electionTimeouts?.[0] ?? NaN)
       );
     }
-    case 'also-applies':
-      return answer === 'ignores'
-        ? (snapshotRequest(scene)?.lastIncludedIndex ?? NaN) <= was.commitIndex
-        : Reflect.get(applicableRefusals(scene), answer) === true;
     default:
       return false;
   }

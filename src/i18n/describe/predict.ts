@@ -3,6 +3,7 @@ import type {
   MessagePredictionQuestion,
   PredictionQuestion,
 } from '../../teaching/explain/predictions/prediction-question.js';
+import type { DecidingValues } from '../../teaching/explain/predictions/deciding-values.js';
 import type { PredictionRefutation } from '../../teaching/explain/predictions/prediction-refutation.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 
@@ -102,4 +103,5 @@ export const wrongPredictionPhrase = (
 };
 
 export type PredictionQuestionPhrase = PhrasesReturnedBy<{ ask: typeof predictionQuestionPhrase }>;
+export type DecidingValuePhrase = PhrasesReturnedBy<{ values: () => DecidingValues }>;
 export type WrongPredictionPhrase = PhrasesReturnedBy<{ against: typeof wrongPredictionPhrase }>;

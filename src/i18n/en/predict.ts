@@ -3,14 +3,17 @@ import type {
   TableByDecisionAndOutcome,
   PredictionQuestion,
 } from '../../teaching/explain/predictions/prediction-question.js';
+import type { DecidingValues } from '../../teaching/explain/predictions/deciding-values.js';
+import type { SuggestedSituation } from '../../teaching/explain/predictions/question-selection.js';
 import type { PredictionRefutation } from '../../teaching/explain/predictions/prediction-refutation.js';
 import {
   wrongPredictionPhrase,
   predictionQuestionPhrase,
+  type DecidingValuePhrase,
   type WrongPredictionPhrase,
   type PredictionQuestionPhrase,
 } from '../describe/predict.js';
-import { formatPhrase } from '../phrases.js';
+import { formatPhrase, formatPhrases } from '../phrases.js';
 import {
   enCapabilityOutcomes,
   enCapabilityQuestions,
@@ -22,8 +25,8 @@ import { defineEnglishTemplates } from './grammar.js';
 const votes = {
   granted: 'Yes, it votes for the candidate.',
   'stale-term': 'No, that term is over.',
-  'already-voted': 'No, it has already voted in this term.',
-  'log-behind': 'No. It has not voted yet, but its own log is more up to date.',
+  'already-voted': 'No, it is in that term and voted for another candidate.',
+  'log-behind': 'No, its own log is more up to date.',
 };
 
 const logs = { empty: 'empty', ending: 'index {index}, term {term}' } as const;
@@ -40,12 +43,44 @@ const questionTexts = defineEnglishTemplates<PredictionQuestionPhrase>()({
   'got-no-vote': '{to} replies to {node}: voteGranted false, term {term}. What does {node} do?',
   'sent-entries':
     '{from} leads term {term} and sends {entries} to {node}, with prevLogIndex {prevLogIndex} and prevLogTerm {prevLogTerm}. What does {node} reply?',
-  accepted: '{to} replies to {node}: success up to index {index}. What does {node} do?',
+  accepted:
+    '{to} replies to {node}: success up to index {index}. Does {node} commit entry {index}?',
   rejected: '{to} replies to {node}: rejected, term {term}. What does {node} do?',
   'a-heartbeat': 'a heartbeat',
   entries: '{count} {count|entry|entries}',
   ...logs,
   ...enCapabilityQuestions,
+});
+
+/** The state of the server that decides. */
+const valueTexts = defineEnglishTemplates<DecidingValuePhrase>()({
+  term: '{node} is in term {term}.',
+  vote: 'It voted for {votedFor}.',
+  'no-vote': 'It has not voted in this term.',
+  'empty-log': 'Its log is empty.',
+  'log-end': 'Its log ends at index {index}, term {term}.',
+  invited: 'A leader asked the candidate to take over.',
+  'is-leader': 'It is a leader, which counts as hearing from one.',
+  'no-contact': 'It remembers no contact with a leader.',
+  contact: 'It heard from a leader {ms} ms ago, and under {limit} ms counts as recent.',
+  'contact-or-restart':
+    'It heard from a leader or restarted {ms} ms ago, and under {limit} ms counts as recent contact.',
+  entry: 'Its entry {index} is from term {term}.',
+  overlap: 'At index {index}, it has term {term} and the request has term {sent}.',
+  votes: 'So far, it has the vote of {ids}.',
+  'match-indexes': 'Before this reply, matchIndex is {matches}.',
+  match: '{index} for {id}',
+  voters: 'Its set of voters is {ids}.',
+  'joint-voters': 'The old set of voters is {ids}, and the new set is {next}.',
+  'no-commit': 'Its commitIndex is 0.',
+  'last-commit': 'Its commitIndex is {index}, and that entry is from term {term}.',
+  lease: 'Its lease lasts another {ms} ms.',
+  'no-lease': 'No lease covers this read.',
+  confirmations: 'So far, the read is confirmed by {ids}.',
+  'catching-up': 'It is waiting for new servers to catch up.',
+  configuration: 'Its latest configuration is entry {index}.',
+  'no-session': 'Before this entry, it has no session for {client}.',
+  session: 'Before this entry, {client}’s highest request number is {sequence}.',
 });
 
 /** Why a prediction was wrong. */
@@ -64,7 +99,6 @@ const refutationTexts = defineEnglishTemplates<WrongPredictionPhrase>()({
   'own-term': 'The entry at index {index} is from {node}’s own term, {term}.',
   'no-higher': 'The reply’s term, {term}, is not higher than {node}’s own, {own}.',
   ...enCapabilityRefutations,
-  'also-applies': 'That reason also holds, but another rule is checked first.',
   ...logs,
 });
 
@@ -73,6 +107,16 @@ export const enPredict = {
   title: 'Predict',
   waits:
     'The run will pause and ask you to predict the next decision. If every server already follows a leader, send a request or break something.',
+  suggest: (action: string) =>
+    `Routine questions that you have mastered are now skipped. ${action}`,
+  situations: {
+    'split-vote': 'For a new question, pause and time out two followers.',
+    'outdated-candidate':
+      'For a new question, start with all servers running. Crash a follower and commit a write. Then pause, restart the follower and time it out.',
+    'two-leaders':
+      'For a new question, start with all servers running. Cut off the leader and send it a write. Send another write to the next leader, then reconnect the old one.',
+  } satisfies Record<SuggestedSituation, string>,
+  alsoHolds: 'That reason also holds, but another rule is checked first.',
   score: (right: number, answers: number) => `${right} of ${answers} right`,
   show: 'Show it',
   goOn: 'Continue',
@@ -91,12 +135,14 @@ export const enPredict = {
   ask: (question: PredictionQuestion): string =>
     formatPhrase(questionTexts, predictionQuestionPhrase(question)),
 
+  decidingValues: (values: DecidingValues): string => formatPhrases(valueTexts, values),
+
   outcomes: {
     ...enCapabilityOutcomes,
     vote: votes,
     voteWithLeaderCheck: {
       ...votes,
-      'has-leader': 'It ignores the request: it recently heard from a leader.',
+      'has-leader': 'No, it recently heard from a leader.',
     },
     preVote: {
       granted: 'Yes, it would vote for the candidate.',
@@ -116,9 +162,9 @@ export const enPredict = {
       'steps-down': 'It gives up, because it sees a higher term.',
     },
     commit: {
-      commits: 'It commits.',
-      'too-few': 'It waits: no majority is known to have the entry.',
-      'earlier-term': 'It waits: a majority has the entry, but it is from an earlier term.',
+      commits: 'Yes, it commits the entry.',
+      'too-few': 'Not yet: no majority is known to have it.',
+      'earlier-term': 'Not yet: a majority is known to have it, but it is from an earlier term.',
     },
     refusal: {
       'tries-again': 'It lowers nextIndex and tries again.',

@@ -2,10 +2,11 @@ import type { PredictWords } from '../en/predict.js';
 import {
   wrongPredictionPhrase,
   predictionQuestionPhrase,
+  type DecidingValuePhrase,
   type WrongPredictionPhrase,
   type PredictionQuestionPhrase,
 } from '../describe/predict.js';
-import { formatPhrase } from '../phrases.js';
+import { formatPhrase, formatPhrases } from '../phrases.js';
 import {
   zhCapabilityOutcomes,
   zhCapabilityQuestions,
@@ -19,8 +20,8 @@ const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' }
 const votes = {
   granted: '同意：投票给候选人。',
   'stale-term': '拒绝：对方的任期已过时。',
-  'already-voted': '拒绝：它在这个任期已经投过票。',
-  'log-behind': '拒绝：它还没有投票，但自己的日志比候选人的新。',
+  'already-voted': '拒绝：它正处于那个任期，且已投给别的候选人。',
+  'log-behind': '拒绝：它自己的日志比候选人的新。',
 };
 
 /** The questions before each decision. */
@@ -35,12 +36,44 @@ const questionTexts = defineChineseTemplates<PredictionQuestionPhrase>()({
   'got-no-vote': '{to} 应答 {node}：voteGranted false，任期 {term}。{node} 会怎么做？',
   'sent-entries':
     '任期 {term} 的领导者 {from} 向 {node} 发送 {entries}，prevLogIndex {prevLogIndex}，prevLogTerm {prevLogTerm}。{node} 会怎样应答？',
-  accepted: '{to} 应答 {node}：成功，{to} 存有索引 {index} 及之前的全部条目。{node} 会怎么做？',
+  accepted:
+    '{to} 应答 {node}：成功，{to} 存有索引 {index} 及之前的全部条目。{node} 会提交条目 {index} 吗？',
   rejected: '{to} 应答 {node}：拒绝，任期 {term}。{node} 会怎么做？',
   'a-heartbeat': '心跳',
   entries: '{count} 个条目',
   ...logs,
   ...zhCapabilityQuestions,
+});
+
+/** The state of the server that decides. */
+const valueTexts = defineChineseTemplates<DecidingValuePhrase>()({
+  term: '{node} 处于任期 {term}。',
+  vote: '它已投票给 {votedFor}。',
+  'no-vote': '它在这个任期还没有投票。',
+  'empty-log': '它的日志为空。',
+  'log-end': '它的日志止于索引 {index}、任期 {term}。',
+  invited: '这次选举是领导者要求发起的。',
+  'is-leader': '它自己是领导者，视同刚收到领导者的消息。',
+  'no-contact': '它没有与领导者联系的记录。',
+  contact: '它在 {ms} 毫秒前收到过领导者的消息，不足 {limit} 毫秒算作“最近”。',
+  'contact-or-restart':
+    '它在 {ms} 毫秒前收到过领导者的消息或重启过，不足 {limit} 毫秒都算最近有联系。',
+  entry: '它的条目 {index} 属于任期 {term}。',
+  overlap: '在索引 {index}，它的条目属于任期 {term}，请求中的属于任期 {sent}。',
+  votes: '它目前得到了 {ids} 的选票。',
+  'match-indexes': '收到应答前，它记录的 matchIndex 是 {matches}。',
+  match: '{id} = {index}',
+  voters: '投票成员是 {ids}。',
+  'joint-voters': '旧配置的投票成员是 {ids}，新配置的是 {next}。',
+  'no-commit': '它的 commitIndex 是 0。',
+  'last-commit': '它的 commitIndex 是 {index}，该条目属于任期 {term}。',
+  lease: '它的租约还剩 {ms} 毫秒。',
+  'no-lease': '这个读请求没有可用的租约。',
+  confirmations: '目前 {ids} 已确认这个读请求。',
+  'catching-up': '领导者正在等新成员补齐日志。',
+  configuration: '最新的配置是条目 {index}。',
+  'no-session': '在这个条目之前，它没有 {client} 的会话。',
+  session: '在这个条目之前，{client} 的最大序列号是 {sequence}。',
 });
 
 /** Why a prediction was wrong. */
@@ -59,7 +92,6 @@ const refutationTexts = defineChineseTemplates<WrongPredictionPhrase>()({
   'own-term': '索引 {index} 的条目属于 {node} 自己的任期 {term}。',
   'no-higher': '应答的任期 {term} 不高于 {node} 自己的任期 {own}。',
   ...zhCapabilityRefutations,
-  'also-applies': '这一点也成立，但先起作用的是另一条规则。',
   ...logs,
 });
 
@@ -67,6 +99,15 @@ export const zhPredict: PredictWords = {
   title: '先预测',
   waits:
     '下次有服务器要做决定时，运行会暂停，让你来预测。如果集群已经稳定，请发送一个请求，或者制造一个故障。',
+  suggest: (action) => `你已掌握的常规问题不再提问。想遇到新问题，${action}`,
+  situations: {
+    'split-vote': '请先暂停，再让两个跟随者超时。',
+    'outdated-candidate':
+      '请在所有服务器都运行时让一个跟随者宕机，并提交一次写入。然后暂停，重启这个跟随者并让它超时。',
+    'two-leaders':
+      '请在所有服务器都运行时隔离领导者，向它发送一次写入。再向新领导者发送一次写入，然后恢复旧领导者的连接。',
+  },
+  alsoHolds: '这一点也成立，但先起作用的是另一条规则。',
   score: (right, answers) => `共 ${answers} 题，答对 ${right} 题`,
   show: '直接看结果',
   goOn: '继续',
@@ -83,15 +124,17 @@ export const zhPredict: PredictWords = {
 
   ask: (question) => formatPhrase(questionTexts, predictionQuestionPhrase(question)),
 
+  decidingValues: (values) => formatPhrases(valueTexts, values),
+
   outcomes: {
     ...zhCapabilityOutcomes,
     vote: votes,
-    voteWithLeaderCheck: { ...votes, 'has-leader': '不理会：它还能收到领导者的消息。' },
+    voteWithLeaderCheck: { ...votes, 'has-leader': '拒绝：它最近收到过领导者的消息。' },
     preVote: {
       granted: '愿意投票给候选人。',
       'stale-term': '不愿意：自己已处于那个任期或更高的任期。',
       'log-behind': '不愿意：自己的日志比候选人的新。',
-      'has-leader': '不愿意：自己还能收到领导者的消息。',
+      'has-leader': '不愿意：自己最近收到过领导者的消息。',
     },
     append: {
       accepted: '接受：与它的日志没有冲突。',
@@ -105,9 +148,9 @@ export const zhPredict: PredictWords = {
       'steps-down': '不再是候选人：它发现了更高的任期。',
     },
     commit: {
-      commits: '提交。',
+      commits: '提交该条目。',
       'too-few': '等待：已知存有该条目的服务器还没有过半数。',
-      'earlier-term': '等待：多数派存有该条目，但它属于更早的任期。',
+      'earlier-term': '等待：已知多数派存有该条目，但它属于更早的任期。',
     },
     refusal: {
       'tries-again': '减小 nextIndex，再试一次。',

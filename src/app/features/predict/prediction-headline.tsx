@@ -2,12 +2,13 @@ import { useWords, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
 import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/messages/message-labels.js';
+import { decidingValuesOf } from '../../../teaching/explain/predictions/deciding-values.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';
 
 /**
- * Shows Predict's question about a server's next decision as the headline. The second line describes the message that
- * the server is about to handle.
+ * Shows Predict's question about a server's next decision as the headline. The second line gives the values that
+ * decide the answer. If the server's state adds nothing, it describes the message that is about to arrive.
  */
 export function PredictionHeadline() {
   const words = usePredictWords();
@@ -15,7 +16,9 @@ export function PredictionHeadline() {
   const pending = useAppState(predictionAtPlayhead);
   if (pending === null) return null;
   const { exchange } = pending.question;
-  if (exchange === null) return <HeadlineText title={words.ask(pending.question)} />;
+  const values = words.decidingValues(decidingValuesOf(pending.question, pending.moment.world));
+  if (values !== '' || exchange === null)
+    return <HeadlineText title={words.ask(pending.question)} why={values} />;
   const [from, to] = senderAndReceiver(exchange);
   const why = `${from} → ${to}: ${messageVerbPhrase(exchange, pageWords)}, ${messageLabelOf(exchange, pageWords).meaning}`;
   return <HeadlineText title={words.ask(pending.question)} why={why} />;

@@ -1,7 +1,7 @@
 /*
  * Predict asks the user what a server will decide. It installs a `Tool` whose `stopAt` callback looks one event ahead,
- * and pauses playback if that event contains a decision. Answering plays the event and updates the score. After a
- * correct answer, equivalent questions (see `questionKey`) are skipped for the rest of the run.
+ * and pauses playback if that event contains a decision. Answering plays the event and updates the score. Questions
+ * that the user has mastered (see `isWorthAsking`) are skipped for the rest of the run.
  */
 import {
   OUTCOMES_BY_DECISION,
@@ -9,6 +9,8 @@ import {
   type DecisionOutcome,
   type PredictionQuestion,
 } from '../../../teaching/explain/predictions/prediction-question.js';
+import { isWorthAsking } from '../../../teaching/explain/predictions/question-selection.js';
+import { isRightAnswer } from '../../../teaching/explain/predictions/right-answers.js';
 import { findQuorumQuiz } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
   predictionStateOf,
@@ -53,38 +55,26 @@ export function submitPrediction(
   if (predicting?.pending == null) return;
   const { pending, answerCount, correctCount } = predicting;
   const isRight =
-    prediction === pending.question.outcome || prediction === pending.question.byPaper;
-  const known = masteredKeys(predicting, raftarium);
+    prediction !== 'shown' && isRightAnswer(pending.question, pending.moment.world, prediction);
+  const known = masteredInRun(predicting, raftarium);
   raftarium.setTool(
     createPredictionTool(raftarium, {
       pending: { ...pending, answer: prediction },
       answerCount: answerCount + (prediction === 'shown' ? 0 : 1),
       correctCount: correctCount + (isRight ? 1 : 0),
-      masteredQuestions: isRight ? [...known, questionKey(pending.question)] : known,
+      masteredQuestions: isRight ? [...known, pending.question] : known,
       run: raftarium.run(),
     }),
   );
   raftarium.stepEvent();
 }
 
-/** The keys of the questions that were answered correctly in this run, and need not be repeated. */
-function masteredKeys(
+/** Returns the questions that were answered correctly in the current run. */
+export function masteredInRun(
   { masteredQuestions, run }: PredictionState,
   raftarium: Raftarium,
-): readonly string[] {
+): readonly PredictionQuestion[] {
   return run === raftarium.run() ? masteredQuestions : [];
-}
-
-/**
- * Returns a key that equivalent questions share. For example, if one request goes to several nodes and they decide
- * alike, the questions about their decisions have the same key.
- */
-function questionKey(question: PredictionQuestion): string {
-  if ('given' in question) return `${question.decision} ${question.outcome}`;
-  const { decision, outcome, exchange } = question;
-  const { request, from } = exchange;
-  const index = 'entries' in request ? request.prevLogIndex + request.entries.length : 0;
-  return [decision, outcome, request.term, from, index].join(' ');
 }
 
 /** Replaces Predict with the quorum quiz, which asks which servers are enough during a joint membership change. */
@@ -101,6 +91,12 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
   return {
     name: 'predict',
     prediction,
+    highlightTargetAt(moment) {
+      const { pending } = prediction;
+      return pending?.moment === moment && pending.answer === null
+        ? { servers: [pending.question.node] }
+        : undefined;
+    },
     actionForDigit(digit) {
       const pending = predictionAtPlayhead(raftarium.store.getState());
       const outcome =
@@ -123,7 +119,7 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
       const after = raftarium.run().peek(raftarium.branch().id, moment);
       const question = predictionQuestionFor(moment.world, after.world);
       if (question === null) return null;
-      if (masteredKeys(prediction, raftarium).includes(questionKey(question))) return null;
+      if (!isWorthAsking(question, masteredInRun(prediction, raftarium))) return null;
       setPending({ question, moment, answer: null });
       raftarium.selectTab('story');
       return 'before';

@@ -6,6 +6,8 @@ import {
   type PredictionQuestion,
 } from '../../../teaching/explain/predictions/prediction-question.js';
 import { refutePrediction } from '../../../teaching/explain/predictions/prediction-refutation.js';
+import { suggestSituation } from '../../../teaching/explain/predictions/question-selection.js';
+import { isRightAnswer } from '../../../teaching/explain/predictions/right-answers.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
@@ -13,8 +15,9 @@ import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { predictionStateOf, type PredictionQuestionState } from '../../store/state/app-state.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { decidingValuesOf } from '../../../teaching/explain/predictions/deciding-values.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
-import { submitPrediction } from './prediction-mode.js';
+import { masteredInRun, submitPrediction } from './prediction-mode.js';
 import { usePredictWords } from './words.js';
 import './predict.css';
 
@@ -38,14 +41,17 @@ export function PredictionPanel() {
   return (
     <section className="predict-panel" aria-label={words.title} ref={section} tabIndex={-1}>
       <div ref={text}>
-        {question !== null && (
+        {pending?.answer === null && (
           <>
             {/* This copy of the question is for screen readers. The headline displays it. */}
-            <p className="in-words">{words.ask(question)}</p>
-            <OutcomeButtons question={question} />
+            <p className="in-words">
+              {words.ask(pending.question)}{' '}
+              {words.decidingValues(decidingValuesOf(pending.question, pending.moment.world))}
+            </p>
+            <OutcomeButtons question={pending.question} />
           </>
         )}
-        {pending === null && <p className="note">{words.waits}</p>}
+        {pending === null && <WaitingNote />}
         {pending?.answer != null && (
           <>
             <p className="answered-question muted">{words.ask(pending.question)}</p>
@@ -55,6 +61,23 @@ export function PredictionPanel() {
       </div>
       <PredictionFooter pending={pending} />
     </section>
+  );
+}
+
+/** Says what the user can do to get the next question. */
+function WaitingNote() {
+  const words = usePredictWords();
+  const { raftarium } = useApp();
+  const situation = useAppState(({ tool, moment }) => {
+    const prediction = predictionStateOf(tool);
+    // Every suggestion takes one server away, and needs the others to form a majority.
+    if (prediction === undefined || moment.world.servers.length < 3) return null;
+    return suggestSituation(masteredInRun(prediction, raftarium));
+  });
+  return (
+    <p className="note">
+      {situation === null ? words.waits : words.suggest(words.situations[situation])}
+    </p>
   );
 }
 
@@ -123,7 +146,7 @@ function useOutcomeWords(
 
 /** The actual outcome, the user's prediction, and the reason. */
 function PredictionResult({ pending }: { readonly pending: PredictionQuestionState }) {
-  const { question, answer, moment } = pending;
+  const { question, moment } = pending;
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
   const brokenLines = useAppState((state) => state.moment.deviations.lines);
@@ -136,14 +159,14 @@ function PredictionResult({ pending }: { readonly pending: PredictionQuestionSta
   return (
     <>
       <ul>
-        <WrongPrediction pending={pending} />
+        <DifferentPrediction pending={pending} />
         <li className="with-icon">
           <Check size={16} strokeWidth={3} role="img" aria-label={words.happens} />
           {outcomes[outcome]}
         </li>
       </ul>
       <p>
-        <b>{verdictText(question, answer, words)}</b> {because ?? title}
+        <b>{verdictText(pending, words)}</b> {because ?? title}
       </p>
       {isBuggy && (
         <p>{words.correctRaft(byPaper === null ? undefined : outcomes[byPaper], bugNames[bug])}</p>
@@ -161,10 +184,10 @@ function PredictionResult({ pending }: { readonly pending: PredictionQuestionSta
 }
 
 /**
- * Shows a prediction that did not come true, and explains why. If correct Raft would have behaved as predicted, it says
- * so instead.
+ * Shows a prediction that differs from the outcome. It gets a check mark if it is right too. Otherwise it is struck
+ * out, with the reason.
  */
-function WrongPrediction({
+function DifferentPrediction({
   pending: { question, answer, moment },
 }: {
   readonly pending: PredictionQuestionState;
@@ -173,11 +196,13 @@ function WrongPrediction({
   const outcomes = useOutcomeWords(question.decision);
   const { outcome, byPaper } = question;
   if (answer === null || answer === 'shown' || answer === outcome) return null;
-  if (answer === byPaper) {
+  if (isRightAnswer(question, moment.world, answer)) {
     return (
       <li className="with-icon">
         <Check size={16} strokeWidth={1.5} role="img" aria-label={words.yours} />
-        {outcomes[answer]}
+        <span>
+          {outcomes[answer]} {byPaper === outcome && <em>{words.alsoHolds}</em>}
+        </span>
       </li>
     );
   }
@@ -194,11 +219,11 @@ function WrongPrediction({
 }
 
 function verdictText(
-  { outcome, byPaper }: PredictionQuestion,
-  prediction: PredictionQuestionState['answer'],
+  { question, answer, moment }: PredictionQuestionState,
   words: PredictWords,
 ): string {
-  if (prediction === outcome) return words.right;
-  if (prediction === byPaper) return words.trueOfCorrectRaft;
-  return prediction === 'shown' ? words.shown : words.wrong;
+  if (answer === null || answer === 'shown') return words.shown;
+  if (!isRightAnswer(question, moment.world, answer)) return words.wrong;
+  const { outcome, byPaper } = question;
+  return answer === outcome || byPaper === outcome ? words.right : words.trueOfCorrectRaft;
 }

@@ -119,11 +119,8 @@ export interface PredictionState {
   readonly pending: PredictionQuestionState | null;
   readonly answerCount: number;
   readonly correctCount: number;
-  /**
-   * The `questionKey` of each correctly answered question. Questions with these keys are skipped for the rest of the
-   * run, even if they are about another node.
-   */
-  readonly masteredQuestions: readonly string[];
+  /** The questions that were answered correctly in `run`. */
+  readonly masteredQuestions: readonly PredictionQuestion[];
   readonly run: Run | null;
 }
 

@@ -185,6 +185,7 @@ function commitDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode)
     return null;
   const { follower, matchIndex: index } = reply;
   const commit = findFact(world, 'committed');
+  if (commit !== undefined && commit.to < index) return null;
   const [fact, given] = [commit ?? reply, { follower, index }];
   if (hasFixedMembers(nodeBefore)) {
     const isNoOpAfterOldEntries =

@@ -1,7 +1,5 @@
-import { newestVoterSet } from '../../../core/raft/configuration.js';
 import { nodesConfirmingRead } from '../../../core/raft/follower-contact.js';
-import { isChangingMembers } from '../../../core/raft/membership-change.js';
-import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
+import { type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../../core/raft/quorum.js';
 import type { World } from '../../../core/simulation/world.js';
 import { tallyPerVoterSet, isShortOfMajority } from '../voter-tallies.js';
@@ -10,7 +8,6 @@ import type { CapabilityDecision } from './capability-predictions.js';
 import type { DecisionOutcome } from './prediction-question.js';
 
 type SimpleRefutationKind =
-  | 'also-applies'
   | 'commits-in-order'
   | 'no-election-timer'
   | 'needs-votes'
@@ -93,18 +90,13 @@ export function refuteCapabilityPrediction(
         : null;
     case 'snapshot': {
       const index = given.lastIncludedIndex;
-      if (predicted === 'ignores')
-        return index > node.commitIndex
-          ? { kind: 'not-that-far', index }
-          : { kind: 'also-applies' };
+      if (predicted === 'ignores') return { kind: 'not-that-far', index };
       return outcome === 'replaces-log'
         ? { kind: node.log.length > index ? 'ends-differ' : 'nothing-after', index }
         : null;
     }
     case 'change':
-      return predicted === 'accepts'
-        ? null
-        : { kind: refuteChangeRejection(before, node, given.voters, predicted) };
+      return predicted === 'accepts' ? null : { kind: refuteChangeRejection(before, predicted) };
     case 'backup':
     case 'session':
     case 'configuration':
@@ -116,19 +108,11 @@ export function refuteCapabilityPrediction(
 
 function refuteChangeRejection(
   { capabilities }: World,
-  node: RaftNode,
-  voters: readonly NodeId[],
   predicted: DecisionOutcome,
 ): SimpleRefutationKind {
-  if (predicted === 'under-way') return isChangingMembers(node) ? 'also-applies' : 'no-open-change';
+  if (predicted === 'under-way') return 'no-open-change';
   if (!capabilities.includes('single-server')) return 'only-single-server';
-  if (predicted === 'no-commit-in-term')
-    return hasCommitInTerm(node) ? 'has-own-commit' : 'also-applies';
-  const currentVoters = newestVoterSet(configurationOf(node));
-  const changedVoters = [...currentVoters, ...voters].filter(
-    (id) => currentVoters.includes(id) !== voters.includes(id),
-  );
-  return changedVoters.length > 1 ? 'also-applies' : 'small-change';
+  return predicted === 'no-commit-in-term' ? 'has-own-commit' : 'small-change';
 }
 
 const tallyIfNoMajority = (node: RaftNode, ids: readonly NodeId[]) =>

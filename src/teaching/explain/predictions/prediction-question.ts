@@ -55,6 +55,10 @@ type QuestionPath = keyof typeof HIGHER_TERM_DECISIONS;
 const raisesQuestion = (exchange: Exchange): exchange is Exchange<QuestionPath> =>
   Object.hasOwn(HIGHER_TERM_DECISIONS, exchange.path);
 
+/** Returns the index up to which an AppendEntries request reaches, or 0 for another request. */
+export const lastIndexSent = ({ request }: Exchange<QuestionPath>): number =>
+  'entries' in request ? request.prevLogIndex + request.entries.length : 0;
+
 /** A question about a message right before it arrives, and its outcome. */
 export interface MessagePredictionQuestion {
   readonly decision: keyof typeof MESSAGE_OUTCOMES;
@@ -66,13 +70,15 @@ export interface MessagePredictionQuestion {
   readonly byPaper: DecisionOutcome | null;
   /** The fact with the outcome. */
   readonly fact: Fact;
+  /** The time of the decision, in ms. */
+  readonly time: number;
 }
 
 /** A question for Predict. `exchange` is null if a timer or client request triggered a capability's decision. */
 export type PredictionQuestion =
   | MessagePredictionQuestion
   | (CapabilityDecision &
-      Pick<MessagePredictionQuestion, 'byPaper'> & { readonly exchange: Exchange | null });
+      Pick<MessagePredictionQuestion, 'byPaper' | 'time'> & { readonly exchange: Exchange | null });
 
 /** The question about an event, from the worlds before and after it; null if nothing was decided. */
 export function predictionQuestionFor(before: World, after: World): PredictionQuestion | null {
@@ -85,20 +91,20 @@ export function predictionQuestionFor(before: World, after: World): PredictionQu
   const byPaper = hasBug
     ? (decisionIn(replayEventWithoutBugs(before, after))?.outcome ?? null)
     : decided.outcome;
-  return { exchange, ...decided, byPaper };
+  return { exchange, ...decided, byPaper, time: after.time };
 }
 
 function findMessageDecision(
   exchange: Exchange | null,
   world: World,
-): Omit<MessagePredictionQuestion, 'byPaper'> | null {
+): Omit<MessagePredictionQuestion, 'byPaper' | 'time'> | null {
   if (exchange === null || !raisesQuestion(exchange)) return null;
   const { facts } = world.event;
   const isRequest = exchange.phase === 'request';
   const node = isRequest ? exchange.to : exchange.from;
   const decided = isRequest
     ? decisionOnRequest(facts, world)
-    : decisionOnReply(exchange.path, facts, world);
+    : decisionOnReply(exchange, facts, world);
   return decided === null ? null : { ...decided, node, exchange };
 }
 
@@ -147,7 +153,7 @@ function decisionOnRequest(facts: readonly Fact[], world: World): MessageDecisio
 
 /** Returns the decision that a reply caused. Searches the facts backwards, since the last is the most informative. */
 function decisionOnReply(
-  path: QuestionPath,
+  exchange: Exchange<QuestionPath>,
   facts: readonly Fact[],
   world: World,
 ): MessageDecision | null {
@@ -162,6 +168,8 @@ function decisionOnReply(
       case 'vote-counted':
         return { decision: 'election', outcome: 'waits', fact };
       case 'committed':
+        // The question is about the last entry that the reply confirms, even if an earlier entry is committed.
+        if (fact.to < lastIndexSent(exchange)) break;
         return { decision: 'commit', outcome: 'commits', fact };
       case 'append-acknowledged':
         return decisionToWait(fact, world);
@@ -170,7 +178,7 @@ function decisionOnReply(
         return { decision: 'refusal', outcome: 'tries-again', fact };
       case 'term-adopted': {
         if (fact.role === 'follower') return null;
-        return { decision: HIGHER_TERM_DECISIONS[path], outcome: 'steps-down', fact };
+        return { decision: HIGHER_TERM_DECISIONS[exchange.path], outcome: 'steps-down', fact };
       }
       case 'reply-ignored':
       case 'pre-vote-counted':

@@ -12,6 +12,8 @@ import type {
   DecisionOutcome,
   PredictionQuestion,
 } from './prediction-question.js';
+import { leaderContactOf } from './leader-contact.js';
+import { isRightAnswer } from './right-answers.js';
 import { refuteCapabilityPrediction, type CapabilityRefutation } from './capability-refutations.js';
 
 /** The reason why a predicted outcome did not happen. */
@@ -45,12 +47,9 @@ export type PredictionRefutation =
   | { readonly kind: 'no-higher'; readonly term: number; readonly own: number }
   | CapabilityRefutation;
 
-/** The prediction also applies, but another rule is checked first. */
-const ALSO_APPLIES: PredictionRefutation = { kind: 'also-applies' };
-
 /**
- * Why a predicted outcome did not happen in correct Raft; null if the actual outcome already explains it. Only
- * for questions that no bug decided.
+ * Why a predicted outcome did not happen in correct Raft; null if the prediction is right, or if the actual outcome
+ * already explains it. Only for questions that no bug decided.
  */
 export function refutePrediction(
   question: PredictionQuestion,
@@ -58,7 +57,7 @@ export function refutePrediction(
   predicted: DecisionOutcome,
 ): PredictionRefutation | null {
   const node = findServer(before, question.node)?.node;
-  if (node === undefined || predicted === question.outcome) return null;
+  if (node === undefined || isRightAnswer(question, before, predicted)) return null;
   if (question.decision === 'snapshot' && predicted === 'stale-term')
     return { kind: 'not-over', term: question.given.term, own: node.currentTerm };
   if ('given' in question) return refuteCapabilityPrediction(question, before, node, predicted);
@@ -76,8 +75,8 @@ export function refutePrediction(
 }
 
 function refuteRequestPrediction(
-  { exchange, outcome }: MessagePredictionQuestion,
-  { settings }: World,
+  { exchange, outcome, time }: MessagePredictionQuestion,
+  before: World,
   node: RaftNode,
   predicted: DecisionOutcome,
 ): PredictionRefutation | null {
@@ -91,20 +90,16 @@ function refuteRequestPrediction(
       return { kind: hasVoted ? 'same' : 'free', term };
     }
     if (predicted === 'has-leader') {
-      if (term <= node.currentTerm)
-        return outcome === 'stale-term' ? null : { kind: 'only-higher-term' };
       if ('transfer' in exchange.request) return { kind: 'invited' };
-      // Give no reason if the leader was heard within the minimum election timeout. A real node counts ticks, so it may
-      // treat the leader as gone slightly early.
-      const silenceMs = exchange.arrivesAt - (node.leaderHeardAt ?? -Infinity);
-      return silenceMs < settings.electionTimeout[0] ? null : { kind: 'no-recent-leader' };
+      const { ms, limit } = leaderContactOf(node, before, time);
+      if (ms >= limit) return { kind: 'no-recent-leader' };
+      // Give no reason for a higher term. A real node counts ticks, so it may treat the leader as gone slightly early.
+      return term > node.currentTerm ? null : { kind: 'only-higher-term' };
     }
     if (predicted === 'log-behind') {
       const last = { index: lastLogIndex, term: lastTerm };
       const own = { index: node.log.length, term: lastLogTerm(node.log) };
-      return FIGURE_2_RULES.isUpToDate(last, own)
-        ? { kind: 'up-to-date', last, own }
-        : ALSO_APPLIES;
+      return FIGURE_2_RULES.isUpToDate(last, own) ? { kind: 'up-to-date', last, own } : null;
     }
     return null;
   }
@@ -114,12 +109,12 @@ function refuteRequestPrediction(
     if (prevLogIndex <= node.log.start && prevLogIndex > 0) return null;
     return FIGURE_2_RULES.logMatches(node.log, prevLogIndex, prevLogTerm)
       ? { kind: 'matches', index: prevLogIndex, term: prevLogTerm }
-      : ALSO_APPLIES;
+      : null;
   }
   if (predicted === 'replaced' && outcome === 'accepted') {
     return firstConflictIndex(node.log, prevLogIndex, entries) === null
       ? { kind: 'no-conflict' }
-      : ALSO_APPLIES;
+      : null;
   }
   return null;
 }
@@ -150,7 +145,7 @@ function refuteReplyPrediction(
       const matchIndex = 'matchIndex' in fact ? fact.matchIndex : 0;
       const index = fact.kind === 'committed' ? fact.to : matchIndex;
       const term = termOrNullAt(log, index);
-      return term === currentTerm ? { kind: 'own-term', index, term } : ALSO_APPLIES;
+      return term === currentTerm ? { kind: 'own-term', index, term } : null;
     }
     default:
       return null;

@@ -116,7 +116,7 @@ function outcomeOfReply(node: RaftNode, exchange: VoteExchange | AppendExchange)
     ...Object.values({ ...leadership.matchIndex, [exchange.to]: match }),
   ];
   const onMajority = matches.toSorted((a, b) => b - a)[majority - 1] ?? 0;
-  if (onMajority > commitIndex && termAt(log, onMajority) === currentTerm) {
+  if (onMajority > commitIndex && onMajority >= match && termAt(log, onMajority) === currentTerm) {
     return ['commit', 'commits'];
   }
   if (match <= commitIndex) return null;
@@ -172,17 +172,17 @@ function conditionHolds(
   return append(node, { ...exchange.request, ...fresh })?.[1] === predicted;
 }
 
-/** Checks if a refutation is true, and only missing if the actual outcome says enough. */
+/** Checks if a refutation is true, and only missing if the condition holds or the actual outcome says enough. */
 function isSound(
   before: World,
   question: MessagePredictionQuestion,
   predicted: DecisionOutcome,
   refutation: PredictionRefutation | null,
 ): boolean {
-  if (refutation === null) return predicted === question.outcome || !CONDITIONS.includes(predicted);
-  if (predicted === question.outcome) return false;
-  if ((refutation.kind === 'also-applies') !== conditionHolds(before, question, predicted))
-    return false;
+  if (predicted === question.outcome) return refutation === null;
+  if (refutation === null)
+    return !CONDITIONS.includes(predicted) || conditionHolds(before, question, predicted);
+  if (conditionHolds(before, question, predicted)) return false;
   if ('votes' in refutation) return refutation.votes < refutation.needed;
   if ('count' in refutation) return refutation.count * 2 > refutation.size;
   const { votedFor, currentTerm } = findServer(before, question.node)!.node;
