@@ -56,7 +56,7 @@ export const enLogExercise = {
   } satisfies Record<RuleOfThumbName, string>,
   assign: {
     intro:
-      'Share one link with your class. Each student enters their name and gets their own logs, chosen so that rules of thumb do no better than guessing.',
+      'Share one link with your class. Each student enters their name and gets their own logs, chosen so that rules of thumb often give the wrong answer.',
     kinds: 'Questions',
     servers: 'Servers',
     tasksPerKind: 'Questions of each kind',

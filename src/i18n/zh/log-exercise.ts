@@ -49,7 +49,7 @@ export const zhLogExercise: LogExerciseWords = {
   },
   assign: {
     intro:
-      '把同一个链接发给全班。每位学生输入姓名后得到自己的日志；对这些日志套用经验法则，并不比随意猜测更准。',
+      '把同一个链接发给全班。每位学生输入姓名后得到自己的日志；对这些日志套用经验法则，常常会答错。',
     kinds: '题型',
     servers: '服务器台数',
     tasksPerKind: '每种题型的题数',

@@ -5,8 +5,8 @@ export const SERVER_COUNTS = [3, 5] as const;
 export const TASKS_PER_KIND_OPTIONS = [1, 2, 3] as const;
 
 /** Generator versions. A link must always give a student the same logs, so any change in output needs a new version. */
-const GENERATOR_VERSIONS = [1, 2] as const;
-export const LATEST_GENERATOR_VERSION = 2;
+const GENERATOR_VERSIONS = [1, 2, 3] as const;
+export const LATEST_GENERATOR_VERSION = 3;
 
 /** The teacher's choices, which are the same for the whole class. */
 export interface Assignment {

@@ -14,10 +14,10 @@ import {
  */
 
 /** The maximum log length. Longer logs are tedious to solve by hand, and do not fit on a phone. */
-const MAX_ENTRIES = 6;
+export const MAX_ENTRIES = 6;
 
 /** The rarest kind of logs takes a few thousand draws on average, so in practice this limit is never reached. */
-const MAX_DRAWS = 500_000;
+export const MAX_DRAWS = 500_000;
 
 /** Returns a whole number from 0 to `below` − 1. */
 export type RandomIntegerGenerator = (below: number) => number;

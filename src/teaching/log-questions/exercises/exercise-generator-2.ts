@@ -1,6 +1,6 @@
 /*
- * Generator version 2. It generates logs without superficial clues, so that a rule of thumb does no better than a
- * guess.
+ * Generator version 2, which existing links use. Its logs defeat the listed rules of thumb, but adding up each row
+ * usually shows who can be elected.
  */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import type { Assignment } from './exercise-assignment.js';
@@ -63,7 +63,7 @@ function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
     );
 }
 
-const countBranches = (logs: TermLogs): number =>
+export const countBranches = (logs: TermLogs): number =>
   new Set(logs.filter((log) => !isPrefixOfAnotherLog(logs, log)).map(String)).size;
 
 /**
@@ -87,7 +87,7 @@ function drawElection(roll: RandomIntegerGenerator, servers: number): TermLogs {
  * Generates logs for "Which entries are safe?". Safe entries are always those with at least some threshold of copies.
  * So the logs have entries with every count from a majority to all servers, and the threshold is random.
  */
-function drawSafety(roll: RandomIntegerGenerator, servers: number): TermLogs {
+export function drawSafety(roll: RandomIntegerGenerator, servers: number): TermLogs {
   const choices = Math.ceil(servers / 2);
   const enough = servers - roll(choices);
   return generateLogsUntilAccepted(roll, servers, null, (logs) => {

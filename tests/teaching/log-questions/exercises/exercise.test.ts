@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { answerLogQuestion } from '../../../../src/teaching/log-questions/solver/answer-log-question.js';
 import {
   formatAssignment,
+  LATEST_GENERATOR_VERSION,
   parseAssignment,
   SERVER_COUNTS,
   type Assignment,
@@ -15,7 +16,8 @@ import {
   taskOptions,
   type ExerciseTask,
 } from '../../../../src/teaching/log-questions/exercises/exercise-task.js';
-import { sampleOf } from '../../../support/sample.js';
+import { sampleOf, sampleSize } from '../../../support/sample.js';
+import { toText } from '../solver/brute-force.js';
 
 const ASSIGNMENT: Assignment = {
   kinds: TASK_KINDS,
@@ -25,7 +27,7 @@ const ASSIGNMENT: Assignment = {
   generator: 2,
 };
 
-const formatLogs = ({ logs }: ExerciseTask) => logs.map((log) => log.join('')).join('|');
+const formatLogs = ({ logs }: ExerciseTask) => logs.map(toText).join('|');
 
 function holdersOf({ logs }: ExerciseTask, option: string) {
   const [index = 0, term] = option.split(':').map(Number);
@@ -34,7 +36,10 @@ function holdersOf({ logs }: ExerciseTask, option: string) {
 
 describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => {
   const exercises = Array.from({ length: 12 }, (_, i) =>
-    generateExercise({ ...ASSIGNMENT, servers }, `Student ${i}`),
+    generateExercise(
+      { ...ASSIGNMENT, servers, generator: LATEST_GENERATOR_VERSION },
+      `Student ${i}`,
+    ),
   );
   const tasks = exercises.flat();
 
@@ -81,6 +86,26 @@ describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => 
   });
 });
 
+it('gives no student the same logs twice, even with other row orders or term numbers', () => {
+  // Three logs have the fewest shapes, so they would repeat most often.
+  const assignment: Assignment = {
+    ...ASSIGNMENT,
+    servers: 3,
+    tasksPerKind: 3,
+    generator: LATEST_GENERATOR_VERSION,
+  };
+  for (let student = 0; student < sampleSize(60); student++) {
+    const shapes = generateExercise(assignment, `Student ${student}`).map(({ logs }) => {
+      const rankOf = (term: number) => new Set(logs.flat().filter((other) => other < term)).size;
+      return logs
+        .map((log) => toText(log.map(rankOf)))
+        .toSorted()
+        .join();
+    });
+    expect(shapes).toEqual([...new Set(shapes)]);
+  }
+});
+
 describe('the seed', () => {
   it('ignores case, spacing, Unicode form and invisible characters in a name', () => {
     expect(generateExercise(ASSIGNMENT, ' ZOE\u0308\u200B  Ｌi ')).toEqual(
@@ -94,7 +119,7 @@ describe('the seed', () => {
     );
   });
 
-  it.each([1, 2] as const)('always gives the same logs with generator %i', (generator) => {
+  it.each([1, 2, 3] as const)('always gives the same logs with generator %i', (generator) => {
     const samples = SERVER_COUNTS.flatMap((servers) =>
       ['Ann', '李雷'].map((name) =>
         generateExercise({ ...ASSIGNMENT, servers, generator }, name)
