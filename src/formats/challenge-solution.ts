@@ -1,6 +1,11 @@
 import type { UserCommandAtEvent } from '../core/history/run-source.js';
 import type { RunData } from '../core/history/run.js';
-import type { Expectation } from '../teaching/scenarios/expectation.js';
+import { CHALLENGE_GOALS } from '../teaching/scenarios/challenge-goals.js';
+import {
+  judgeChallengeAttempt,
+  type VoidAttemptReason,
+} from '../teaching/scenarios/challenge-verdict.js';
+import type { ExpectationStatuses, Goal } from '../teaching/scenarios/expectation.js';
 import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../teaching/scenarios/load-scenario.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
@@ -13,6 +18,8 @@ import { decodeRunLink } from './run-link.js';
 export interface ReplayedChallengeSolution {
   /** The number of steps with which it solves its challenge; null if it does not. */
   readonly steps: number | null;
+  /** Why the attempt does not count, if it broke a rule of the challenge. */
+  readonly voidedBy?: VoidAttemptReason;
   /** Identifies the starting point and goals of a challenge from a file, which the run itself contains. */
   readonly task: string | null;
   /**
@@ -25,7 +32,7 @@ export interface ReplayedChallengeSolution {
 
 /**
  * Replays a student's submitted run, or returns null if its challenge is unknown. The run counts as a solution only if
- * it has the challenge's starting state and reaches the goal.
+ * it has the challenge's starting state and reaches the goal by allowed actions.
  */
 export async function replayChallengeSolution({
   about,
@@ -38,29 +45,28 @@ export async function replayChallengeSolution({
   const builtIn = isBuiltInChallenge(name) ? loadScenario(name) : null;
   if (builtIn === null && challenge === undefined) return null;
   if (about !== (builtIn === null ? textInFirstLanguage(title ?? '') : name)) return null;
-  const goals = (builtIn === null ? runDescription : builtIn.runDescription)?.expect ?? [];
+  const goals = isBuiltInChallenge(name) ? CHALLENGE_GOALS[name] : (runDescription?.expect ?? []);
   const originJson = JSON.stringify(data.origin);
   if (builtIn !== null && JSON.stringify(builtIn.run.origin) !== originJson) return null;
   const task = builtIn === null ? resultChecksum(`${originJson} ${JSON.stringify(goals)}`) : null;
-  const solvedAt = findSolvingEvent(parsed.value, goals);
-  if (solvedAt === null) return { steps: null, task };
+  const statuses = replayGoals(parsed.value, goals);
+  if (statuses === null) return { steps: null, task };
   const actions = actionsLeadingTo(data, view.branch);
-  const steps = actions.filter(({ after }) => after < solvedAt).length;
+  const { solvedAt, steps, voidedBy } = judgeChallengeAttempt(name, statuses, actions);
+  if (solvedAt === null) return { steps: null, task, ...(voidedBy !== null && { voidedBy }) };
   const moves = actions.map(({ timed }) => timed);
   const opensAt = (builtIn ?? challenge)?.from ?? 0;
   const isDistinctive = moves.some(({ at }) => at > opensAt);
   return { steps, task, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
 }
 
-/** The event at which the last goal is met; null if one is missed, or if the run is too long. */
-function findSolvingEvent(
+/** The status of the goals at the end of a run, or null if the run is too long. */
+function replayGoals(
   document: ScenarioDocument,
-  goals: readonly Expectation[],
-): number | null {
+  goals: readonly Goal[],
+): ExpectationStatuses | null {
   try {
-    const { statuses } = playScenario(document, goals);
-    if (statuses.some(({ is }) => is !== 'met')) return null;
-    return Math.max(0, ...statuses.map(({ event }) => event ?? 0));
+    return playScenario(document, goals).statuses;
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;

@@ -29,6 +29,7 @@ const NAME = 'two-leaders';
 /** The result of someone who solved the challenge or left out the last step, optionally with another seed. */
 async function submitChallenge({
   isDone = true,
+  editsRules = false,
   seed = null as number | null,
 }): Promise<LessonResult> {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
@@ -37,6 +38,7 @@ async function submitChallenge({
   const runDescription = { name: NAME, title: null, watch: null, expect: [] } as const;
   openRunDocument(raftarium, { ...task, run: { ...task.run, origin }, runDescription });
   const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
+  if (editsRules) raftarium.dispatch({ do: 'edit', edits: { vote: 'true' } });
   for (const [at, command] of isDone ? steps : steps.slice(0, -1)) {
     raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
     raftarium.dispatch(command);
@@ -46,6 +48,11 @@ async function submitChallenge({
 }
 
 describe('A result', () => {
+  it('opens with the reason when its attempt does not count', async () => {
+    const solution = await replayChallengeSolution(await submitChallenge({ editsRules: true }));
+    expect(solution).toMatchObject({ steps: null, voidedBy: 'rules' });
+  });
+
   it('is restored from its line, and rejected when the line is changed or cut off', () => {
     const line = formatResultLine(result);
     expect(line).toMatch(/^[\w.-]{60,200}$/);

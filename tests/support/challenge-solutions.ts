@@ -18,14 +18,7 @@ const partition = (...groups: string[][]): SimulationCommand => ({ do: 'partitio
 /** A solution for every challenge with the stated number of steps. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
   'two-leaders': { steps: [[270, partition(['S3'])]], by: 900 },
-  'three-splits': {
-    steps: [
-      [0, { do: 'meet' }],
-      [170, { do: 'meet' }],
-      [325, { do: 'meet' }],
-    ],
-    by: 700,
-  },
+  'three-splits': { steps: [[0, partition(['S1'], ['S2'])]], by: 1200 },
   'lost-write': {
     steps: [
       [435, partition(['S3'])],
@@ -92,5 +85,120 @@ export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
   'change-the-members': {
     steps: [[80, { do: 'reconfigure', voters: ['S4', 'S5'], learners: [] }]],
     by: 500,
+  },
+};
+
+/** A command for one server. */
+export const on = (
+  action: 'kill' | 'restart' | 'wipe' | 'freeze' | 'thaw' | 'time-out',
+  node: string,
+): SimulationCommand => ({ do: action, node });
+
+/** A solution for every challenge that uses other means. */
+export const OTHER_CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
+  'two-leaders': {
+    steps: [
+      [270, cut('S1', 'S3')],
+      [270, on('time-out', 'S1')],
+    ],
+    by: 600,
+  },
+  'three-splits': {
+    steps: [
+      [0, on('freeze', 'S3')],
+      ...[10, 70, 130].flatMap((at) => ['S1', 'S2'].map((id) => [at, on('time-out', id)] as const)),
+    ],
+    by: 190,
+  },
+  'lost-write': {
+    steps: [
+      [435, on('kill', 'S1')],
+      [435, on('kill', 'S2')],
+      [440, request('SET y = 2')],
+      [520, on('kill', 'S3')],
+      [600, on('restart', 'S1')],
+      [600, on('restart', 'S2')],
+      [1400, request('SET y = 3')],
+      [1500, on('restart', 'S3')],
+    ],
+    by: 2200,
+  },
+  'lost-and-found': {
+    steps: [
+      [435, request('SET y = 2')],
+      [635, on('wipe', 'S1')],
+      [635, on('kill', 'S3')],
+      [635, on('restart', 'S1')],
+      [635, on('restart', 'S3')],
+      [635, on('time-out', 'S3')],
+    ],
+    by: 1500,
+  },
+  'term-ten': {
+    steps: Array.from({ length: 9 }, () => [270, on('time-out', 'S1')] as const),
+    by: 900,
+  },
+  'make-figure-8': {
+    steps: [
+      [0, on('kill', 'S5')],
+      [0, on('time-out', 'S1')],
+      [400, on('restart', 'S5')],
+      [400, on('time-out', 'S5')],
+      [400, on('time-out', 'S5')],
+      [480, request('SET x = 2', 'S5')],
+    ],
+    by: 1500,
+  },
+  'own-fault': {
+    steps: [
+      [435, on('kill', 'S1')],
+      [440, request('SET y = 2')],
+      [600, on('time-out', 'S2')],
+      [700, on('restart', 'S1')],
+    ],
+    by: 1200,
+  },
+  'two-in-one-term': {
+    steps: [
+      [1, on('time-out', 'S1')],
+      [1, partition(['S3'])],
+      [60, on('kill', 'S2')],
+      [60, on('restart', 'S2')],
+      [60, partition(['S1'])],
+    ],
+    by: 600,
+  },
+  'missing-entry': {
+    steps: [
+      [270, on('kill', 'S1')],
+      [280, request('SET x = 1')],
+      [500, on('restart', 'S1')],
+      [500, on('time-out', 'S1')],
+    ],
+    by: 900,
+  },
+  'two-answers': {
+    steps: [
+      [270, on('kill', 'S1')],
+      [270, on('kill', 'S2')],
+      [280, request('SET y = 2')],
+      [360, on('kill', 'S3')],
+      [450, on('restart', 'S1')],
+      [450, on('restart', 'S2')],
+      [450, on('time-out', 'S1')],
+      [600, request('SET y = 3')],
+      [900, on('time-out', 'S2')],
+      [1100, on('restart', 'S3')],
+    ],
+    by: 1600,
+  },
+  'change-the-members': {
+    steps: [
+      [70, partition(['S2', 'S3'])],
+      [70, { do: 'reconfigure', voters: ['S1', 'S2', 'S3', 'S4', 'S5'], catchUp: false }],
+      [190, on('time-out', 'S4')],
+      [190, on('time-out', 'S2')],
+    ],
+    by: 600,
   },
 };

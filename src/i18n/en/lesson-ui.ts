@@ -167,6 +167,7 @@ export const enLessonUi = {
     scoreFor: (question: string) => `Mark for ${question}`,
     wrong: 'wrong',
     notDone: 'not done',
+    goalMissed: 'the replay does not meet every condition of the goal',
     steps: (count: number) => (count === 1 ? 'done in 1 step' : `done in ${count} steps`),
     copied: (who: string) => `same run as ${who}`,
     save: 'Save as CSV',

@@ -340,7 +340,7 @@ export const enScenarios = {
     },
     'lost-write': {
       title: 'A lost write',
-      goal: 'Get a leader to store a request, then get that entry deleted.',
+      goal: 'Get a leader to store a request, then get another leader to overwrite that entry.',
       hint: 'An entry that only a minority has can be overwritten. Cut the leader off, and have a new leader store a different entry at that index.',
     },
     'lost-and-found': {
@@ -355,7 +355,7 @@ export const enScenarios = {
     },
     'make-figure-8': {
       title: 'Your own Figure 8',
-      goal: 'SET x = 2, from term 2, is on S1 and S2. Get it onto three servers, then get it deleted from all five.',
+      goal: 'SET x = 2, from term 2, is on S1 and S2. Get it onto three servers, then get every copy overwritten, without wiping a disk.',
       hint: 'S5’s last entry is from term 3. Don’t send any requests, and keep S5 isolated while the others replicate SET x = 2.',
     },
     'own-fault': {
@@ -365,22 +365,22 @@ export const enScenarios = {
     },
     'two-in-one-term': {
       title: 'Two leaders in one term',
-      goal: 'Here servers do not save their votes to disk. Break Election Safety in five steps or fewer.',
+      goal: 'Here servers do not save their votes to disk. Break Election Safety in five steps or fewer, without wiping a disk.',
       hint: 'Here a server that votes, crashes and restarts can vote again in the same term. Keep the second candidate from hearing about the first.',
     },
     'missing-entry': {
       title: 'A leader without the entry',
-      goal: 'Here voters do not compare logs. Break Leader Completeness.',
+      goal: 'Here voters do not compare logs. Break Leader Completeness without wiping a disk.',
       hint: 'Get a server that lacks a committed entry to win the next election.',
     },
     'two-answers': {
       title: 'Two entries at one index',
-      goal: 'Here followers skip the consistency check for heartbeats. Break State Machine Safety.',
+      goal: 'Here followers skip the consistency check for heartbeats. Break State Machine Safety without wiping a disk.',
       hint: 'Even an empty heartbeat carries leaderCommit. Get a leader to commit an entry, then to send a heartbeat to a server with a different entry at that index.',
     },
     'change-the-members': {
       title: 'Two leaders by changing the members',
-      goal: 'Here the leader switches directly to the new set of members. Use a membership change to get two leaders in one term.',
+      goal: 'Here the leader switches directly to the new set of members. Use a membership change to get two leaders in one term, without wiping a disk.',
       hint: 'Let the change reach two new members, but keep it from two old ones. Then get each side to hold an election. If another property breaks first, keep going.',
     },
   } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,
@@ -405,6 +405,15 @@ export const enScenarios = {
     steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
     toResult: 'Solved! See your result',
     playOn: 'Not solved yet: play on',
+    voided: (reason: string) =>
+      `This attempt does not count, because ${reason}. Undo that step, or start again.`,
+    voidReasons: {
+      bug: 'a bug was switched on or off',
+      rules: 'the rules were edited',
+      cluster: 'the cluster was replaced',
+      disk: 'data was erased from a disk',
+      steps: 'a step went over the goal’s limit',
+    },
     soFar: (steps: string) => `${steps} so far.`,
     done: (steps: string) => `Done in ${steps}.`,
     known: (steps: string) => `It can be done in ${steps}.`,
@@ -432,7 +441,7 @@ export const enScenarios = {
   challenges: {
     title: 'Challenges',
     intro:
-      'Reach the goal by any means you have: requests, crashes, cut links, timers. Only actions count as steps; watching and moving through time are free.',
+      'Reach the goal with requests, crashes, cut links and timers. Do not change the bug or the rules, or replace the cluster. Only actions count as steps; watching and moving through time are free.',
     withBug: 'with a bug in the code',
     best: (steps: string, known: string) => `Your best: ${steps}. It can be done in ${known}.`,
     open: (known: string) => `It can be done in ${known}.`,

@@ -148,6 +148,7 @@ export const zhLessonUi: LessonWords = {
     correctAnswerTo: (question) => `正确答案（${question}）`,
     scoreFor: (question) => `得分（${question}）`,
     notDone: '未完成',
+    goalMissed: '重放的结果没有满足目标的全部条件',
     steps: (count) => `${count} 步完成`,
     copied: (who) => `与 ${who} 的运行相同`,
     save: '存为 CSV',

@@ -4,7 +4,7 @@ import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import {
   initialExpectationStatuses,
   updateExpectationStatuses,
-  type Expectation,
+  type Goal,
   type ExpectationStatuses,
 } from './expectation.js';
 
@@ -25,11 +25,11 @@ interface TrackedBranch {
  */
 export class ExpectationTracker {
   readonly #run: Run;
-  readonly #expectations: readonly Expectation[];
+  readonly #expectations: readonly Goal[];
   readonly #branches = new Map<number, TrackedBranch>();
   #revision = 0;
 
-  constructor(run: Run, expectations: readonly Expectation[]) {
+  constructor(run: Run, expectations: readonly Goal[]) {
     this.#run = run;
     this.#expectations = expectations;
   }

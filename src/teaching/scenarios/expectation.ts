@@ -15,6 +15,14 @@ export type ExpectationTiming =
 
 export type Expectation = ExpectationTiming & RunClaim;
 
+/** A goal of a built-in challenge that no claim can express. `before` is the moment before the event. */
+export interface GoalInCode {
+  readonly next: true;
+  readonly isReached: (moment: Moment, before: Moment) => boolean;
+}
+
+export type Goal = Expectation | GoalInCode;
+
 /** The status of an expectation. `met` and `missed` are final. */
 export interface ExpectationStatus {
   readonly is: 'open' | 'met' | 'missed';
@@ -32,17 +40,17 @@ const OPEN: ExpectationStatus = { is: 'open', count: 0, event: null, at: null };
 
 /** The status at the first moment of a run. */
 export function initialExpectationStatuses(
-  expectations: readonly Expectation[],
+  expectations: readonly Goal[],
   first: Moment,
 ): ExpectationStatuses {
   return mapWithPrevious(expectations, (expectation, previous) =>
-    applyMoment(expectation, OPEN, previous, first),
+    applyMoment(expectation, OPEN, previous, first, first),
   );
 }
 
 /** The status after another event; the same object if nothing changed. */
 export function updateExpectationStatuses(
-  expectations: readonly Expectation[],
+  expectations: readonly Goal[],
   statuses: ExpectationStatuses,
   last: Moment,
   moment: Moment,
@@ -51,14 +59,14 @@ export function updateExpectationStatuses(
     const status = statuses[i] as ExpectationStatus;
     if (status.is !== 'open') return status;
     const open = applyElapsedTime(expectation, status, last, moment.world.time);
-    return open.is === 'open' ? applyMoment(expectation, open, previous, moment) : open;
+    return open.is === 'open' ? applyMoment(expectation, open, previous, last, moment) : open;
   });
   return next.every((status, i) => status === statuses[i]) ? statuses : next;
 }
 
 /** The status at the end of a run, at a time in ms; `last` is its last moment. */
 export function finalizeExpectationStatuses(
-  expectations: readonly Expectation[],
+  expectations: readonly Goal[],
   statuses: ExpectationStatuses,
   last: Moment,
   time: number,
@@ -81,9 +89,9 @@ export function expectationDeadline(when: ExpectationTiming): number {
 
 /** Maps expectations to statuses, passing each callback the previous expectation's new status. */
 function mapWithPrevious(
-  expectations: readonly Expectation[],
+  expectations: readonly Goal[],
   statusOf: (
-    expectation: Expectation,
+    expectation: Goal,
     previous: ExpectationStatus | undefined,
     i: number,
   ) => ExpectationStatus,
@@ -97,11 +105,16 @@ function mapWithPrevious(
 
 /** Updates an undecided expectation for a moment before its deadline. */
 function applyMoment(
-  expectation: Expectation,
+  expectation: Goal,
   status: ExpectationStatus,
   previous: ExpectationStatus | undefined,
+  last: Moment,
   moment: Moment,
 ): ExpectationStatus {
+  if ('isReached' in expectation) {
+    const isMet = previous?.is !== 'open' && expectation.isReached(moment, last);
+    return isMet ? decide(status, 'met', moment) : status;
+  }
   const count = status.count + countFactsForClaim(expectation, moment.world.event.facts);
   const counted = count === status.count ? status : { ...status, count };
   const isEarly = 'at' in expectation || ('next' in expectation && previous?.is === 'open');
@@ -111,7 +124,7 @@ function applyMoment(
 
 /** Decides a pending expectation if its deadline has passed between the `last` event and `now`. */
 function applyElapsedTime(
-  expectation: Expectation,
+  expectation: Goal,
   status: ExpectationStatus,
   last: Moment,
   now: number,

@@ -10,7 +10,7 @@ import {
   finalizeExpectationStatuses,
   expectationDeadline,
   updateExpectationStatuses,
-  type Expectation,
+  type Goal,
   type ExpectationStatuses,
 } from './expectation.js';
 
@@ -29,7 +29,7 @@ export interface ScenarioOutcome {
  */
 export function playScenario(
   { run: data, view, from = 0 }: ScenarioDocument,
-  expectations: readonly Expectation[],
+  expectations: readonly Goal[],
   onMoment: (moment: Moment) => void = () => {},
   until = 0,
 ): ScenarioOutcome {

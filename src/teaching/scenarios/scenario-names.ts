@@ -83,7 +83,7 @@ const UNLISTED_SCENARIOS = [
 /** The number of steps in each challenge's shortest known solution. These are not proven minimums. */
 export const FEWEST_STEPS_BY_CHALLENGE = {
   'two-leaders': 1,
-  'three-splits': 3,
+  'three-splits': 1,
   'lost-write': 4,
   'lost-and-found': 3,
   'term-ten': 2,

@@ -78,6 +78,8 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
       restarts !== undefined && words.restarted(restarts),
       countWithName > 1 && words.sameName(number, countWithName),
       run !== null && solution?.steps == null && words.notDone,
+      solution?.steps === null &&
+        (solution.voidedBy ? scenarios.card.voidReasons[solution.voidedBy] : words.goalMissed),
       copiedFrom !== null && words.copied(copiedFrom),
       mismatch !== undefined && words[mismatch],
       ownership !== 'own' && exerciseWords.check[ownership],

@@ -1,14 +1,14 @@
 import { Check } from 'lucide-react';
-import { useEffect, useMemo } from 'react';
+import { useEffect } from 'react';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type {
   CustomChallenge,
   RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
-import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';
+import type { Goal } from '../../../teaching/scenarios/expectation.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
-import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
+import { CHALLENGE_GOALS } from '../../../teaching/scenarios/challenge-goals.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
@@ -25,6 +25,7 @@ import {
   useReplaySourceBranchId,
 } from './joint-consensus-replay.js';
 import { openScenario } from './open-scenario.js';
+import { useChallengeVerdict } from './use-challenge-verdict.js';
 import { useScenarioWords } from './words.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
@@ -36,7 +37,7 @@ interface ChallengeDetails {
   readonly hint: string | null;
   /** The fewest steps known to solve it; null if unknown. */
   readonly fewest: number | null;
-  readonly goals: readonly Expectation[];
+  readonly goals: readonly Goal[];
   readonly begin: () => void;
   /** A component shown once the challenge is solved. `solvedAt` is the number of the event that solved it. */
   readonly FollowUp?: (props: { readonly solvedAt: number }) => Markup;
@@ -45,13 +46,12 @@ interface ChallengeDetails {
 export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName }) {
   const { raftarium } = useApp();
   const { challengeDescriptions } = useScenarioWords();
-  const goals = useMemo(() => loadScenario(name).runDescription?.expect ?? [], [name]);
   const begin = () => openScenario(raftarium, name);
   const task = {
     ...challengeDescriptions[name],
     name,
     fewest: FEWEST_STEPS_BY_CHALLENGE[name],
-    goals,
+    goals: CHALLENGE_GOALS[name],
     begin,
   };
   return name === 'change-the-members' ? (
@@ -108,12 +108,8 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
   const { name, goal, hint, fewest, goals, begin, FollowUp } = task;
-  const solvedAt = solvedAtEvent(useExpectationStatuses(goals));
+  const { solvedAt, steps, voidedBy } = useChallengeVerdict(useExpectationStatuses(goals));
   const statusRef = useAnnouncedRef<HTMLParagraphElement>(solvedAt !== null);
-  const steps = useAppState(({ branch, moment }) => {
-    const until = solvedAt ?? moment.world.events;
-    return branch.actions.filter(({ after }) => after < until).length;
-  });
   useEffect(() => {
     if (solvedAt !== null) saveChallengeScore(name, steps);
   }, [name, solvedAt, steps]);
@@ -127,6 +123,11 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   return (
     <>
       <p>{goal}</p>
+      {voidedBy !== null && (
+        <p role="alert">
+          <b>{card.voided(card.voidReasons[voidedBy])}</b>
+        </p>
+      )}
       <p className={solvedAt === null ? 'note' : 'done line'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
         {solvedAt === null ? card.soFar(card.steps(steps)) : describeSolution()}
@@ -150,10 +151,4 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
       </div>
     </>
   );
-}
-
-/** The event at which the last goal was reached, or null. */
-function solvedAtEvent(statuses: ExpectationStatuses): number | null {
-  if (!statuses.every(({ is }) => is === 'met')) return null;
-  return Math.max(...statuses.map(({ event }) => event ?? 0));
 }

@@ -6,6 +6,7 @@ import type {
   Expectation,
   ExpectationStatuses,
   ExpectationTiming,
+  Goal,
 } from '../../../teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
@@ -13,7 +14,7 @@ import { formatMs } from '../../ui/formatting.js';
 import { useScenarioWords } from './words.js';
 
 /** The status of each expectation at the playhead. The array keeps its identity while its content is unchanged. */
-export function useExpectationStatuses(expectations: readonly Expectation[]): ExpectationStatuses {
+export function useExpectationStatuses(expectations: readonly Goal[]): ExpectationStatuses {
   const { raftarium } = useApp();
   const run = raftarium.run();
   const tracker = useMemo(() => new ExpectationTracker(run, expectations), [run, expectations]);

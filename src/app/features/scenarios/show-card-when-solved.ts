@@ -1,9 +1,10 @@
 import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
-import { expectationsFromMetadata } from '../../../teaching/scenarios/load-scenario.js';
+import { goalsOfChallenge } from '../../../teaching/scenarios/challenge-goals.js';
+import { judgeChallengeAttempt } from '../../../teaching/scenarios/challenge-verdict.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** While a challenge is open, brings its card to the front when its goal is reached. */
+/** While a challenge is open, brings its card to the front when its goal is reached or the attempt stops counting. */
 export function showChallengeCardWhenSolved(
   raftarium: Raftarium,
   runDescription: RunDescription,
@@ -11,7 +12,7 @@ export function showChallengeCardWhenSolved(
   const { store } = raftarium;
   if (store.getState().runDescription !== runDescription) return;
   let attempt = trackAttempt(raftarium, runDescription);
-  let wasSolved = attempt.isSolved();
+  let wasDecided = attempt.isDecided();
   const unsubscribe = store.subscribe((state) => {
     if (state.runDescription !== runDescription) return unsubscribe();
     if (state.liveSource !== null) return;
@@ -19,19 +20,26 @@ export function showChallengeCardWhenSolved(
     // description.
     const isSameRun = attempt.run === raftarium.run();
     if (!isSameRun) attempt = trackAttempt(raftarium, runDescription);
-    const wasUnsolved = isSameRun && !wasSolved;
-    wasSolved = attempt.isSolved();
-    if (wasSolved && wasUnsolved) raftarium.selectTab('story');
+    const wasOpen = isSameRun && !wasDecided;
+    wasDecided = attempt.isDecided();
+    if (wasDecided && wasOpen) raftarium.selectTab('story');
   });
 }
 
 function trackAttempt(raftarium: Raftarium, runDescription: RunDescription) {
   const run = raftarium.run();
-  const tracker = new ExpectationTracker(run, expectationsFromMetadata(runDescription));
-  function isSolved(): boolean {
+  const tracker = new ExpectationTracker(run, goalsOfChallenge(runDescription));
+  function isDecided(): boolean {
     // Read the position directly, because the store's `branch` still belongs to the previous run while a new run opens.
     const { branch, playhead } = raftarium.simulatedPosition();
-    return tracker.at(branch, playhead.moment.world.events).every(({ is }) => is === 'met');
+    const { events } = playhead.moment.world;
+    const { solvedAt, voidedBy } = judgeChallengeAttempt(
+      runDescription.name,
+      tracker.at(branch, events),
+      run.branch(branch).actions,
+      events,
+    );
+    return solvedAt !== null || voidedBy !== null;
   }
-  return { run, isSolved };
+  return { run, isDecided };
 }
