@@ -47,7 +47,10 @@ function voteTruths(scene: Scene): Truths | null {
   const { currentTerm, votedFor, log, leadership, leaderHeardAt } = scene.was(to);
   const isRecent = leaderHeardAt !== null && leaderHeardAt + shortestTimeout(scene, to) > scene.now;
   const hasLeader = leadership !== null || isRecent;
-  const isWilling = path === '/pre_vote' ? request.term > currentTerm && !hasLeader : scene.is(to).votedFor === from && scene.is(to).currentTerm === request.term;
+  const isWilling =
+    path === '/pre_vote'
+      ? request.term > currentTerm && !hasLeader
+      : scene.is(to).votedFor === from && scene.is(to).currentTerm === request.term;
   const no = !(saysYes(scene) ?? (isWilling && !isLogBehind(request, log)));
   return {
     granted: !no,
