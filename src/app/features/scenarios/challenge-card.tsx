@@ -122,12 +122,12 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   }
   return (
     <>
-      <p>{goal}</p>
       {voidedBy !== null && (
         <p role="alert">
           <b>{card.voided(card.voidReasons[voidedBy])}</b>
         </p>
       )}
+      <p>{goal}</p>
       <p className={solvedAt === null ? 'note' : 'done line'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
         {solvedAt === null ? card.soFar(card.steps(steps)) : describeSolution()}
