@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import type { ConsoleApi } from '../../src/app/store/console-api.js';
 import { factPattern, votePattern, words } from '../support/words.js';
 import { clientReplyText, nodeName } from './support/accessible-names.js';
 import { findStageOverlaps } from './support/stage-overlap.js';
@@ -60,6 +61,32 @@ test('Nothing overlaps or is cut off on a phone', async ({ visit }) => {
     factPattern('stores-command', { node: 'S3', command: 'x = 1', index: 1 }),
   );
   await expectReadableLayout(visitor);
+});
+
+test('Ordinary words stay inside their cells', async ({ visit }) => {
+  for (const size of [LAPTOP, PHONE]) {
+    const visitor = await visit(size);
+    await expect.poll(() => visitor.page.evaluate(() => 'raftarium' in window)).toBe(true);
+    await visitor.page.evaluate(async () => {
+      const { advance, dispatch } = Reflect.get(window, 'raftarium') as ConsoleApi;
+      await advance(1000);
+      for (const command of ['SET customer = Margaret', 'SET 余额 = 一百万元', 'SET seat = 25']) {
+        dispatch({ do: 'request', to: 'leader', command });
+        await advance(150);
+      }
+    });
+    await visitor.expectText('.log-cells', /一百万元/);
+    const overflowing = await visitor.page.evaluate(() =>
+      [...document.querySelectorAll('.cell.dense > *')]
+        .filter((text) => {
+          const inner = text.getBoundingClientRect();
+          const outer = text.parentElement!.getBoundingClientRect();
+          return inner.bottom > outer.bottom + 1 || text.scrollWidth > outer.width;
+        })
+        .map(({ textContent }) => textContent),
+    );
+    expect(overflowing).toEqual([]);
+  }
 });
 
 test('On a phone, the headline’s button is painted over the playback bar', async ({ visit }) => {

@@ -37,7 +37,7 @@ for (const { name, presents, ...viewport } of SCREENS) {
 
       await play({ do: 'partition', groups: [['S1']] }, 0);
       await play({ do: 'time-out', node: 'S2' }, 100);
-      await write('S1', lost);
+      for (let i = 0; i < 2; i++) await write('S1', lost);
       await write('S2', kept);
       await expect(app.logRow('S1')).toContainText(lost, visible);
       await expect(app.logRow('S2')).toContainText(kept, visible);
@@ -46,11 +46,12 @@ for (const { name, presents, ...viewport } of SCREENS) {
       await play({ do: 'heal-all' }, 0);
       for (let i = 0; i < 40 && (await page.locator('.struck').count()) === 0; i++)
         await app.step();
-      await expect(app.logRow('S1').locator('.struck')).toContainText(lost);
+      await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
+      await expect(app.logRow('S1').locator('.struck').first()).toContainText(lost);
       await expect(app.logRow('S1')).toContainText(kept, visible);
 
       await play({ do: 'request', to: 'S2', command: `GET ${key}` }, 60);
-      await expect(page.locator('.speech.refused')).toContainText(lost);
+      await expect(page.locator('.client:not(.done)')).toContainText(lost);
       await expect(page.locator('.speech.done')).toContainText(kept);
     });
   }

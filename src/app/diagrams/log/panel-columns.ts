@@ -66,6 +66,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     length - 1,
     ...disputed,
     ...mentioned,
+    length + 1,
   ].filter((index) => textsAt(index).length > 0);
   const measured = new Map<number, CellWidths>();
   function widthsAt(index: number): CellWidths {
@@ -73,8 +74,10 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     measured.set(index, widths);
     return widths;
   }
+  // An entry that was deleted after the end of all logs needs a column too.
+  const drawnLength = featured.includes(length + 1) ? length + 1 : length;
   const columns = layOutFittedColumns(
-    { ...landmarks, pinned: [...pinned, ...expanded] },
+    { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
     { featured, widthsAt },
     width,
     em,
@@ -115,7 +118,7 @@ function measureColumn(
     ...(values.size < entries.length && { value: widest.command }),
   };
   const withDeleted = deletedAt(strikes, index).map((entry) =>
-    widthsWithStruckEntry(stored, textOf(entry, index), height),
+    widthsWithStruckEntry(stored, textOf(entry, index), !height.isTall && entries.length > 0),
   );
   return widestOf([stored, ...withDeleted]);
 }

@@ -5,7 +5,6 @@ import { shortestCommand, isLongCommand, shortenCommand } from '../../ui/shorten
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { CellWidths } from './cell-layout.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
-import type { CellHeight } from './row-layout.js';
 
 export interface PlacedStruckOutEntry {
   readonly index: number;
@@ -32,17 +31,17 @@ const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
 
-/** Widens a column, so that a deleted command fits under or beside the entry that has replaced it. */
+/** Widens a column, so that a deleted command fits into it, alone or beside the entry that has replaced it. */
 export function widthsWithStruckEntry(
   widths: CellWidths,
   command: string,
-  { isTall }: CellHeight,
+  isSideBySide: boolean,
 ): CellWidths {
   if (!isLongCommand(command)) return widths;
   const widen = (widthEm: number, text: string) =>
-    isTall
-      ? Math.max(widthEm, widthEmOf(text) + ROOM_EM.gaps)
-      : 2 * Math.max(widthEm, widthEmOf(text));
+    isSideBySide
+      ? 2 * Math.max(widthEm, widthEmOf(text))
+      : Math.max(widthEm, widthEmOf(text) + ROOM_EM.gaps);
   return {
     value: widen(widths.value, shortestCommand(command)),
     command: widen(widths.command, shortestCommand(command)),
