@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { axisOf } from '../../src/core/history/run-axis.js';
 import { listNextEventChoices } from '../../src/core/simulation/next-event-choices.js';
 import { returningVisitorPreferences } from './preferences.js';
 
@@ -44,7 +45,11 @@ type MixedScript = typeof arbitraryMixedScript extends fc.Arbitrary<infer Script
 export function playMixedScript({ moves, ...origin }: MixedScript): Raftarium {
   const page = createRaftarium(origin, returningVisitorPreferences);
   page.dispatch({ do: 'time-out', node: 'S1' });
-  for (const [name, n] of moves) MOVES[name](page, n);
+  for (const [name, n] of moves) {
+    MOVES[name](page, n);
+    // The page reads the axis after every action, which extends a cached one.
+    axisOf(page.branch());
+  }
   page.seekEnd();
   return page;
 }

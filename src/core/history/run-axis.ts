@@ -74,31 +74,40 @@ export class RunAxis {
 /** The axis of every run that uses only the clock. */
 export const CLOCK_AXIS = new RunAxis([]);
 
-/** A branch appends to its list of actions, so a cached axis is valid only for one length of the list. */
+/** A branch appends to its list of actions, so a cached axis covers only the first `length` of them. */
 const cache = new WeakMap<Branch['actions'], { readonly length: number; readonly axis: RunAxis }>();
 
 /** Returns a branch's axis. It is the same object for as long as the branch has the same actions. */
 export function axisOf({ actions }: Pick<Branch, 'actions'>): RunAxis {
   const cached = cache.get(actions);
   if (cached?.length === actions.length) return cached.axis;
-  const standstills = findStandstills(actions);
+  // New actions can change only their own milliseconds, so the earlier standstills are kept.
+  const since = actions[cached?.length ?? 0]?.timed.at ?? 0;
+  const standstills = withStandstillsOf(
+    actions.slice(binarySearch(0, actions.length, (i) => actions[i]!.timed.at >= since)),
+    cached?.axis.standstills.filter(({ time }) => time < since) ?? [],
+  );
   const axis = standstills.length === 0 ? CLOCK_AXIS : new RunAxis(standstills);
   cache.set(actions, { length: actions.length, axis });
   return axis;
 }
 
-function findStandstills(actions: readonly UserCommandAtEvent[]): readonly Standstill[] {
-  const standstills: Standstill[] = [];
-  let [start, addedLength] = [0, 0];
+/** Appends the standstills among some actions to the `earlier` standstills. */
+function withStandstillsOf(
+  actions: readonly UserCommandAtEvent[],
+  earlier: readonly Standstill[],
+): readonly Standstill[] {
+  const standstills = [...earlier];
+  let start = 0;
   for (const [i, { after, timed }] of actions.entries()) {
     if (actions[i + 1]?.timed.at === timed.at) continue;
     const simultaneous = actions.slice(start, i + 1);
     start = i + 1;
     if (!replaceTheClock(simultaneous)) continue;
     const [firstEvent, lastEvent] = [simultaneous[0]!.after + 1, after + 1];
-    const from = timed.at + addedLength;
-    addedLength += (lastEvent - firstEvent + 1) * SLOT_LENGTH;
-    standstills.push({ time: timed.at, firstEvent, lastEvent, from, to: timed.at + addedLength });
+    const from = new RunAxis(standstills).positionOf(timed.at);
+    const to = from + (lastEvent - firstEvent + 1) * SLOT_LENGTH;
+    standstills.push({ time: timed.at, firstEvent, lastEvent, from, to });
   }
   return standstills;
 }

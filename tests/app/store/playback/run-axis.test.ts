@@ -42,6 +42,12 @@ describe('The axis of a mixed run', () => {
     });
   });
 
+  it('is the same whether it grew with the run or was computed at once', () => {
+    forMixedRuns((page) => {
+      expect(axisOf(page.branch())).toEqual(axisOf({ actions: [...page.branch().actions] }));
+    });
+  });
+
   it('leads to each event that was chosen by hand, also from a click slightly before it', () => {
     forMixedRuns((page) => {
       for (const { position, events, time } of chosenByHand(page)) {
