@@ -62,6 +62,11 @@ async function failEachFile(page: Page, address: string, session = {}): Promise<
   if (address.includes('/own.json'))
     await page.route('/own.json', (route) => route.fulfill({ path: LESSON_FILE }));
   const files = (await findFiles(page, address, session)).filter((url) => !common.includes(url));
+  // These parts can be drawn after the console is ready, and the expected page must include them.
+  if (address.includes('#comparison='))
+    await expect(page.locator('.stage [data-node]')).toHaveCount(9);
+  if (/^\/(?:\??lesson|#run=)/.test(address))
+    await expect(page.locator('.lesson-card')).toBeAttached();
   const expected = await describePage(page);
   expect(expected).toMatchObject({
     saves: true,

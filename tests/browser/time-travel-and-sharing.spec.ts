@@ -230,7 +230,7 @@ test.describe('Sharing and saving', () => {
     await expect(
       otherTab.getByRole('button', { name: words.page.playback.play, exact: true }),
     ).toBeVisible();
-    expect(otherTab.url()).not.toContain('#');
+    await expect(otherTab).not.toHaveURL(/#/);
 
     // The sender's note is shown as plain text until the run continues.
     const note = page.getByRole('textbox', { name: words.share.yourNote });

@@ -45,6 +45,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'led-until-committed',
   ],
   'describes a bug or its harm': [
+    'was-sending',
     'snapshot-old-wrong',
     'too-few-copies-wrong',
     'commits-beyond-wrong',
