@@ -5,6 +5,11 @@ export const loadCapabilities = () => import('./index.js');
 export const CapabilityStage = lazyComponent(
   async () => (await loadCapabilities()).CapabilityStage,
 );
-export const CapabilityComparison = lazyComponent(
-  async () => (await import('./capability-comparison.js')).CapabilityComparison,
-);
+export const CapabilityComparison = lazyComponent(async () => {
+  // Load the stage too. A comparison's stages are inert, so Try again would not work inside them.
+  const [comparison] = await Promise.all([
+    import('./capability-comparison.js'),
+    loadCapabilities(),
+  ]);
+  return comparison.CapabilityComparison;
+});
