@@ -99,8 +99,8 @@ const inSituation = ({ situation }: TestedNode, observed: string, upTo = Infinit
 /** Returns the last few exchanges for the report. Of identical exchanges, only the last is kept. */
 function lastDistinct(exchanges: readonly CaseExchange[]): readonly CaseExchange[] {
   const distinct = new Map<string, CaseExchange>();
-  for (const { from, to, path, request, reply } of exchanges) {
-    const exchange = { from, to, path, request, reply } as CaseExchange;
+  for (const { from, to, path, request, reply, isAfterRestart } of exchanges) {
+    const exchange = { from, to, path, request, reply, isAfterRestart } as CaseExchange;
     const key = JSON.stringify(exchange);
     distinct.delete(key);
     distinct.set(key, exchange);

@@ -8,7 +8,12 @@ export const TEST_CASE_GROUPS = ['votes', 'log', 'leader', 'disk'] as const;
 export type Stage = (typeof TEST_CASE_GROUPS)[number];
 
 /** A request to or from the node under test. `reply` is null if there was none. */
-export type CaseExchange = { readonly from: NodeId; readonly to: NodeId } & (
+export type CaseExchange = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** True if the case had restarted the node before this request. */
+  readonly isAfterRestart?: boolean;
+} & (
   | {
       readonly path: '/request_vote';
       readonly request: RequestVote;

@@ -15,8 +15,9 @@ import {
   type JsonObject,
 } from '../dialect/dialect.js';
 import { kindOfRequest, type UserSpecifiedRoutes } from '../dialect/routes.js';
-import { ProgramError, type NodeProcess, type PeerRequest } from './node-process.js';
+import { ProgramError, type NodeProcess } from './node-process.js';
 import { NoReplyError, type RpcFromTestedNode, type NodeUnderTest } from './node-under-test.js';
+import type { PeerRequest } from './peer-listeners.js';
 import type { RpcBodyTranslator } from './translator.js';
 
 /** The state shared by all node processes of one check. */

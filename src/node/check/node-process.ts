@@ -1,27 +1,15 @@
-import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
-import { createServer, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { text as readText } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { postJsonWithTimeout } from '../transport/post-json.js';
 import { reserveAddress, UserProgram, type ReservedAddress } from '../processes/user-program.js';
 import { checkTexts } from './check-texts.js';
 import { parseBody, UnreadableBodyError, type JsonObject } from '../dialect/dialect.js';
 import { NoReplyError } from './node-under-test.js';
+import { PeerListeners, type PeerRequest } from './peer-listeners.js';
 
 /** Thrown to end the check when the program does not meet the checker's requirements. The message says which. */
 export class ProgramError extends Error {}
-
-/** A request from the node to the server with the id `peer`. */
-export interface PeerRequest {
-  readonly peer: number;
-  readonly method: string;
-  readonly path: string;
-  readonly text: string;
-  readonly response: ServerResponse;
-}
 
 /** The time limit for starting the program. It allows for compilation, as with `go run`. */
 const START_TIMEOUT_MS = 60_000;
@@ -41,53 +29,38 @@ export class NodeProcess {
   onCrash: (error: NoReplyError) => void = () => undefined;
   readonly #command: readonly string[];
   readonly #data: string;
-  readonly #own: ReservedAddress;
-  readonly #peers: readonly Server[];
+  readonly #reserved: readonly ReservedAddress[];
+  #listeners: PeerListeners | null = null;
   #program: UserProgram | null = null;
   /** The most recently started program. It is kept after a kill, so that its output stays available. */
   #lastProgram: UserProgram | null = null;
   #listenDeadline = 0;
   #isClosed = false;
 
-  /** Opens the peers' listeners, reserves the node's address, and creates its data folder inside `folder`. */
+  /** Reserves an address for each server, and creates the node's data folder inside `folder`. */
   static async create(command: readonly string[], servers: number, folder: string) {
-    const peers = Array.from({ length: servers - 1 }, () =>
-      createServer({ keepAliveTimeout: 0, noDelay: true }).listen(0, '127.0.0.1'),
-    );
-    await Promise.all(peers.map((peer) => once(peer, 'listening')));
-    const data = mkdtempSync(join(folder, 'data-'));
-    return new NodeProcess(command, data, await reserveAddress(), peers);
+    const reserved = await Promise.all(Array.from({ length: servers }, reserveAddress));
+    return new NodeProcess(command, mkdtempSync(join(folder, 'data-')), reserved);
   }
 
   private constructor(
     command: readonly string[],
     data: string,
-    own: ReservedAddress,
-    peers: readonly Server[],
+    reserved: readonly ReservedAddress[],
   ) {
     this.#command = command;
     this.#data = data;
-    this.#own = own;
-    this.#peers = peers;
-    const ports = peers.map((peer) => (peer.address() as AddressInfo).port);
-    this.addresses = [own.address, ...ports.map((port) => `127.0.0.1:${port}`)];
-    peers.forEach((server, i) =>
-      server.on('request', (incoming, response) => {
-        const { method = '', url: path = '' } = incoming;
-        this.#listenDeadline = Math.min(
-          this.#listenDeadline,
-          performance.now() + LISTEN_AFTER_CALL_MS,
-        );
-        readText(incoming).then(
-          (text) => this.onRequest({ peer: i + 1, method, path, text, response }),
-          () => response.destroy(),
-        );
-      }),
-    );
+    this.#reserved = reserved;
+    this.addresses = reserved.map(({ address }) => address);
+  }
+
+  get #ownAddress(): string {
+    return this.addresses[0] as string;
   }
 
   /** Resolves when the program listens, or rejects with a `ProgramError`. */
   async start(): Promise<void> {
+    if (!this.#isClosed) await this.#listenAsPeers();
     if (this.#isClosed) throw new ProgramError(checkTexts.stopped);
     const place = { id: 0, addresses: this.addresses, data: this.#data };
     const program = new UserProgram(this.#command, place);
@@ -96,7 +69,7 @@ export class NodeProcess {
     this.#listenDeadline = performance.now() + START_TIMEOUT_MS;
     if (!(await program.waitUntilListening(() => performance.now() > this.#listenDeadline))) {
       const sentence = program.isRunning
-        ? checkTexts.doesNotListen(this.#own.address)
+        ? checkTexts.doesNotListen(this.#ownAddress)
         : checkTexts.doesNotStart(await program.ended) + program.startAdvice;
       throw new ProgramError(this.withOutput(sentence));
     }
@@ -110,15 +83,13 @@ export class NodeProcess {
     const program = this.#program;
     this.#program = null;
     await program?.kill();
-    // Close the connections, so that a late request from the killed process is not attributed to the restarted process.
-    for (const peer of this.#peers) peer.closeAllConnections();
+    await this.#listeners?.close();
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.kill();
-    for (const peer of this.#peers) peer.close();
-    this.#own.release();
+    for (const { release } of this.#reserved) release();
   }
 
   /**
@@ -126,7 +97,7 @@ export class NodeProcess {
    * time.
    */
   post(path: string, body: string) {
-    const url = new URL(`http://${this.#own.address}${path}`);
+    const url = new URL(`http://${this.#ownAddress}${path}`);
     return postJsonWithTimeout(url, body, { Connection: 'close' }, REPLY_TIMEOUT_MS);
   }
 
@@ -156,6 +127,17 @@ export class NodeProcess {
 
   withOutput(sentence: string): string {
     return checkTexts.withOutput(sentence, this.#lastProgram?.outputTail ?? []);
+  }
+
+  async #listenAsPeers(): Promise<void> {
+    this.#listeners = new PeerListeners(this.addresses.slice(1), (request) => {
+      this.#listenDeadline = Math.min(
+        this.#listenDeadline,
+        performance.now() + LISTEN_AFTER_CALL_MS,
+      );
+      this.onRequest(request);
+    });
+    await this.#listeners.opened;
   }
 
   async #fail(path: string, sentence: string): Promise<never> {

@@ -18,7 +18,10 @@ export interface NodeUnderTest {
   appendEntries(request: AppendEntries): Promise<AppendReply>;
   /** Sends a client's command, and does not wait for the result. */
   submit(command: string): void;
-  /** Crashes the node and starts it with the same disk. Resolves when it listens again. */
+  /**
+   * Crashes the node and starts it with the same disk. Resolves when it listens again. From then on, no request of the
+   * crashed process arrives.
+   */
   restart(): Promise<void>;
   stop(): Promise<void>;
   /** The longest time for which the checker itself could not run, since this node was started. */

@@ -97,7 +97,9 @@ const missingReply = (to: string) =>
 
 function formatExchanges({ exchanges }: FailedCaseResult, { translator }: CheckReport) {
   const json = (message: object) => JSON.stringify(translator.bodyOf(message));
-  const format = ({ from, to, request, reply }: CaseExchange) => [
+  const firstAfterRestart = exchanges.findIndex(({ isAfterRestart }) => isAfterRestart);
+  const format = ({ from, to, request, reply }: CaseExchange, i: number) => [
+    ...(i === firstAfterRestart ? [checkTexts.restart] : []),
     `${from} → ${to}  ${translator.routeOf(request)} ${json(request)}`,
     `${from} ← ${to}  ${reply === null ? missingReply(to) : json(reply)}`,
   ];
@@ -137,12 +139,13 @@ export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, u
     return {
       observed: result.observed,
       correct: result.correct,
-      exchanges: result.exchanges.map(({ from, to, path, request, reply }) => ({
+      exchanges: result.exchanges.map(({ from, to, path, request, reply, isAfterRestart }) => ({
         from,
         to,
         path,
         request: translator.bodyOf(request),
         reply: reply && translator.bodyOf(reply),
+        ...(isAfterRestart && { afterRestart: true }),
       })),
       story: stories.get(result.name) ?? null,
     };

@@ -33,11 +33,12 @@ export async function startAndConnectRealNode(
   const transcript: TranscriptEvent[] = [];
   const record: RecordMessage = (kind, exchange) =>
     void transcript.push({ kind, exchange, step: others.notes.length });
+  const hasRestarted = () => transcript.some(({ kind }) => kind === 'restarted');
   let isRestarting = false;
   const node = await start(servers, (call) => {
     // During a restart, a request could come from either process.
     if (isRestarting) return call.drop();
-    const sent = toSentRequest(call, others, record);
+    const sent = toSentRequest(call, hasRestarted(), others, record);
     record('sent', sent);
     onRequest(sent);
   });
@@ -57,7 +58,8 @@ export async function startAndConnectRealNode(
       transcript.push({ kind: 'restarted', step: others.notes.length });
     },
     async deliver({ path, from, to, request, sentAt }, isReplyLost) {
-      const exchange = { path, from, to, request, reply: null as unknown };
+      const isAfterRestart = hasRestarted();
+      const exchange = { path, from, to, request, isAfterRestart, reply: null as unknown };
       record('received', exchange as CaseExchange);
       const body = await (path === '/request_vote'
         ? node.requestVote(request)
@@ -72,11 +74,13 @@ export async function startAndConnectRealNode(
 
 function toSentRequest(
   call: RpcFromTestedNode,
+  isAfterRestart: boolean,
   others: SimulatedPeers,
   record: RecordMessage,
 ): SentRequest {
   const { path, to, request, at } = call;
-  const sent = { path, from: TESTED_SERVER, to, request, at, reply: null as unknown, route };
+  const from = TESTED_SERVER;
+  const sent = { path, from, to, request, at, isAfterRestart, reply: null as unknown, route };
 
   function route(action: NetworkAction): void {
     if (action === 'delay') return;

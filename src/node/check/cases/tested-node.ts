@@ -52,6 +52,7 @@ export class TestedNode {
   #expectedTerm = 0;
   #highestReplyTerm = 0;
   #termOfLastVote = 0;
+  #hasRestarted = false;
   readonly #startedAt: number;
 
   constructor(
@@ -165,7 +166,14 @@ export class TestedNode {
     { isReplyLost = false, mayTimeOut = false } = {},
   ): Promise<ReplyTo<Request>> {
     const { path, from, to } = request;
-    const exchange = { path, from, to, request: request.request, reply: null as unknown };
+    const exchange = {
+      path,
+      from,
+      to,
+      request: request.request,
+      isAfterRestart: this.#hasRestarted,
+      reply: null as unknown,
+    };
     this.sent.show(exchange as CaseExchange);
     this.#expectTerm(request.request.term);
     const reply = await this.#link.deliver(request, isReplyLost);
@@ -193,6 +201,7 @@ export class TestedNode {
 
   async restart(): Promise<void> {
     await this.#link.restart();
+    this.#hasRestarted = true;
     this.#others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
   }
 
