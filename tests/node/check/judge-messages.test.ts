@@ -52,7 +52,31 @@ describe('findWrongMessage', () => {
     expect(
       judge(leadsTerm2, overwritten, sent(append(2, [2, 1])), sent(vote(2, [2, 1]))),
     ).toBeNull();
-    expect(judge(leadsTerm2, overwritten, sent(append(2, [1, 3])))).toMatch(/does not match/);
+    expect(judge(leadsTerm2, overwritten, sent(append(2, [1, 2])))).toMatch(/does not match/);
+  });
+
+  it('allows a RequestVote with a newer log only once its election may be over', () => {
+    const lostTo = (term: number) => [
+      ...sent(vote(1)),
+      ...received(append(term, [0, 0], [term]), true),
+    ];
+    expect(judge(lostTo(1), sent(vote(1, [1, 1])))).toBeNull();
+    expect(judge(lostTo(2), sent(vote(1, [1, 2])))).toBeNull();
+    expect(judge(confirmed(vote(1)), sent(vote(1, [1, 1])))).toBeNull();
+    expect(judge(sent(vote(1, [1, 2])), lostTo(2))).toMatch(/must end at index 0/);
+    expect(judge(lostTo(1), sent(vote(2)))).toMatch(/must end at index 1/);
+  });
+
+  it('names an AppendEntries that mixes an old term with what a newer leader has sent', () => {
+    const replaced = received(append(3, [2, 1], [3], 2), true);
+    const committing = (index: number) => sent(append(2, [2, 1], [], index));
+    expect(judge(leadsTerm2, replaced, committing(2))).toMatch(/old term with the commitIndex/);
+    expect(judge(leadsTerm2, replaced, sent(append(2, [2, 1], [3])))).toMatch(
+      /old term with the log/,
+    );
+    expect(judge(leadsTerm2, replaced, sent(append(2, [3, 3])))).toMatch(/old term with the log/);
+    expect(judge(leadsTerm2, committing(2), replaced)).toMatch(/before any follower had replied/);
+    expect(judge(leadsTerm2, replaced, committing(3))).toMatch(/before any follower had replied/);
   });
 
   it('does not count a vote that is given after the AppendEntries has arrived', () => {

@@ -31,7 +31,8 @@ export function findWrongMessage(
   // The order of terms is the order of events only while the terms are right.
   const withRightTerms = eventsBefore(events, aboutTerms?.event);
   const found =
-    firstViolation(inOrderOfTerms(withRightTerms), new LogAndLeaderJudge(servers)) ?? aboutTerms;
+    firstViolation(inOrderOfTerms(withRightTerms), new LogAndLeaderJudge(servers, events)) ??
+    aboutTerms;
   if (found === null) return null;
   const delivered = eventsBefore(events, found.event).flatMap((one) =>
     one.kind === 'received' || one.kind === 'answered' ? one.exchange : [],

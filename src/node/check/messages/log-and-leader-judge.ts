@@ -2,8 +2,9 @@ import type { AppendEntries } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { countEntryReplicas, FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import type { CaseExchange } from '../case-result.js';
+import { mayFollowItsElection, requestsOfSuccessors } from './late-requests.js';
 import { PossibleLogs } from './possible-logs.js';
-import { isAccepted, type TranscriptEvent } from './transcript.js';
+import { isAccepted, type MessageEvent, type TranscriptEvent } from './transcript.js';
 import { LEADER_VIOLATIONS, type Violation } from './violations.js';
 
 /** What the node has sent and been given in one term, since its process started. */
@@ -32,13 +33,16 @@ const newTermRecord = (term: number): TermRecord => ({
 export class LogAndLeaderJudge {
   readonly #servers: number;
   readonly #majority: number;
+  /** The same messages, in the order in which the checker saw them. */
+  readonly #asSeen: readonly MessageEvent[];
   readonly #logs = new PossibleLogs();
   #record = newTermRecord(0);
   #highestLeaderCommit = 0;
   /** The highest index that the node can know to be committed. It survives a restart, because a server may save it. */
   #maxCommitIndex = 0;
 
-  constructor(servers: number) {
+  constructor(servers: number, transcript: readonly TranscriptEvent[]) {
+    this.#asSeen = transcript.filter((event) => event.kind !== 'restarted');
     this.#servers = servers;
     this.#majority = FIGURE_2_RULES.majority(servers);
   }
@@ -52,7 +56,8 @@ export class LogAndLeaderJudge {
     const { kind, exchange } = event;
     if (exchange.request.term !== this.#record.term) this.#enterTerm(exchange.request.term);
     if (kind === 'received') return this.#judgeReply(exchange);
-    if (kind === 'sent') return this.#judgeRequest(exchange);
+    if (kind === 'sent')
+      return this.#judgeRequest(exchange, this.#asSeen.slice(0, this.#asSeen.indexOf(event)));
     this.#countReply(exchange);
     return null;
   }
@@ -88,19 +93,34 @@ export class LogAndLeaderJudge {
       : this.#logs.judgeRejection(request);
   }
 
-  #judgeRequest({ path, request }: CaseExchange): Violation | null {
+  #judgeRequest(
+    { path, request }: CaseExchange,
+    earlier: readonly MessageEvent[],
+  ): Violation | null {
     if (path === '/request_vote') {
       this.#record.hasAskedForVotes = true;
-      return this.#logs.judgeRequestVote(request);
+      return mayFollowItsElection(request, earlier) ? null : this.#logs.judgeRequestVote(request);
     }
     if (!this.#record.hasAskedForVotes) return LEADER_VIOLATIONS.neverCandidate;
     if (this.#votes < this.#majority)
       return LEADER_VIOLATIONS.tooFewVotes(this.#votes, this.#servers);
-    return this.#logs.judgeAppendEntries(request) ?? this.#judgeCommit(request.leaderCommit);
+    const newer = requestsOfSuccessors(request.term, earlier);
+    return this.#judgeEntries(request, newer) ?? this.#judgeCommit(request.leaderCommit, newer);
   }
 
-  #judgeCommit(leaderCommit: number): Violation | null {
+  #judgeEntries(request: AppendEntries, newer: readonly AppendEntries[]): Violation | null {
+    const violation = this.#logs.judgeAppendEntries(request);
+    const shownTerms = new Set([request.prevLogTerm, ...request.entries.map(({ term }) => term)]);
+    const showsNewerLog = newer.some(({ entries }) =>
+      entries.some(({ term }) => shownTerms.has(term)),
+    );
+    return violation && showsNewerLog ? LEADER_VIOLATIONS.mixedState('log') : violation;
+  }
+
+  #judgeCommit(leaderCommit: number, newer: readonly AppendEntries[]): Violation | null {
     if (leaderCommit <= this.#maxCommitIndex) return null;
+    if (newer.some((request) => request.leaderCommit >= leaderCommit))
+      return LEADER_VIOLATIONS.mixedState('commitIndex');
     if (this.#record.matchIndex.size === 0)
       return LEADER_VIOLATIONS.commitBeforeReplies(leaderCommit, this.#maxCommitIndex);
     const copies = countEntryReplicas(leaderCommit, this.#matches);

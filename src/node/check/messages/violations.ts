@@ -18,6 +18,7 @@ const RULES = {
   oldLeader: { title: 'Rejects a leader from an older term', rule: 'AppendEntries 1' },
   upToDate: { title: 'Refuses a candidate whose log is behind', rule: 'RequestVote 2; §5.4.1' },
   wonTerm: { title: 'Leads only in a term that it has won', rule: 'Candidates 2; All servers 2' },
+  stillLeads: { title: 'Builds AppendEntries only while it still leads', rule: 'All servers 2' },
   logMatch: { title: 'Accepts a request only if its log matches', rule: 'AppendEntries 2' },
   acceptance: { title: 'Accepts a request that matches its log', rule: 'AppendEntries 2 and 4' },
   ownLog: { title: 'Has the log that it has acknowledged', rule: 'AppendEntries 3 and 4; §5.4.1' },
@@ -187,6 +188,12 @@ export const LEADER_VIOLATIONS = {
       RULES.wonTerm,
       `Your node sent AppendEntries in a term in which it had only ${votes} of ${servers} votes, including its own.`,
       'A candidate needs votes from a majority of all servers. It counts only granted votes from its current election, and each voter once.',
+    ),
+  mixedState: (state: 'log' | 'commitIndex') =>
+    violation(
+      RULES.stillLeads,
+      `Your node sent an AppendEntries that mixes its old term with the ${state} that it had just got from a newer leader.`,
+      'A sender checks that it still leads the request’s term, and reads its log and commitIndex without releasing the lock in between.',
     ),
   commitBeforeReplies: (said: number, allowed: number) =>
     violation(
