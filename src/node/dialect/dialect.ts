@@ -38,6 +38,8 @@ export interface Dialect {
   readonly emptyLogTerm: 0 | -1;
   /** True if fields with a zero value are omitted, as with Go's `omitempty` and protobuf. */
   readonly omitsZeros: boolean;
+  /** The names under which leaderCommit is written. There are several if the node has not shown which one it reads. */
+  readonly commitFields: readonly string[];
 }
 
 export const DEFAULT_DIALECT: Dialect = {
@@ -48,6 +50,7 @@ export const DEFAULT_DIALECT: Dialect = {
   firstIndex: 1,
   emptyLogTerm: 0,
   omitsZeros: false,
+  commitFields: ['leaderCommit'],
 };
 
 export interface EntryFormat {
@@ -62,6 +65,7 @@ export const TEXT_COMMAND_ENTRY_FORMAT: EntryFormat = {
   fieldsOf: (command) => ({ command }),
 };
 
+export const COMMIT_FIELDS = ['leaderCommit', 'leaderCommitIndex'];
 export const PRE_VOTE_FIELDS = ['preVote', 'isPreVote'];
 
 /** Thrown for a body that cannot be parsed. The message completes a sentence about the body: `has no field "term"`. */
@@ -79,6 +83,7 @@ const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 export function learnDialect(request: JsonObject, listen: string): Dialect {
   const candidateId = fieldOf(request, 'candidateId') ?? 0;
   return {
+    ...DEFAULT_DIALECT,
     ...inferFieldNamingAndIdType(request),
     idPattern: idPatternOf(textOf(candidateId), listen),
     firstIndex: fieldOf(request, 'lastLogIndex') === -1 ? 0 : 1,
@@ -104,6 +109,10 @@ export function inferFieldNamingAndIdType(
 /** The sender that a request names, in any spelling. */
 export const senderNamedIn = (request: JsonObject): unknown =>
   fieldOf(request, 'candidateId') ?? fieldOf(request, 'leaderId');
+
+/** The name that an AppendEntries has for leaderCommit, unless it omits that field. */
+export const commitFieldOf = (request: JsonObject): string | undefined =>
+  COMMIT_FIELDS.find((name) => fieldOf(request, name) !== undefined);
 
 /** The fields that say which RPC a request is, such as `"preVote": false` or `"type": "AppendEntries"`. */
 export const rpcDiscriminatorFieldsOf = (request: JsonObject): JsonObject =>
@@ -216,6 +225,7 @@ export function writeAppendEntries(
   { hasIndex, fieldsOf }: EntryFormat,
 ): JsonObject {
   const prevLogIndex = spellIndex(request.prevLogIndex, dialect);
+  const leaderCommit = spellIndex(request.leaderCommit, dialect);
   const body = {
     term: request.term,
     leaderId: toDialectServerId(request.leaderId, dialect, addresses),
@@ -226,7 +236,7 @@ export function writeAppendEntries(
       ...fieldsOf(command, prevLogIndex + 1 + i),
       ...toDialectFieldNames(hasIndex ? { index: prevLogIndex + 1 + i } : {}, dialect),
     })),
-    leaderCommit: spellIndex(request.leaderCommit, dialect),
+    ...Object.fromEntries(dialect.commitFields.map((name) => [name, leaderCommit])),
   };
   return toDialectFieldNames(body, dialect);
 }
@@ -255,7 +265,8 @@ export function readRequestVote(body: JsonObject, from: NodeId, dialect: Dialect
 }
 
 export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Dialect): AppendEntries {
-  const names = ['leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
+  const commitField = commitFieldOf(body) ?? 'leaderCommit';
+  const names = ['leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', commitField];
   const fields = new BodyFields(body, names);
   return {
     term: fields.integer('term'),
@@ -267,7 +278,7 @@ export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Diale
       if (!isInteger(term)) throw new UnreadableBodyError('has an entry without a "term"');
       return { term, command: commandOf(entry as JsonObject) };
     }),
-    leaderCommit: fields.index('leaderCommit', dialect),
+    leaderCommit: fields.index(commitField, dialect),
   };
 }
 

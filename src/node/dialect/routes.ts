@@ -1,4 +1,5 @@
 import {
+  COMMIT_FIELDS,
   fieldOf,
   parseBody,
   PRE_VOTE_FIELDS,
@@ -22,7 +23,7 @@ export interface UserSpecifiedRoutes {
 export type RequestKind = 'vote' | 'pre-vote' | 'append' | 'ping' | 'unknown';
 
 const VOTE_FIELDS = ['candidateId', 'lastLogIndex', 'lastLogTerm'];
-const APPEND_FIELDS = ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
+const APPEND_FIELDS = ['prevLogIndex', 'prevLogTerm', 'entries', ...COMMIT_FIELDS];
 const REPLY_FIELDS = ['voteGranted', 'success'];
 
 const PING_ROUTE = /(?<![a-z])(?:ping|health|ready|alive|heartbeat)/i;

@@ -1,33 +1,10 @@
-import { describe, expect, it, type TestContext } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
-import {
-  ProgramUnderTest,
-  type WireProtocolHints,
-} from '../../../src/node/check/program-under-test.js';
-import { editedExampleCommand, OTHER_LANGUAGES, type Edit } from './example-node.js';
+import type { ProgramUnderTest } from '../../../src/node/check/program-under-test.js';
+import { OTHER_LANGUAGES, type Edit } from './example-node.js';
+import { agreeWith, decideCase, programOf } from './example-program.js';
 import { simulatedNodes } from './simulated-node.js';
-
-function programOf(
-  { onTestFinished }: TestContext,
-  edits: readonly Edit[],
-  hints?: WireProtocolHints,
-) {
-  const program = new ProgramUnderTest(editedExampleCommand(...edits), hints);
-  onTestFinished(() => program.close());
-  return program;
-}
-
-/** Listens to the program's first election, as the first case does, and then probes it. */
-async function agreeWith(test: TestContext, edits: readonly Edit[], hints?: WireProtocolHints) {
-  const program = programOf(test, edits, hints);
-  const terms: number[] = [];
-  const node = await program.startNode(3, ({ request }) => terms.push(request.term));
-  while (terms.length === 0) await node.waitForCall(1000);
-  await node.stop();
-  await program.agreeOnLanguage();
-  return { program, firstTerm: terms[0] };
-}
 
 const voteFor = (candidateId: string) => ({
   term: 100,
@@ -143,10 +120,41 @@ describe.concurrent('the probes', () => {
   it.for<readonly [string, Edit]>([
     ['/request_vote with status 404', ['routes.get(incoming.url)', 'undefined']],
     ['/append_entries with status 400', refusing('body.entries?.length')],
-    ['a lower term than the request’s', ['handle(body)', '{ term: 0, voteGranted: true }']],
     ['not the ones after them', ['handle(body)', 'handle({ ...body, entries: [] })']],
   ])('stop with "%s" as the first error', async ([cause, edit], test) => {
     await expect(agreeWith(test, [edit])).rejects.toThrow(new RegExp(`^.*${cause}[^]*no verdict`));
+  });
+
+  it('stop at a refusal with a low term if the node’s own requests have other fields', async (test) => {
+    const edits: Edit[] = [
+      ['candidateId: id,', "candidateId: id, cluster: 'a',"],
+      ['handle(body)', 'body.cluster ? handle(body) : { term: 0, voteGranted: false }'],
+    ];
+    await expect(agreeWith(test, edits)).rejects.toThrow(/^.*a lower term than[^]*no verdict/);
+  });
+
+  it.for<readonly [string, Edit]>([
+    ['accepts-heartbeat', ['term: currentTerm, success: true', 'term: 0, success: true']],
+    ['accepts-heartbeat', ['stepDownIfBehind(term);\n  if (term <', 'if (term !==']],
+    ['grants-vote', ['term: currentTerm, voteGranted', 'term: 0, voteGranted']],
+  ])('leave a wrong term in a reply to the case %s: %j', async ([name, edit], test) => {
+    const { program } = await agreeWith(test, [edit]);
+    expect(await decideCase(program, name)).toMatchObject({
+      verdict: 'broken',
+      observed: expect.stringContaining('replied with an older term'),
+    });
+  });
+
+  it.for<readonly [string, readonly Edit[]]>([
+    ['shows it', []],
+    ['omits it', OTHER_LANGUAGES['snake_case without zeros']],
+    [
+      'omits it, and rejects unknown fields',
+      [...OTHER_LANGUAGES['snake_case without zeros'], refusing("'leader_commit' in body")],
+    ],
+  ])('find the field leaderCommitIndex of a node that %s', async ([, edits], test) => {
+    const { program } = await agreeWith(test, [...edits, ['leaderCommit', 'leaderCommitIndex']]);
+    expect(await decideCase(program, 'learns-commit')).toEqual({ verdict: 'passed' });
   });
 
   it('report each unknown route once', async (test) => {

@@ -1,10 +1,13 @@
 import type { AppendEntries } from '../../../core/raft/messages.js';
 import { COMMAND_ENCODINGS } from '../../dialect/commands.js';
 import {
+  COMMIT_FIELDS,
+  commitFieldOf,
   entryFormatsFromSample,
   fieldOf,
   toDialectFieldNames,
   rpcDiscriminatorFieldsOf,
+  type Dialect,
   type EntryFormat,
   type JsonObject,
 } from '../../dialect/dialect.js';
@@ -69,13 +72,13 @@ export async function detectAppendEntriesFormat(
   const routed = { ...tagged, appendRoute, heartbeatRoute };
   if (served === undefined) return routed;
 
-  const isShown = own !== undefined && fieldOf(own.body, 'prevLogIndex') !== undefined;
-  const fromZero = { ...routed.dialect, firstIndex: 0, emptyLogTerm: -1 } as const;
-  const guesses = heard.vote ? [routed] : [routed, { ...routed, dialect: fromZero }];
-  const ofHeartbeats = await firstSuccessfulGuess(guesses, (language) =>
-    withFreshNode((node) => probeHeartbeats(node, language, isShown)),
+  const probed = await firstSuccessfulGuess(dialectsToTry(routed.dialect, heard), (dialect) =>
+    withFreshNode((node) => probeHeartbeats(node, { ...routed, dialect }, own?.body)),
   );
-  if (isProbeFailure(ofHeartbeats)) return ofHeartbeats;
+  if (isProbeFailure(probed)) return probed;
+  const { language: ofHeartbeats, followsLeader } = probed;
+  // Entries cannot be probed then. No case needs them either, because the first one about the log will fail.
+  if (!followsLeader) return ofHeartbeats;
 
   const [ownEntry] = (fieldOf(heard.entries?.body ?? {}, 'entries') ?? []) as JsonObject[];
   const sample = sampleEntry ?? ownEntry;
@@ -95,6 +98,14 @@ export async function detectAppendEntriesFormat(
     ...ofEntries,
     rejectionExtras: isProbeFailure(rejectionExtras) ? NO_EXTRA_REPLY_FIELDS : rejectionExtras,
   };
+}
+
+function dialectsToTry(dialect: Dialect, { vote, entries, heartbeat }: Heard): readonly Dialect[] {
+  if (vote === undefined) return [dialect, { ...dialect, firstIndex: 0, emptyLogTerm: -1 }];
+  const shown = commitFieldOf({ ...heartbeat?.body, ...entries?.body });
+  // A node that ignores unknown fields gets every name, and one that rejects them reveals its own.
+  const guesses = shown ? [[shown]] : [COMMIT_FIELDS, ...COMMIT_FIELDS.map((name) => [name])];
+  return guesses.map((commitFields) => ({ ...dialect, commitFields }));
 }
 
 function ownHeartbeatRoute({ heartbeat, entries }: Heard): string | undefined {
@@ -134,17 +145,18 @@ async function findRoute(node: NodeProcess, language: Language, routes: readonly
   return undefined;
 }
 
-async function probeHeartbeats(node: NodeProcess, language: Language, isShown: boolean) {
+async function probeHeartbeats(node: NodeProcess, language: Language, own: JsonObject | undefined) {
   const first = await sendProbe(node, language, appendIn(FIRST_TERM, 0, 0));
   const second = await sendProbe(node, language, appendIn(SECOND_TERM, 0, 0));
-  assertNodeReadsTermField(first, second);
-  if (isShown) return language;
+  assertNodeReadsTermField(first, second, own);
+  const result = { language, followsLeader: second.isAccepted || second.term >= FIRST_TERM };
+  if (own !== undefined && fieldOf(own, 'prevLogIndex') !== undefined) return result;
   if (!first.isAccepted && !second.isAccepted)
     throw new InconclusiveProbeError(probeTexts.rejectsHeartbeat, first);
   const afterGap = appendIn(SECOND_TERM, 5, 0);
   const gap = await sendProbe(node, language, afterGap, { mayOmitFalse: true });
   if (gap.isAccepted) throw new InconclusiveProbeError(probeTexts.ignoresPrevious, gap);
-  return language;
+  return result;
 }
 
 const usualFormats = ({ dialect }: Language): readonly EntryFormat[] =>

@@ -19,6 +19,8 @@ export const [FIRST_TERM, SECOND_TERM] = [1000, 2000];
 
 export interface ProbeResult {
   readonly request: RequestVote | AppendEntries;
+  /** The request as it was on the wire. */
+  readonly body: JsonObject;
   readonly reply: JsonObject;
   readonly term: number;
   readonly isAccepted: boolean;
@@ -81,7 +83,7 @@ export async function sendProbe(
     const answer = readReply(reply, mayOmitFalse);
     const isAccepted = 'success' in answer ? answer.success : answer.voteGranted;
     const transcript = `${sent}\n${probeTexts.reply(reply)}`;
-    return { request, reply, term: answer.term, isAccepted, transcript };
+    return { request, body, reply, term: answer.term, isAccepted, transcript };
   };
   try {
     return await node.call(route, body, read);
@@ -92,13 +94,23 @@ export async function sendProbe(
 }
 
 /**
- * Throws a `InconclusiveProbeError` unless two probes show that the node reads the term field. The second reply may still have the
- * first request's term: that is a bug, but it shows that terms are read.
+ * Throws an `InconclusiveProbeError` unless the node reads the term field. Its replies can show that, even if the second
+ * still has the first request's term. So can `own`, a request of the same kind from the node itself. A wrong term is then
+ * a bug, which the test cases report.
  */
-export function assertNodeReadsTermField(first: ProbeResult, second: ProbeResult): void {
+export function assertNodeReadsTermField(
+  first: ProbeResult,
+  second: ProbeResult,
+  own: JsonObject | undefined,
+): void {
   if (first.term >= SECOND_TERM) throw new InconclusiveProbeError(probeTexts.keepsState, first);
-  if (second.term < FIRST_TERM) throw new InconclusiveProbeError(probeTexts.ignoresTerm, second);
+  const isUnderstood = own !== undefined && (second.isAccepted || hasSameFields(second.body, own));
+  if (second.term < FIRST_TERM && !isUnderstood)
+    throw new InconclusiveProbeError(probeTexts.ignoresTerm, second);
 }
+
+const hasSameFields = (a: JsonObject, b: JsonObject): boolean =>
+  Object.keys({ ...a, ...b }).every((name) => typeof a[name] === typeof b[name]);
 
 export const extraReplyFieldsFromProbes = (
   node: NodeProcess,

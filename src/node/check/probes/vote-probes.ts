@@ -76,7 +76,7 @@ async function probeVotes(
     first = await sendProbe(node, language, voteIn(FIRST_TERM, 'S2'));
   }
   const second = await sendProbe(node, language, voteIn(SECOND_TERM, 'S2'));
-  assertNodeReadsTermField(first, second);
+  assertNodeReadsTermField(first, second, own);
   const agreed = {
     ...language,
     voteExtras: extraReplyFieldsFromProbes(node, language, first, second),
