@@ -1,5 +1,10 @@
 import type { CaseExchange, CaseOutcome } from './case-result.js';
-import { RuleViolationError, RetryableCaseError, UndecidedCaseError } from './cases/case-errors.js';
+import {
+  RuleViolationError,
+  RetryableCaseError,
+  UndecidedCaseError,
+  UnobservableRuleError,
+} from './cases/case-errors.js';
 import type { Case, Play } from './cases/case.js';
 import { SimulatedPeers } from './cases/other-servers.js';
 import { startAndConnectRealNode } from './cases/real-link.js';
@@ -54,7 +59,7 @@ export async function playAttempt(
     duration = node.uptime;
     await link.stop();
   }
-  const wrong = findWrongMessage(link.transcript, plan.servers);
+  const wrong = findWrongMessage(link.transcript, plan.servers, link.traits.commands);
   if (wrong !== null)
     return {
       outcome: describeWrongMessage(wrong, ofPlay, node),
@@ -136,6 +141,11 @@ function judgeError(
       return { outcome: withoutVerdict(withOutput(message)), isFinal: false };
     return { outcome: withoutVerdict(message), isFinal: true };
   }
+  if (error instanceof UnobservableRuleError)
+    return {
+      outcome: { verdict: 'undecided', reason: error.message, isLeftOut: true },
+      isFinal: true,
+    };
   if (!(error instanceof RuleViolationError || error instanceof UndecidedCaseError)) throw error;
   // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;

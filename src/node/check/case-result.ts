@@ -62,7 +62,7 @@ export type CaseOutcome =
       readonly verdict: 'undecided';
       /** A sentence that says why the case is undecided, such as a missing option or a failed prerequisite case. */
       readonly reason: string;
-      /** True if the case was skipped because it needs a command-line option that was not given. */
+      /** True if the case needs an option that was not given, or a part of the node's format that the checker cannot read. */
       readonly isLeftOut?: true;
     };
 

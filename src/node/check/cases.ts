@@ -1,4 +1,5 @@
 import type { Case } from './cases/case.js';
+import { COMMAND_CASE } from './cases/command-case.js';
 import { COMMIT_CASES } from './cases/commit-cases.js';
 import { DISK_CASES } from './cases/disk-cases.js';
 import { STARTS_ELECTION_CASE } from './cases/first-case.js';
@@ -15,6 +16,7 @@ export const CASES: readonly Case[] = [
   ...LOG_CASES,
   ...UP_TO_DATE_CASES,
   ...LEADER_CASES,
+  COMMAND_CASE,
   ...COMMIT_CASES,
   ...TABLE_CASES,
   ...DISK_CASES,

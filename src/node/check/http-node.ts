@@ -16,7 +16,12 @@ import {
 } from '../dialect/dialect.js';
 import { kindOfRequest, type UserSpecifiedRoutes } from '../dialect/routes.js';
 import { ProgramError, type NodeProcess } from './node-process.js';
-import { NoReplyError, type RpcFromTestedNode, type NodeUnderTest } from './node-under-test.js';
+import {
+  NoReplyError,
+  type RpcFromTestedNode,
+  type NodeTraits,
+  type NodeUnderTest,
+} from './node-under-test.js';
 import type { PeerRequest } from './peer-listeners.js';
 import type { RpcBodyTranslator } from './translator.js';
 
@@ -67,6 +72,10 @@ export class HttpNode implements NodeUnderTest {
         this.#fail(new ProgramError(process.withOutput(sentence)));
       }
     };
+  }
+
+  get traits(): NodeTraits {
+    return this.#context.translator.language;
   }
 
   now(): number {

@@ -8,10 +8,11 @@ import {
   type EntryFormat,
   type JsonObject,
 } from '../dialect/dialect.js';
+import type { NodeTraits } from './node-under-test.js';
 import { NO_EXTRA_REPLY_FIELDS, type ExtraReplyFieldsBuilder } from './reply-extras.js';
 
 /** A program's wire protocol: its routes, JSON format and extra fields. */
-export interface Language {
+export interface Language extends NodeTraits {
   readonly dialect: Dialect;
   readonly entries: EntryFormat;
   readonly voteRoute: string;
@@ -33,6 +34,7 @@ export interface Language {
 export const DEFAULT_WIRE_PROTOCOL: Language = {
   dialect: DEFAULT_DIALECT,
   entries: TEXT_COMMAND_ENTRY_FORMAT,
+  commands: 'hidden',
   voteRoute: '/request_vote',
   appendRoute: '/append_entries',
   heartbeatRoute: null,

@@ -2,7 +2,7 @@ import type { CaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
-/** Returns the undecided cases, except those skipped because of a missing option. */
+/** Returns the undecided cases, except those that are left out. */
 export const undecidedCasesOf = (results: readonly CaseResult[]): readonly CaseResult[] =>
   results.filter((result) => result.verdict === 'undecided' && !result.isLeftOut);
 

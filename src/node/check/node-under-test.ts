@@ -6,10 +6,24 @@ import type { AppendReply } from '../dialect/dialect.js';
 export const TESTED_SERVER = 'S1';
 
 /**
+ * Whether the node's entries show a submitted command. They may hide it in an encoding that the checker does not know, or
+ * have no content at all.
+ */
+export type CommandVisibility = 'shown' | 'hidden' | 'missing';
+
+/** How much of the node's messages the checker understands, beyond the numbers of Figure 2. */
+export interface NodeTraits {
+  readonly commands: CommandVisibility;
+}
+
+export const FULLY_UNDERSTOOD: NodeTraits = { commands: 'shown' };
+
+/**
  * One running node, as a case sees it. Bodies have Figure 2's field names, the first entry has index 1, and an empty log
  * ends at index 0 in term 0. Times are in ms.
  */
 export interface NodeUnderTest {
+  readonly traits: NodeTraits;
   now(): number;
   /** Resolves after the node's next request has been passed to `onCall`, or after `ms` if there is none. */
   waitForCall(ms: number): Promise<void>;

@@ -13,6 +13,7 @@ export const COMMAND_ENCODINGS: readonly ((command: string) => unknown)[] = [
 
 /** The maximum number of encoding layers around a client's command, such as bytes, the request's JSON, or an object. */
 const MAX_WRAPPINGS = 4;
+const BASE64 = /^[\w+/-]+=*$/;
 
 /**
  * Extracts the client's command from a value in any of these encodings. If it holds none, returns the value as text.
@@ -31,12 +32,26 @@ export function findClientCommand(value: unknown): string | undefined {
   return undefined;
 }
 
+/** Returns a copy of a value with another command in the place of `old`, in the same encodings. */
+export function replaceCommand(value: unknown, old: string, command: string): unknown {
+  const replaceIn = (part: unknown) => replaceCommand(part, old, command);
+  if (value === old) return command;
+  if (isJsonObject(value))
+    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, replaceIn(part)]));
+  if (findClientCommand(value) !== old) return value;
+  const [content] = contentsOf(value).map(replaceIn);
+  if (typeof value !== 'string') return [...Buffer.from(content as string)];
+  return BASE64.test(value)
+    ? Buffer.from(content as string).toString('base64')
+    : JSON.stringify(content);
+}
+
 function contentsOf(value: unknown): unknown[] {
   if (isJsonObject(value)) return Object.values(value);
   if (Array.isArray(value))
     return value.every(Number.isInteger) ? [String(Buffer.from(value as number[]))] : [];
   if (typeof value !== 'string') return [];
-  if (/^[\w+/-]+=*$/.test(value)) return [String(Buffer.from(value, 'base64'))];
+  if (BASE64.test(value)) return [String(Buffer.from(value, 'base64'))];
   try {
     return [JSON.parse(value)];
   } catch {

@@ -129,7 +129,7 @@ const isIndex = (name: string, value: unknown) =>
 
 /**
  * Returns two entry formats that copy the fields of `sample`, one with an index field and one without. Every entry gets
- * the same command, because Raft never inspects commands.
+ * the sample's command.
  *
  * `ownEntry` is an entry that the node itself sent. The format with an index normally comes first. It comes second if
  * `ownEntry` is given and neither entry has an index.
@@ -289,7 +289,7 @@ const COMMAND_FIELDS = ['command', 'cmd', 'data', 'payload', 'operation', 'op', 
  * command. If none is found, only the fields in `COMMAND_FIELDS` are used. Other fields, such as `committed`, can
  * differ between copies of one entry.
  */
-function commandOf(entry: JsonObject): string {
+export function commandOf(entry: JsonObject): string {
   const named = COMMAND_FIELDS.map((name) => fieldOf(entry, name)).find((value) => value != null);
   const clientCommands = [named, ...Object.values(entry)].map(findClientCommand);
   return clientCommands.find((command) => command !== undefined) ?? decodeCommand(named ?? '');

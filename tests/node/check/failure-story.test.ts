@@ -40,7 +40,7 @@ const PLAYS = CASES.flatMap((testCase) =>
 /** Replaces terms by their rank, and leaves out repetitions: both depend on the node's timers. */
 function normalize(requests: readonly Request[]): string[] {
   const texts = requests.map((request) => JSON.stringify(request));
-  const term = /(?<=[tT]erm":| = )\d+/g;
+  const term = /(?<=[tT]erm":)\d+/g;
   const terms = [...new Set(texts.join().match(term))].map(Number).toSorted((a, b) => a - b);
   return texts
     .map((text) => text.replaceAll(term, (found) => String(terms.indexOf(Number(found)))))

@@ -42,7 +42,7 @@ function confirmed(message: Message, to = 'S2') {
 }
 
 const judge = (...events: TranscriptEvent[][]) =>
-  findWrongMessage(events.flat(), 3)?.observed ?? null;
+  findWrongMessage(events.flat(), 3, 'hidden')?.observed ?? null;
 const hasTwoEntries = received(append(1, [0, 0], [1, 1]), true);
 const leadsTerm2 = [...hasTwoEntries, ...confirmed(vote(2, [2, 1]))];
 
@@ -120,14 +120,14 @@ describe('findWrongMessage', () => {
     );
   });
 
-  it('compares the commands that the checker has sent, and no others', () => {
+  it('reports only a mix-up of commands if the node may hide them', () => {
     const stored = [...received(append(2, [0, 0], [1, 2]), true), ...confirmed(vote(3, [2, 2]))];
     const sending = (command: string) => {
       const message = append(3, [1, 1], [2]);
       return sent({ ...message, request: { ...message.request, entries: [{ term: 2, command }] } });
     };
     expect(judge(stored, sending('{"op":"set"}'))).toBeNull();
-    expect(judge(stored, sending('SET k = 1'))).toMatch(/at index 2/);
+    expect(judge(stored, sending('SET k = 1'))).toMatch(/entry 2 with the command "SET k = 1"/);
   });
 
   it('judges nothing after a request without a reply', () => {

@@ -11,6 +11,7 @@ import {
 } from '../../../src/core/server/raft-server.js';
 import { stepServer } from '../../../src/core/server/step-server.js';
 import {
+  FULLY_UNDERSTOOD,
   NoReplyError,
   TESTED_SERVER,
   type RpcFromTestedNode,
@@ -42,6 +43,7 @@ export function simulatedNodes(options: SimulatedNodeOptions = {}): StartNode {
 }
 
 class SimulatedNode implements NodeUnderTest {
+  readonly traits = FULLY_UNDERSTOOD;
   #time = 0;
   #startedAt = 0;
   #server: RaftServer;

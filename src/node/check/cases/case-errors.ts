@@ -11,6 +11,9 @@ export class RuleViolationError extends Error {
 /** Thrown to end a case without a verdict, because it can prove nothing about this node. */
 export class UndecidedCaseError extends Error {}
 
+/** Thrown to leave out a case whose rule the node's format hides from the checker, which is no fault of the node. */
+export class UnobservableRuleError extends UndecidedCaseError {}
+
 /** Thrown to end an attempt without a verdict when a retry may succeed. */
 export class RetryableCaseError extends UndecidedCaseError {}
 

@@ -12,6 +12,7 @@ import {
 import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
+import { commandForPeer } from '../case-commands.js';
 import { TESTED_SERVER } from '../node-under-test.js';
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 
@@ -46,6 +47,7 @@ export class SimulatedPeers {
   /** The exchanges that have been delivered, dropped or delayed. */
   readonly #routed = new Set<number>();
   readonly #onNodeRequest: (exchange: Exchange) => void;
+  #commandCount = 0;
 
   /** `onNodeRequest` decides what happens to a simulated S1's requests. */
   constructor(servers: number, onNodeRequest: (exchange: Exchange) => void = () => {}) {
@@ -82,11 +84,8 @@ export class SimulatedPeers {
 
   /** Gives a leader new entries, which no other server has yet. */
   write(leader: NodeId, count: number): void {
-    for (let i = 0; i < count; i++) {
-      const { log, currentTerm } = this.stateOf(leader);
-      const command = `SET k${log.length + 1} = ${currentTerm}`;
-      this.script.do({ do: 'request', to: leader, command });
-    }
+    for (let i = 0; i < count; i++)
+      this.script.do({ do: 'request', to: leader, command: commandForPeer(this.#commandCount++) });
   }
 
   /** Copies a leader's new entries up to an index to followers that have all its earlier ones. */

@@ -44,6 +44,7 @@ export async function startAndConnectRealNode(
   });
   return {
     termGap: 5,
+    traits: node.traits,
     transcript,
     now: () => node.now(),
     waitForCall: (ms) => node.waitForCall(ms),

@@ -1,5 +1,5 @@
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { TESTED_SERVER } from '../node-under-test.js';
+import { FULLY_UNDERSTOOD, TESTED_SERVER } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
   toFigure2Reply,
@@ -15,6 +15,7 @@ export class NotSimulatedError extends Error {}
 /** Runs a correct S1 in the same simulation as the other servers, so that `others.script` records the whole run. */
 export class SimulatedNodeConnection implements TestedNodeConnection {
   readonly termGap = 1;
+  readonly traits = FULLY_UNDERSTOOD;
   readonly others: SimulatedPeers;
   /** S1's requests, by the number of their exchange. */
   readonly #sent = new Map<number, { reply: unknown }>();

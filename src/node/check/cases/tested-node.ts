@@ -1,7 +1,9 @@
 import type { RequestVoteReply } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
+import { commandForNode } from '../case-commands.js';
 import type { CaseExchange } from '../case-result.js';
+import type { NodeTraits } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
   RuleViolationError,
@@ -46,6 +48,8 @@ export class TestedNode {
   onExpectation: (correct: string) => void = () => {};
   /** What a generated case has done to the node. Each sentence explains any failure from its step on. */
   readonly situation: { readonly sentence: string; readonly step: number }[] = [];
+  /** The commands that clients have sent to the node. */
+  readonly submitted: string[] = [];
   readonly #link: TestedNodeConnection;
   readonly #others: SimulatedPeers;
   /** The highest term that the case has led the node to. A higher one shows that the node has timed out. */
@@ -68,6 +72,10 @@ export class TestedNode {
     this.sent = sent;
     this.#electionTimeouts = electionTimeouts;
     this.#followerTimeouts = followerTimeouts;
+  }
+
+  get traits(): NodeTraits {
+    return this.#link.traits;
   }
 
   expect(isMet: boolean, observed: string, correct: string): void {
@@ -297,7 +305,9 @@ export class TestedNode {
 
   /** Sends a client's command, and does not wait for anything. */
   sendCommand(): void {
-    this.#link.submit('SET x = 1');
+    const command = commandForNode(this.submitted.length);
+    this.submitted.push(command);
+    this.#link.submit(command);
   }
 
   /** Sends a client's command. Resolves when the leader sends an entry after `index`. */

@@ -4,6 +4,7 @@
  * what the checker can know from outside. It uses no clock, so a busy machine cannot change its verdict.
  */
 import type { CaseExchange } from '../case-result.js';
+import type { CommandVisibility } from '../node-under-test.js';
 import { LogAndLeaderJudge } from './log-and-leader-judge.js';
 import { TermAndVoteJudge } from './term-and-vote-judge.js';
 import { isAccepted, type MessageEvent, type TranscriptEvent } from './transcript.js';
@@ -23,6 +24,7 @@ interface Judge {
 export function findWrongMessage(
   transcript: readonly TranscriptEvent[],
   servers: number,
+  commands: CommandVisibility,
 ): WrongMessage | null {
   // A request without a reply may or may not have changed the node, so nothing after it is certain.
   const unanswered = transcript.find((one) => one.kind === 'received' && !one.exchange.reply);
@@ -31,8 +33,10 @@ export function findWrongMessage(
   // The order of terms is the order of events only while the terms are right.
   const withRightTerms = eventsBefore(events, aboutTerms?.event);
   const found =
-    firstViolation(inOrderOfTerms(withRightTerms), new LogAndLeaderJudge(servers, events)) ??
-    aboutTerms;
+    firstViolation(
+      inOrderOfTerms(withRightTerms),
+      new LogAndLeaderJudge(servers, commands, events),
+    ) ?? aboutTerms;
   if (found === null) return null;
   const delivered = eventsBefore(events, found.event).flatMap((one) =>
     one.kind === 'received' || one.kind === 'answered' ? one.exchange : [],

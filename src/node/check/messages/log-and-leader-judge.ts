@@ -2,6 +2,8 @@ import type { AppendEntries } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { countEntryReplicas, FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import type { CaseExchange } from '../case-result.js';
+import type { CommandVisibility } from '../node-under-test.js';
+import { EntryCommands } from './entry-commands.js';
 import { mayFollowItsElection, requestsOfSuccessors } from './late-requests.js';
 import { PossibleLogs } from './possible-logs.js';
 import { isAccepted, type MessageEvent, type TranscriptEvent } from './transcript.js';
@@ -36,13 +38,19 @@ export class LogAndLeaderJudge {
   /** The same messages, in the order in which the checker saw them. */
   readonly #asSeen: readonly MessageEvent[];
   readonly #logs = new PossibleLogs();
+  readonly #commands: EntryCommands;
   #record = newTermRecord(0);
   #highestLeaderCommit = 0;
   /** The highest index that the node can know to be committed. It survives a restart, because a server may save it. */
   #maxCommitIndex = 0;
 
-  constructor(servers: number, transcript: readonly TranscriptEvent[]) {
+  constructor(
+    servers: number,
+    commands: CommandVisibility,
+    transcript: readonly TranscriptEvent[],
+  ) {
     this.#asSeen = transcript.filter((event) => event.kind !== 'restarted');
+    this.#commands = new EntryCommands(commands === 'shown');
     this.#servers = servers;
     this.#majority = FIGURE_2_RULES.majority(servers);
   }
@@ -51,6 +59,7 @@ export class LogAndLeaderJudge {
     if (event.kind === 'restarted') {
       this.#enterTerm(0);
       this.#logs.restart();
+      this.#commands.restart();
       return null;
     }
     const { kind, exchange } = event;
@@ -83,6 +92,7 @@ export class LogAndLeaderJudge {
         ? this.#logs.judgeGrantedVote(exchange.from, exchange.request)
         : null;
     const { request } = exchange;
+    this.#commands.receive(request);
     // A server may remember leaderCommit, even from a rejected request, until its log is known to match that far.
     this.#highestLeaderCommit = Math.max(this.#highestLeaderCommit, request.leaderCommit);
     if (isAccepted(exchange))
@@ -110,11 +120,12 @@ export class LogAndLeaderJudge {
 
   #judgeEntries(request: AppendEntries, newer: readonly AppendEntries[]): Violation | null {
     const violation = this.#logs.judgeAppendEntries(request);
+    if (violation === null) return this.#commands.judgeAppendEntries(request);
     const shownTerms = new Set([request.prevLogTerm, ...request.entries.map(({ term }) => term)]);
     const showsNewerLog = newer.some(({ entries }) =>
       entries.some(({ term }) => shownTerms.has(term)),
     );
-    return violation && showsNewerLog ? LEADER_VIOLATIONS.mixedState('log') : violation;
+    return showsNewerLog ? LEADER_VIOLATIONS.mixedState('log') : violation;
   }
 
   #judgeCommit(leaderCommit: number, newer: readonly AppendEntries[]): Violation | null {

@@ -24,8 +24,6 @@ export class PossibleLogs {
   /** The number of entries that the node has promised a leader to keep. */
   #acknowledgedLength = 0;
   #lastChange: LogChange = 'none';
-  /** The commands that the checker has sent. The node may write others in a format that the checker cannot compare. */
-  readonly #knownCommands = new Set<string>();
 
   get likeliest(): Log {
     return this.#logs[0] as Log;
@@ -55,7 +53,6 @@ export class PossibleLogs {
       Math.min(this.#acknowledgedLength, this.likeliest.length),
     );
     this.#lastChange = changeBetween(before, this.likeliest, request);
-    for (const { command } of entries) this.#knownCommands.add(command);
     return null;
   }
 
@@ -89,9 +86,8 @@ export class PossibleLogs {
   judgeAppendEntries(request: AppendEntries): Violation | null {
     const { term, prevLogIndex } = request;
     if (prevLogIndex < 0) return LOG_VIOLATIONS.beforeFirstEntry;
-    const entries = request.entries.map((entry) =>
-      this.#knownCommands.has(entry.command) ? entry : { ...entry, command: '' },
-    );
+    // An empty command matches any other. `EntryCommands` compares the real ones.
+    const entries = request.entries.map((entry) => ({ ...entry, command: '' }));
     const check = (log: Log) =>
       checkAppendEntries({ ...request, entries }, log, UNKNOWN_TRACE_NODE_STATE);
     this.#replaceEach((log) => [withOwnEntries(log, term, prevLogIndex + entries.length)]);

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
+import { escapeControlCharacters } from '../../terminal/terminal-output.js';
 import type { CheckedRule } from '../case-result.js';
 
 /* The sentences for a message that breaks a rule. They name no terms, because a failure's scenario uses lower ones. */
@@ -23,6 +24,7 @@ const RULES = {
   acceptance: { title: 'Accepts a request that matches its log', rule: 'AppendEntries 2 and 4' },
   ownLog: { title: 'Has the log that it has acknowledged', rule: 'AppendEntries 3 and 4; §5.4.1' },
   sentEntries: { title: 'Sends the entries of its own log', rule: 'Leaders 3' },
+  commands: { title: 'Keeps each command unchanged', rule: 'AppendEntries 3 and 4; Leaders 3' },
   followerCommit: { title: 'Commits only what a leader has confirmed', rule: 'AppendEntries 5' },
   leaderCommit: { title: 'Commits only what a majority has confirmed', rule: 'Leaders 3 and 4' },
   oldTermCommit: {
@@ -176,6 +178,40 @@ export const LOG_VIOLATIONS = {
       'A leader sends its entries after prevLogIndex unchanged, and prevLogTerm is the term of its entry at that index.',
     ),
 };
+
+/** Where the node has an entry's command from: a leader, a client or its disk. */
+export type CommandOrigin = 'received' | 'own' | 'restored';
+
+const MAX_COMMAND_CHARS = 40;
+
+export function wrongCommand(
+  index: number,
+  sent: string,
+  right: string,
+  origin: CommandOrigin,
+): Violation {
+  const shortened = sent.length > MAX_COMMAND_CHARS ? `${sent.slice(0, MAX_COMMAND_CHARS)}…` : sent;
+  const content =
+    sent === '' ? 'no command' : `the command "${escapeControlCharacters(shortened)}"`;
+  const deed = `sent entry ${index} with ${content}`;
+  return {
+    received: violation(
+      RULES.commands,
+      `Your node ${deed}, although it had got that entry with "${right}".`,
+      'A follower stores each entry with its own command, also when it replaces an entry or skips some that it has. As leader, it sends that command unchanged.',
+    ),
+    own: violation(
+      RULES.commands,
+      `Your node ${deed}, and earlier with "${right}".`,
+      'A leader never changes an entry, and sends the same command to every follower.',
+    ),
+    restored: violation(
+      RULES.disk,
+      `After a restart, your node ${deed} instead of "${right}".`,
+      'A server writes each entry to its disk with its command, and reads both back when it starts.',
+    ),
+  }[origin];
+}
 
 export const LEADER_VIOLATIONS = {
   neverCandidate: violation(

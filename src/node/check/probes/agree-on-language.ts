@@ -1,8 +1,9 @@
-import type { JsonObject } from '../../dialect/dialect.js';
+import { commandOf, fieldOf, type JsonObject } from '../../dialect/dialect.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
 import type { RpcFromTestedNode } from '../node-under-test.js';
 import { detectAppendEntriesFormat } from './append-probes.js';
+import { PROBE_COMMAND } from './entry-guesses.js';
 import { probeTexts } from './probe-texts.js';
 import { isProbeFailure, catchProbeFailure, type WithFreshNode } from './probe.js';
 import { detectRequestVoteFormat, ELECTION_WAIT_MS } from './vote-probes.js';
@@ -35,28 +36,37 @@ export async function agreeOnLanguage(
     throw new ProgramError(`${ofVotes.message}\n${conclusion}`);
   }
   translator.adopt(ofVotes);
+  const ownEntries: JsonObject[] = [];
   // Ignore a crash here. The test cases will report it.
   if (heard.vote)
-    await catchProbeFailure(withFreshNode((process) => listenToLeader(process, context)));
-  const language = await detectAppendEntriesFormat(
-    withFreshNode,
-    ofVotes,
-    heard,
-    routes,
-    sampleEntry,
-  );
+    await catchProbeFailure(
+      withFreshNode((process) => listenToLeader(process, context, ownEntries)),
+    );
+  const samples = {
+    named: sampleEntry,
+    own: ownEntries.find(hasProbeCommand) ?? ownEntries.at(-1),
+  };
+  const language = await detectAppendEntriesFormat(withFreshNode, ofVotes, heard, routes, samples);
   if (isProbeFailure(language))
     throw new ProgramError(`${language.message}\n${probeTexts.notUnderstood('AppendEntries')}`);
   translator.adopt(language);
 }
 
-/** Elects the node, so that the translator can record its heartbeats and, with `--submit`, its entries. */
-async function listenToLeader(process: NodeProcess, context: HttpNodeContext): Promise<void> {
-  const { heard } = context.translator;
+const hasProbeCommand = (entry: JsonObject): boolean => commandOf(entry) === PROBE_COMMAND;
+
+/** Elects the node, so that the translator can record its AppendEntries. Adds the entries that it sends to `entries`. */
+async function listenToLeader(
+  process: NodeProcess,
+  context: HttpNodeContext,
+  entries: JsonObject[],
+): Promise<void> {
+  const { translator } = context;
+  const { heard } = translator;
   const calls: RpcFromTestedNode[] = [];
   const node = new HttpNode(process, context, (call) => {
     const { term } = call.request;
     calls.push(call);
+    entries.push(...((fieldOf(translator.bodyOf(call.request), 'entries') ?? []) as JsonObject[]));
     if (call.path === '/request_vote') call.reply({ term, voteGranted: true });
     else call.reply({ term, success: true });
   });
@@ -68,6 +78,6 @@ async function listenToLeader(process: NodeProcess, context: HttpNodeContext): P
   const leads = () => (heard.heartbeat ?? heard.entries) !== undefined;
   if (!(await waitUntil(() => calls.length > 0, ELECTION_WAIT_MS))) return;
   if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || !context.routes.submit) return;
-  node.submit('SET x = 1');
-  await waitUntil(() => heard.entries !== undefined, WAIT_FOR_LEADER);
+  node.submit(PROBE_COMMAND);
+  await waitUntil(() => entries.some(hasProbeCommand), WAIT_FOR_LEADER);
 }

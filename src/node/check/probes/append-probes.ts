@@ -1,14 +1,10 @@
 import type { AppendEntries } from '../../../core/raft/messages.js';
-import { COMMAND_ENCODINGS } from '../../dialect/commands.js';
 import {
   COMMIT_FIELDS,
   commitFieldOf,
-  entryFormatsFromSample,
   fieldOf,
-  toDialectFieldNames,
   rpcDiscriminatorFieldsOf,
   type Dialect,
-  type EntryFormat,
   type JsonObject,
 } from '../../dialect/dialect.js';
 import {
@@ -16,11 +12,13 @@ import {
   HEARTBEAT_ROUTE_REGEX,
   type UserSpecifiedRoutes,
 } from '../../dialect/routes.js';
+import { commandForPeer } from '../case-commands.js';
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError } from '../node-under-test.js';
 import { NO_EXTRA_REPLY_FIELDS } from '../reply-extras.js';
 import type { RpcBodyTranslator } from '../translator.js';
+import { guessEntryFormats, type EntrySamples } from './entry-guesses.js';
 import { probeTexts } from './probe-texts.js';
 import {
   InconclusiveProbeError,
@@ -48,7 +46,10 @@ const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntr
   leaderId: 'S2',
   prevLogIndex,
   prevLogTerm: prevLogIndex === 0 ? 0 : FIRST_TERM,
-  entries: Array.from({ length: count }, () => ({ term, command: 'SET x = 1' })),
+  entries: Array.from({ length: count }, (_, i) => ({
+    term,
+    command: commandForPeer(prevLogIndex + i),
+  })),
   leaderCommit: 0,
 });
 
@@ -61,7 +62,7 @@ export async function detectAppendEntriesFormat(
   ofVotes: Language,
   heard: Heard,
   named: UserSpecifiedRoutes,
-  sampleEntry: JsonObject | undefined,
+  samples: EntrySamples,
 ): Promise<Language | ProbeFailure> {
   const own = heard.entries ?? heard.heartbeat;
   const tagged = { ...ofVotes, appendTags: rpcDiscriminatorFieldsOf(own?.body ?? {}) };
@@ -80,12 +81,9 @@ export async function detectAppendEntriesFormat(
   // Entries cannot be probed then. No case needs them either, because the first one about the log will fail.
   if (!followsLeader) return ofHeartbeats;
 
-  const [ownEntry] = (fieldOf(heard.entries?.body ?? {}, 'entries') ?? []) as JsonObject[];
-  const sample = sampleEntry ?? ownEntry;
-  const formats = sample ? entryFormatsFromSample(sample, ownEntry) : usualFormats(ofHeartbeats);
-  const isProofNeeded = ownEntry === undefined;
-  const ofEntries = await firstSuccessfulGuess(formats, (entries) =>
-    withFreshNode((node) => probeEntries(node, { ...ofHeartbeats, entries }, isProofNeeded)),
+  const guesses = guessEntryFormats(samples, ofHeartbeats.dialect);
+  const ofEntries = await firstSuccessfulGuess(guesses, ({ isProofNeeded, ...format }) =>
+    withFreshNode((node) => probeEntries(node, { ...ofHeartbeats, ...format }, isProofNeeded)),
   );
   if (isProbeFailure(ofEntries)) {
     ofEntries.message += `\n${probeTexts.entryAdvice}`;
@@ -158,14 +156,6 @@ async function probeHeartbeats(node: NodeProcess, language: Language, own: JsonO
   if (gap.isAccepted) throw new InconclusiveProbeError(probeTexts.ignoresPrevious, gap);
   return result;
 }
-
-const usualFormats = ({ dialect }: Language): readonly EntryFormat[] =>
-  COMMAND_ENCODINGS.flatMap((encode) =>
-    [true, false].map((hasIndex) => ({
-      hasIndex,
-      fieldsOf: (command: string) => toDialectFieldNames({ command: encode(command) }, dialect),
-    })),
-  );
 
 /**
  * Checks that the node accepts entries in this format, and learns its extra reply fields. The probe also commits the

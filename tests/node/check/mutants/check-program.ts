@@ -4,10 +4,17 @@ import { checkNode } from '../../../../src/node/check/check-node.js';
 import { whyCheckIsInconclusive } from '../../../../src/node/check/missing-evidence.js';
 import { ProgramError } from '../../../../src/node/check/node-process.js';
 import {
+  FULLY_UNDERSTOOD,
   NoReplyError,
+  type NodeTraits,
   type NodeUnderTest,
   type RpcFromTestedNode,
 } from '../../../../src/node/check/node-under-test.js';
+import {
+  guessEntryFormats,
+  PROBE_COMMAND,
+} from '../../../../src/node/check/probes/entry-guesses.js';
+import { catchProbeFailure } from '../../../../src/node/check/probes/probe.js';
 import { RpcBodyTranslator } from '../../../../src/node/check/translator.js';
 import {
   parseBody,
@@ -53,6 +60,7 @@ export async function checkProgram(
   const findFailure = () => results.find((result) => result.verdict === 'broken');
   let problem: string | null = null;
   try {
+    const traits = await probeTraits({ program, env: options.env, servers: 3, random, translator });
     await checkNode(
       (servers, onCall) => {
         if (findFailure()) throw new CheckIsDecided();
@@ -62,6 +70,7 @@ export async function checkProgram(
           servers,
           random,
           translator,
+          traits,
           onCall,
         }).start();
       },
@@ -79,11 +88,30 @@ export async function checkProgram(
   return { exitCode: 2, reason: undecided ? `${undecided.name}: ${undecided.reason}` : problem };
 }
 
+/** Submits a command to a leader, as the probes do, to find out whether its entries show commands. */
+async function probeTraits(plan: Omit<VirtualNodePlan, 'onCall' | 'traits'>): Promise<NodeTraits> {
+  const { heard, dialect } = plan.translator;
+  const onCall = (call: RpcFromTestedNode) =>
+    void call.reply({ term: call.request.term, voteGranted: true, success: true } as never);
+  const node = await new VirtualNode({ ...plan, onCall, traits: FULLY_UNDERSTOOD }).start();
+  const listen = async () => {
+    while (!heard.heartbeat && node.now() < 2000) await node.waitForCall(100);
+    node.submit(PROBE_COMMAND);
+    while (!heard.entries && node.now() < 3000) await node.waitForCall(100);
+  };
+  await catchProbeFailure(listen());
+  await node.stop();
+  const own = (heard.entries?.body['entries'] as JsonObject[] | undefined)?.at(-1);
+  const [guess] = guessEntryFormats({ named: undefined, own }, dialect);
+  return { ...FULLY_UNDERSTOOD, commands: guess!.commands };
+}
+
 interface VirtualNodePlan extends VirtualCheckOptions {
   readonly program: Program;
   readonly servers: number;
   readonly random: () => number;
   readonly translator: RpcBodyTranslator;
+  readonly traits: NodeTraits;
   readonly onCall: (call: RpcFromTestedNode) => void;
 }
 
@@ -112,6 +140,10 @@ class VirtualNode implements NodeUnderTest {
     await this.#clock.advance(1);
     if (!this.#process.isListening) throw new ProgramError('The program does not listen.');
     return this;
+  }
+
+  get traits(): NodeTraits {
+    return this.#plan.traits;
   }
 
   now = () => this.#clock.now;

@@ -48,6 +48,14 @@ const PATH_MISTAKES: Record<string, readonly [name: string, observed: RegExp]> =
     'reply-orders',
     /late rejections.* negative prevLogIndex/,
   ],
+  'replace: command → log[index - 1].command': [
+    'follower-requests',
+    /replaces two of its own.* entry 2 with the command "SET b = 1".* with "SET d = 1"/,
+  ],
+  'save: command → all[0].command': [
+    'saves-every-change',
+    /After a restart.* "SET a = 1" instead of/,
+  ],
 };
 
 describe('raftarium check on mutants', () => {

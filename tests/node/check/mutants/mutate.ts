@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { COMMAND_PATHS } from './command-mistakes.js';
 import { applyEdits, nodesOf, type SyntaxNode } from './syntax.js';
 
 export const SERVERS = {
@@ -51,9 +52,27 @@ function replacementsOf(node: SyntaxNode, textOf: (node: SyntaxNode) => string):
 
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ').replace(/(?<=^.{80}).+/, '…');
 
-/** Returns the mutants of a server: one for each deleted statement, and each changed comparison, constant and operator. */
 export function mutantsOf(server: ServerName): Mutant[] {
   const source = readFileSync(SERVERS[server], 'utf8');
+  return [...syntaxMutantsOf(server, source), ...commandMutantsOf(server, source)];
+}
+
+function commandMutantsOf(server: ServerName, source: string): Mutant[] {
+  return Object.entries(COMMAND_PATHS[server]).flatMap(
+    ([path, { original, template, mistakes }]) => {
+      if (!source.includes(original))
+        throw new Error(`${SERVERS[server]} does not contain "${original}".`);
+      return mistakes.map((mistake) => ({
+        name: `${server} ${path}: command → ${mistake}`,
+        server,
+        source: source.replace(original, template.replace('$', mistake)),
+      }));
+    },
+  );
+}
+
+/** Returns a mutant for each deleted statement, and each changed comparison, constant and operator. */
+function syntaxMutantsOf(server: ServerName, source: string): Mutant[] {
   const textOf = ({ start, end }: SyntaxNode) => source.slice(start, end);
   const counts = new Map<string, number>();
   return nodesOf(source).flatMap(({ node, ancestors }) => {

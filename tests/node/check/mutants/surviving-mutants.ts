@@ -1,5 +1,5 @@
 export interface SurvivorGroup {
-  readonly verdict: 'correct' | 'liveness miss' | 'safety miss in even clusters';
+  readonly verdict: 'correct' | 'liveness miss' | 'safety miss in even clusters' | 'command miss';
   readonly reason: string;
   readonly mutants: readonly string[];
 }
@@ -67,6 +67,34 @@ export const SURVIVING_MUTANTS: readonly SurvivorGroup[] = [
       'student onAppendEntries: votedFor = null → null to 0',
       'student onAppendEntries: votedFor = null; → ;',
     ],
+  },
+  {
+    verdict: 'correct',
+    reason: 'Every command is stored as JSON.',
+    mutants: ['example', 'student'].map(
+      (server) => `${server} submit: command → JSON.stringify(command)`,
+    ),
+  },
+  {
+    verdict: 'command miss',
+    reason:
+      'One path encodes commands twice. The checker removes all encodings before it compares them.',
+    mutants: [
+      'example store',
+      'example save',
+      'example send',
+      'student store',
+      'student replace',
+      'student save',
+      'student send',
+    ].map((path) => `${path}: command → JSON.stringify(command)`),
+  },
+  {
+    verdict: 'command miss',
+    reason: 'The submitted text never shows, so the report says that commands were not compared.',
+    mutants: ['example submit', 'example send', 'student submit', 'student send'].map(
+      (path) => `${path}: command → command?.slice(0, -1)`,
+    ),
   },
   {
     verdict: 'liveness miss',

@@ -1,0 +1,73 @@
+import { describe, expect, it, type TestContext } from 'vitest';
+import type { Edit } from './example-node.js';
+import { agreeWith, decideCase } from './example-program.js';
+
+async function decide(test: TestContext, name: string, edits: readonly Edit[]) {
+  const { program } = await agreeWith(test, edits, { routes: { submit: '/submit' } });
+  return decideCase(program, name);
+}
+
+const encodedAs = (expression: string): Edit => [
+  'currentTerm, command }',
+  `currentTerm, command: ${expression} }`,
+];
+const MIX_UP: Edit = [
+  'log.push({ term, command })',
+  'log.push({ term, command: entries.at(-1).command })',
+];
+const NO_OP: Edit = [
+  "role = 'leader';",
+  "role = 'leader'; log.push({ term: currentTerm }); persist();",
+];
+
+describe.concurrent('commands with --submit', () => {
+  it.for<readonly [string, Edit]>([
+    ['text after a no-op', NO_OP],
+    ['bytes', encodedAs('[...Buffer.from(command)]')],
+    [
+      'JSON in base64 in an object',
+      encodedAs('{ kind: 1, data: btoa(JSON.stringify({ command })) }'),
+    ],
+  ])('are compared if they are %s', async ([, edit], test) => {
+    expect(await decide(test, 'keeps-commands', [edit])).toEqual({ verdict: 'passed' });
+    expect(await decide(test, 'repairs-follower', [edit])).toEqual({ verdict: 'passed' });
+    expect(await decide(test, 'repairs-follower', [edit, MIX_UP])).toMatchObject({
+      observed: expect.stringContaining('with the command "SET c = 1", although'),
+    });
+  });
+
+  it.for<readonly [string, readonly Edit[]]>([
+    ['parsed', [encodedAs("command.split(' ')")]],
+    [
+      'protected by a checksum',
+      [
+        encodedAs('{ text: command, sum: command.charCodeAt(4) }'),
+        [
+          '|| !body',
+          '|| !body || body.entries?.some(({ command: c }) => c.sum !== c.text.charCodeAt(4))',
+        ],
+      ],
+    ],
+  ])('are left out, with a reason, if they are %s', async ([, edits], test) => {
+    expect(await decide(test, 'repairs-follower', edits)).toEqual({ verdict: 'passed' });
+    expect(await decide(test, 'keeps-commands', edits)).toMatchObject({
+      reason: expect.stringContaining('Commands were not compared'),
+      isLeftOut: true,
+    });
+  });
+
+  it('do not pass --strict if the entries have none', async (test) => {
+    expect(await decide(test, 'keeps-commands', [encodedAs('undefined')])).toEqual({
+      verdict: 'undecided',
+      reason: expect.stringContaining('entries have no command'),
+    });
+  });
+
+  it('must all be appended', async (test) => {
+    expect(
+      await decide(test, 'keeps-commands', [encodedAs('log[1]?.command ?? command')]),
+    ).toMatchObject({
+      observed: expect.stringContaining('none of its entries has "SET x = 2"'),
+    });
+  });
+});
