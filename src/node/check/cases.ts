@@ -1,6 +1,7 @@
 import type { Case } from './cases/case.js';
 import { COMMAND_CASE } from './cases/command-case.js';
 import { COMMIT_CASES } from './cases/commit-cases.js';
+import { CONFLICT_REPAIR_CASE } from './cases/conflict-repair-case.js';
 import { DISK_CASES } from './cases/disk-cases.js';
 import { STARTS_ELECTION_CASE } from './cases/first-case.js';
 import { LEADER_CASES } from './cases/leader-cases.js';
@@ -16,6 +17,7 @@ export const CASES: readonly Case[] = [
   ...LOG_CASES,
   ...UP_TO_DATE_CASES,
   ...LEADER_CASES,
+  CONFLICT_REPAIR_CASE,
   COMMAND_CASE,
   ...COMMIT_CASES,
   ...TABLE_CASES,

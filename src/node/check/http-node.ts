@@ -21,6 +21,7 @@ import {
   type RpcFromTestedNode,
   type NodeTraits,
   type NodeUnderTest,
+  type Rejection,
 } from './node-under-test.js';
 import type { PeerRequest } from './peer-listeners.js';
 import type { RpcBodyTranslator } from './translator.js';
@@ -173,8 +174,8 @@ export class HttpNode implements NodeUnderTest {
       return this.#fail(new NoReplyError('not-understood', checkTexts.hidesLog(route)));
     }
     const to = serverNameOfNumericId(peer);
-    const reply = (message: RequestVoteReply | AppendReply) =>
-      sendJson(response, translator.writeReply(message, request, to, addresses));
+    const reply = (message: RequestVoteReply | AppendReply, model?: Rejection) =>
+      sendJson(response, translator.writeReply(message, request, to, addresses, model));
     if (kind === 'pre-vote') {
       // Reply with the preceding term, because a pre-vote request names a term that has not started yet.
       reply({ term: Math.max(0, request.term - 1), voteGranted: true });

@@ -14,9 +14,11 @@ export type CommandVisibility = 'shown' | 'hidden' | 'missing';
 /** How much of the node's messages the checker understands, beyond the numbers of Figure 2. */
 export interface NodeTraits {
   readonly commands: CommandVisibility;
+  /** The fields of its rejections whose values follow no rule that the checker knows. */
+  readonly unknownHints: readonly string[];
 }
 
-export const FULLY_UNDERSTOOD: NodeTraits = { commands: 'shown' };
+export const FULLY_UNDERSTOOD: NodeTraits = { commands: 'shown', unknownHints: [] };
 
 /**
  * One running node, as a case sees it. Bodies have Figure 2's field names, the first entry has index 1, and an empty log
@@ -54,14 +56,23 @@ export type StartNode = (
   onCall: (call: RpcFromTestedNode) => void,
 ) => Promise<NodeUnderTest>;
 
+/** An AppendEntries that the node has rejected, and its reply. */
+export interface Rejection {
+  readonly request: AppendEntries;
+  readonly reply: AppendReply;
+}
+
 interface Call<Path, Request, Reply> {
   readonly path: Path;
   readonly to: NodeId;
   readonly request: Request;
   /** The time of arrival, by the clock of `NodeUnderTest.now`. */
   readonly at: number;
-  /** Sends the reply, which can be done at any later time. Returns false if the node has closed the connection. */
-  reply(body: Reply): boolean;
+  /**
+   * Sends the reply, which can be done at any later time, with the hints of `model` if that is given. Returns false if the
+   * node has closed the connection.
+   */
+  reply(body: Reply, model?: Rejection): boolean;
   /** Closes the connection without a reply. */
   drop(): void;
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
 import { normalizeName, type JsonObject } from '../dialect/dialect.js';
 
@@ -22,6 +23,9 @@ export interface ReplySample {
 const FIGURE_2_FIELDS = new Set(['term', 'success', 'votegranted']);
 const SENDER_FIELD = /id$|^(?:from|src|sender|node|server|peer|follower|voter)$/;
 
+const extraFieldsOf = ({ reply }: ReplySample) =>
+  Object.entries(reply).filter(([name]) => !FIGURE_2_FIELDS.has(normalizeName(name)));
+
 /** Returns the numbers in a request from which an extra reply field may be derived. */
 function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
   if (!('entries' in request)) return [request.term];
@@ -42,9 +46,7 @@ export function inferExtraReplyFields(
   ownId: unknown,
 ): ExtraReplyFieldsBuilder {
   const [before, after] = [numbersOf(first.request), numbersOf(second.request)];
-  const extras = Object.entries(first.reply).filter(
-    ([name]) => !FIGURE_2_FIELDS.has(normalizeName(name)),
-  );
+  const extras = extraFieldsOf(first);
   return (request, id) => {
     const numbers = numbersOf(request);
     const valueOf = (name: string, value: unknown) => {
@@ -56,4 +58,39 @@ export function inferExtraReplyFields(
     };
     return Object.fromEntries(extras.map(([name, value]) => [name, valueOf(name, value)]));
   };
+}
+
+/**
+ * Returns the names of the extra fields that `build` gets wrong for a sample. It ignores sentences, which are meant for
+ * people.
+ */
+export function findUnexplainedFields(
+  sample: ReplySample,
+  build: ExtraReplyFieldsBuilder,
+  ownId: unknown,
+): readonly string[] {
+  const built = build(sample.request, ownId);
+  return extraFieldsOf(sample).flatMap(([name, value]) => {
+    const isSentence = typeof value === 'string' && value.includes(' ');
+    return isSentence || isDeepStrictEqual(value, built[name]) ? [] : name;
+  });
+}
+
+/**
+ * Imitates one rejection, for requests with the same prevLogIndex. A field that has its `usual` value goes on following
+ * the request and the sender. The others describe the follower's log, and are copied.
+ */
+export function copyHints(
+  model: ReplySample,
+  usual: ExtraReplyFieldsBuilder,
+  ownId: unknown,
+): ExtraReplyFieldsBuilder {
+  const usualForModel = usual(model.request, ownId);
+  return (request, id) =>
+    Object.fromEntries(
+      extraFieldsOf(model).map(([name, value]) => [
+        name,
+        value === usualForModel[name] ? usual(request, id)[name] : value,
+      ]),
+    );
 }

@@ -17,7 +17,8 @@ import {
   routeForRequest,
   type Language,
 } from './language.js';
-import { TESTED_SERVER } from './node-under-test.js';
+import { TESTED_SERVER, type Rejection } from './node-under-test.js';
+import { copyHints } from './reply-extras.js';
 
 /** A request as it was on the wire. */
 export interface WireRequest {
@@ -85,13 +86,17 @@ export class RpcBodyTranslator {
     request: RequestVote | AppendEntries,
     from: NodeId,
     addresses: readonly string[],
+    model?: Rejection,
   ): JsonObject {
     const { voteExtras, successExtras, rejectionExtras } = this.language;
     const appendExtras = 'success' in reply && reply.success ? successExtras : rejectionExtras;
-    const extras = 'voteGranted' in reply ? voteExtras : appendExtras;
+    const usual = 'voteGranted' in reply ? voteExtras : appendExtras;
+    const idOf = (server: NodeId) => toDialectServerId(server, this.dialect, addresses);
+    const sample = model && { request: model.request, reply: this.bodyOf(model.reply) };
+    const extras = sample ? copyHints(sample, usual, idOf(TESTED_SERVER)) : usual;
     const body = {
       ...toDialectFieldNames(reply, this.dialect),
-      ...extras(request, toDialectServerId(from, this.dialect, addresses)),
+      ...extras(request, idOf(from)),
     };
     this.remember(reply, body);
     return body;

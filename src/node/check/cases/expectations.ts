@@ -2,7 +2,7 @@ import type { RequestVote } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { FIGURE_2_RULES, type LastLogIndexAndTerm as LastEntry } from '../../../core/raft/rules.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
-import { RetryableCaseError } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 import {
   isSentAppendEntries,
   isVoteRequest,
@@ -167,6 +167,22 @@ export async function expectNoTimerReset(
   );
 }
 
+/** True if the leader of `term` brings a follower's log up to `index`. Throws if the follower's hints may be at fault. */
+export async function repairs(
+  node: TestedNode,
+  term: number,
+  follower: NodeId,
+  index: number,
+): Promise<boolean> {
+  if (await node.reaches(term, follower, () => hasConfirmed(node, term, follower, index)))
+    return true;
+  const [hint] = node.traits.unknownHints;
+  if (hint === undefined) return false;
+  throw new UndecidedCaseError(
+    `Your node’s hints were not tested. It did not repair a follower, but the checker cannot imitate the field ${JSON.stringify(hint)} of its rejections.`,
+  );
+}
+
 /** Expects the leader of `term` to bring a follower's log up to `index`. */
 export async function expectRepair(
   node: TestedNode,
@@ -175,7 +191,7 @@ export async function expectRepair(
   index: number,
 ): Promise<void> {
   node.expect(
-    await node.reaches(term, follower, () => hasConfirmed(node, term, follower, index)),
+    await repairs(node, term, follower, index),
     `Your node was leader, but never sent ${follower} all the entries that it lacks.`,
     'After a rejection, a leader decrements nextIndex and retries until the logs match.',
   );

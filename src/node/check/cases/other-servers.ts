@@ -13,7 +13,7 @@ import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
 import { commandForPeer } from '../case-commands.js';
-import { TESTED_SERVER } from '../node-under-test.js';
+import { TESTED_SERVER, type Rejection } from '../node-under-test.js';
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 
 const SETTINGS = SCRIPT_TIMINGS.forcedElections.settings;
@@ -44,6 +44,8 @@ export class SimulatedPeers {
   readonly script: ScriptRecorder;
   readonly ids: readonly NodeId[];
   readonly notes: CaseEventDescription[] = [];
+  /** The node's rejections from when it had a server's log. That server gives the same hints for the same prevLogIndex. */
+  readonly hintsToCopy = new Map<NodeId, readonly Rejection[]>();
   /** The exchanges that have been delivered, dropped or delayed. */
   readonly #routed = new Set<number>();
   readonly #onNodeRequest: (exchange: Exchange) => void;

@@ -3,6 +3,7 @@ import {
   TESTED_SERVER,
   type RpcFromTestedNode,
   type NodeUnderTest,
+  type Rejection,
   type StartNode,
 } from '../node-under-test.js';
 import type { CaseExchange } from '../case-result.js';
@@ -90,10 +91,20 @@ function toSentRequest(
     if (reply === null) return call.drop();
     // The cast is safe, because the reply's type always matches the call's path.
     const body = toFigure2Reply(reply as AppendReply) as AppendReply & RequestVoteReply;
-    if (!call.reply(body)) return;
+    if (!call.reply(body, body.success ? undefined : findModel(call, others))) return;
     sent.reply = body;
     record('answered', sent as SentRequest);
   }
 
   return sent as SentRequest;
+}
+
+function findModel(
+  { path, to, request }: RpcFromTestedNode,
+  others: SimulatedPeers,
+): Rejection | undefined {
+  if (path !== '/append_entries') return undefined;
+  return others.hintsToCopy
+    .get(to)
+    ?.find((one) => one.request.prevLogIndex === request.prevLogIndex);
 }

@@ -48,6 +48,11 @@ export class SentRequestInterceptor {
     this.#shown.add(exchange);
   }
 
+  showOnly(exchanges: readonly CaseExchange[]): void {
+    this.#shown.clear();
+    for (const exchange of exchanges) this.#shown.add(exchange);
+  }
+
   get shown(): readonly CaseExchange[] {
     return [...this.#shown];
   }

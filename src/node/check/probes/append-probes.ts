@@ -16,18 +16,23 @@ import { commandForPeer } from '../case-commands.js';
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError } from '../node-under-test.js';
-import { NO_EXTRA_REPLY_FIELDS } from '../reply-extras.js';
+import {
+  copyHints,
+  findUnexplainedFields,
+  inferExtraReplyFields,
+  type ExtraReplyFieldsBuilder,
+} from '../reply-extras.js';
 import type { RpcBodyTranslator } from '../translator.js';
 import { guessEntryFormats, type EntrySamples } from './entry-guesses.js';
 import { probeTexts } from './probe-texts.js';
 import {
   InconclusiveProbeError,
   assertNodeReadsTermField,
-  extraReplyFieldsFromProbes,
   FIRST_TERM,
   firstSuccessfulGuess,
   isProbeFailure,
   catchProbeFailure,
+  ownIdOf,
   SECOND_TERM,
   sendProbe,
   type ProbeFailure,
@@ -40,6 +45,9 @@ import {
  */
 
 type Heard = RpcBodyTranslator['heard'];
+
+/** No follower in a case rejects a request with a higher prevLogIndex. */
+const MAX_REJECTED_INDEX = 10;
 
 const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
   term,
@@ -89,13 +97,10 @@ export async function detectAppendEntriesFormat(
     ofEntries.message += `\n${probeTexts.entryAdvice}`;
     return ofEntries;
   }
-  const rejectionExtras = await catchProbeFailure(
+  const ofRejections = await catchProbeFailure(
     withFreshNode((node) => probeRejections(node, ofEntries)),
   );
-  return {
-    ...ofEntries,
-    rejectionExtras: isProbeFailure(rejectionExtras) ? NO_EXTRA_REPLY_FIELDS : rejectionExtras,
-  };
+  return isProbeFailure(ofRejections) ? ofEntries : ofRejections;
 }
 
 function dialectsToTry(dialect: Dialect, { vote, entries, heartbeat }: Heard): readonly Dialect[] {
@@ -172,7 +177,7 @@ async function probeEntries(node: NodeProcess, language: Language, isProofNeeded
       throw new InconclusiveProbeError(probeTexts.losesEntries, first, second);
     return {
       ...language,
-      successExtras: extraReplyFieldsFromProbes(node, language, first, second),
+      successExtras: inferExtraReplyFields(first, second, ownIdOf(node, language)),
     };
   };
   if (!isProofNeeded) {
@@ -186,9 +191,20 @@ async function probeEntries(node: NodeProcess, language: Language, isProofNeeded
   return learned;
 }
 
-async function probeRejections(node: NodeProcess, language: Language) {
-  const send = (request: AppendEntries) =>
-    sendProbe(node, language, request, { mayOmitFalse: true });
-  const first = await send(appendIn(FIRST_TERM, 5, 2));
-  return extraReplyFieldsFromProbes(node, language, first, await send(appendIn(SECOND_TERM, 7, 5)));
+/** Learns the hints that a follower with an empty log gives for each prevLogIndex. */
+async function probeRejections(node: NodeProcess, language: Language): Promise<Language> {
+  const ownId = ownIdOf(node, language);
+  let term = 0;
+  const send = (prevLogIndex: number, count: number) =>
+    sendProbe(node, language, appendIn((term += FIRST_TERM), prevLogIndex, count), {
+      mayOmitFalse: true,
+    });
+  const usual = inferExtraReplyFields(await send(5, 2), await send(7, 5), ownId);
+  const byIndex = [usual];
+  while (byIndex.length <= MAX_REJECTED_INDEX)
+    byIndex.push(copyHints(await send(byIndex.length, 1), usual, ownId));
+  const rejectionExtras: ExtraReplyFieldsBuilder = (request, id) =>
+    (byIndex[(request as AppendEntries).prevLogIndex] ?? usual)(request, id);
+  const unknownHints = findUnexplainedFields(await send(2, 3), rejectionExtras, ownId);
+  return { ...language, rejectionExtras, unknownHints };
 }

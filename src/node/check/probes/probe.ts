@@ -8,7 +8,6 @@ import {
 import { encodeRequestBody, routeForRequest, type Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { NoReplyError, TESTED_SERVER } from '../node-under-test.js';
-import { inferExtraReplyFields, type ExtraReplyFieldsBuilder } from '../reply-extras.js';
 import { probeTexts } from './probe-texts.js';
 
 /** Runs `use` with a fresh process, and then stops it. */
@@ -112,10 +111,5 @@ export function assertNodeReadsTermField(
 const hasSameFields = (a: JsonObject, b: JsonObject): boolean =>
   Object.keys({ ...a, ...b }).every((name) => typeof a[name] === typeof b[name]);
 
-export const extraReplyFieldsFromProbes = (
-  node: NodeProcess,
-  { dialect }: Language,
-  first: ProbeResult,
-  second: ProbeResult,
-): ExtraReplyFieldsBuilder =>
-  inferExtraReplyFields(first, second, toDialectServerId(TESTED_SERVER, dialect, node.addresses));
+export const ownIdOf = (node: NodeProcess, { dialect }: Language): string | number =>
+  toDialectServerId(TESTED_SERVER, dialect, node.addresses);

@@ -10,13 +10,14 @@ import {
 import type { Language } from '../language.js';
 import type { NodeProcess } from '../node-process.js';
 import { TESTED_SERVER } from '../node-under-test.js';
+import { inferExtraReplyFields } from '../reply-extras.js';
 import { probeTexts } from './probe-texts.js';
 import {
   InconclusiveProbeError,
   assertNodeReadsTermField,
-  extraReplyFieldsFromProbes,
   FIRST_TERM,
   firstSuccessfulGuess,
+  ownIdOf,
   SECOND_TERM,
   sendProbe,
   type ProbeFailure,
@@ -79,7 +80,7 @@ async function probeVotes(
   assertNodeReadsTermField(first, second, own);
   const agreed = {
     ...language,
-    voteExtras: extraReplyFieldsFromProbes(node, language, first, second),
+    voteExtras: inferExtraReplyFields(first, second, ownIdOf(node, language)),
   };
   const isGranted = first.isAccepted || second.isAccepted;
   if (own !== undefined && isShown) {

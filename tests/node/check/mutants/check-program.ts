@@ -9,6 +9,7 @@ import {
   type NodeTraits,
   type NodeUnderTest,
   type RpcFromTestedNode,
+  type StartNode,
 } from '../../../../src/node/check/node-under-test.js';
 import {
   guessEntryFormats,
@@ -49,30 +50,32 @@ export interface VirtualCheckOptions {
 
 class CheckIsDecided extends Error {}
 
+/** Returns a function that starts a program in a virtual process. */
+export async function virtualNodes(
+  program: Program,
+  options: VirtualCheckOptions = {},
+): Promise<StartNode> {
+  const random = seededRandom(options.seed ?? 1);
+  const shared = { program, env: options.env, random, translator: new RpcBodyTranslator() };
+  const traits = await probeTraits({ ...shared, servers: 3 });
+  return (servers, onCall) =>
+    new VirtualNode({ ...options, ...shared, servers, traits, onCall }).start();
+}
+
 /** Runs the checker's cases on a program in virtual processes. */
 export async function checkProgram(
   program: Program,
   options: VirtualCheckOptions = {},
 ): Promise<StrictVerdict> {
-  const random = seededRandom(options.seed ?? 1);
-  const translator = new RpcBodyTranslator();
   const results: CaseResult[] = [];
   const findFailure = () => results.find((result) => result.verdict === 'broken');
   let problem: string | null = null;
   try {
-    const traits = await probeTraits({ program, env: options.env, servers: 3, random, translator });
+    const start = await virtualNodes(program, options);
     await checkNode(
       (servers, onCall) => {
         if (findFailure()) throw new CheckIsDecided();
-        return new VirtualNode({
-          ...options,
-          program,
-          servers,
-          random,
-          translator,
-          traits,
-          onCall,
-        }).start();
+        return start(servers, onCall);
       },
       { canSubmit: true, isDurable: true, concurrency: 1, onResult: (one) => results.push(one) },
     );
