@@ -33,6 +33,8 @@ interface Judgement {
 export interface Attempt extends Judgement {
   /** The duration of the attempt, in ms. */
   readonly duration: number;
+  /** True if the checker itself could not run for so long that it may have changed the outcome. */
+  readonly hasStalled: boolean;
   /** The node's timeouts in ms, if the play measured them. */
   readonly timeouts: readonly number[] | undefined;
 }
@@ -59,26 +61,22 @@ export async function playAttempt(
     duration = node.uptime;
     await link.stop();
   }
-  const wrong = findWrongMessage(link.transcript, plan.servers, link.traits.commands);
-  if (wrong !== null)
-    return {
-      outcome: describeWrongMessage(wrong, ofPlay, node),
-      isFinal: true,
-      duration,
-      timeouts,
-    };
   // While the checker stalls, the node's timers go on. An election can then hide a mistake, or look like one.
   const toleratedStallMs = Math.max(OWN_WORK_MS, node.shortestTimeout / 2);
   const hasStalled = electionTimeouts.length > 0 && link.longestStall() > toleratedStallMs;
+  const measured = { duration, hasStalled, timeouts };
+  const wrong = findWrongMessage(link.transcript, plan.servers, link.traits.commands);
+  if (wrong !== null)
+    return { outcome: describeWrongMessage(wrong, ofPlay, node), isFinal: true, ...measured };
   const { verdict } = ofPlay.outcome;
   const isInDoubt = verdict === 'passed' || (verdict === 'broken' && !ofPlay.isFinal);
   const stalled = { outcome: withoutVerdict(checkTexts.stalled), isFinal: false };
-  return { ...(hasStalled && isInDoubt ? stalled : ofPlay), duration, timeouts };
+  return { ...(hasStalled && isInDoubt ? stalled : ofPlay), ...measured };
 }
 
 /** If the play has failed on the same message, its own sentences are used, because they know the circumstances. */
 function describeWrongMessage(
-  { brokenRule, observed, correct, event, exchanges }: WrongMessage,
+  { observed, event, exchanges, ...violation }: WrongMessage,
   { outcome }: Judgement,
   node: TestedNode,
 ): CaseOutcome {
@@ -87,9 +85,8 @@ function describeWrongMessage(
   const { step } = event;
   return {
     verdict: 'broken',
-    brokenRule,
+    ...violation,
     observed: inSituation(node, observed, step),
-    correct,
     exchanges: lastDistinct(exchanges),
     step,
   };
@@ -149,8 +146,10 @@ function judgeError(
   if (!(error instanceof RuleViolationError || error instanceof UndecidedCaseError)) throw error;
   // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
-  if (error instanceof RuleViolationError)
-    return { outcome: broken(sentence, error.correct), isFinal: !dependsOnTiming };
+  if (error instanceof RuleViolationError) {
+    const { correct, blocksNothing } = error;
+    return { outcome: { ...broken(sentence, correct), blocksNothing }, isFinal: !dependsOnTiming };
+  }
   if (!(error instanceof RetryableCaseError))
     return { outcome: withoutVerdict(sentence), isFinal: true };
   const awaited = node.isSilent ? node.sent.lastIfDelayed : undefined;

@@ -4,6 +4,7 @@ import type { CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
 import { measureFollowerTimeouts } from './cases/follower-timeouts.js';
 import type { StartNode } from './node-under-test.js';
+import { RetryBudget } from './retry-budget.js';
 
 const MAX_ATTEMPTS = 6;
 /** The number of times that a case must fail if a slow machine could have caused the failure. */
@@ -20,6 +21,7 @@ export class TestCaseRunner {
   readonly #start: StartNode;
   readonly #concurrency: number;
   readonly #queue: AttemptQueue;
+  readonly #budget = new RetryBudget();
   /** The node's election timeouts as a candidate, which the first case measures. */
   #electionTimeouts: readonly number[];
   /**
@@ -96,9 +98,13 @@ export class TestCaseRunner {
     let failures = 0;
     while (failures + undecided.length < MAX_ATTEMPTS) {
       // Retry an undecided play alone, because on a busy machine, starting other nodes can disturb its timing.
-      const isAlone = undecided.length > 0;
+      const last = undecided.at(-1);
+      const isAlone = last !== undefined;
       const play = () => playAttempt(this.#start, plan, this.#electionTimeouts, followerTimeouts);
-      const attempt = await this.#queue.run(play, { isAlone });
+      const attempt = await this.#queue.run(last ? () => this.#retry(last, play) : play, {
+        isAlone,
+      });
+      if (attempt === null) break;
       if (attempt.outcome.verdict === 'broken') failures++;
       if (attempt.isFinal || failures === maxFailures) return attempt;
       if (attempt.outcome.verdict === 'broken') continue;
@@ -108,5 +114,13 @@ export class TestCaseRunner {
       if ((isAlone && lostTime > LONGEST_STALL) || !isWorthRetrying()) break;
     }
     return undecided.at(-1) as Attempt;
+  }
+
+  /** Resolves with null if other retries have already failed for the same reason. */
+  async #retry(last: Attempt, play: () => Promise<Attempt>): Promise<Attempt | null> {
+    if (!this.#budget.allowsRetryOf(last)) return null;
+    const attempt = await play();
+    this.#budget.record(last, attempt);
+    return attempt;
   }
 }

@@ -57,6 +57,8 @@ export type CaseOutcome =
       readonly step?: number;
       /** True if the node or its handler failed, which says nothing about the rule of this case. */
       readonly isCrash?: true;
+      /** True if no other case depends on the broken rule, so that even those that need this case can run. */
+      readonly blocksNothing?: boolean;
     }
   | {
       readonly verdict: 'undecided';

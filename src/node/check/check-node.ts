@@ -47,7 +47,9 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
     }
     const outcome = await decider.decide(testCase);
     await options.agreeOnLanguage?.();
-    const isObstacle = mustPass ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
+    const isObstacle = mustPass
+      ? outcome.verdict !== 'passed'
+      : outcome.verdict === 'broken' && !outcome.blocksNothing;
     return { outcome, obstacle: isObstacle ? title : null };
   }
 

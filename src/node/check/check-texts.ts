@@ -93,12 +93,14 @@ docs/your-own-run.md shows the requests and replies.`,
     string
   >,
   verdicts: { passed: 'passed', broken: 'BROKEN', undecided: 'undecided' },
-  stillWaiting: (title: string, seconds: number) => `Waiting for “${title}” (${seconds} s)`,
+  stillWaiting: (title: string, seconds: number, left: number) =>
+    `Waiting for “${title}” (${seconds} s, ${left === 1 ? '1 case' : `${left} cases`} left)`,
   timerAdvice:
-    'The cases wait for your node’s elections. Timeouts of 150 to 300 ms make that quick.',
+    'The cases wait for your node’s elections, so the check takes longer with long timeouts or on a busy machine.',
   waitsForPeer: (peer: string) =>
     `Your node seems to wait for a peer: it sent nothing while ${peer}’s reply was late. Call each peer separately, and keep your timers running meanwhile.`,
-  stalled: 'This machine was so busy that the checker itself kept stalling.',
+  stalled:
+    'This machine was so busy that the checker itself kept stalling. Longer election timeouts make that matter less.',
   foundIn: (titles: readonly string[]) =>
     titles.length > MAX_NAMED_CASES
       ? `Found in “${titles[0]}” and ${titles.length - 1} other cases.`

@@ -38,7 +38,8 @@ export class CheckProgress {
     const awaited = CASES[this.#finished];
     if (awaited === undefined) return;
     this.#waitedSeconds += REMINDER_SECONDS;
-    this.#printRow('…', checkTexts.stillWaiting(awaited.title, this.#waitedSeconds));
+    const left = CASES.length - this.#finished;
+    this.#printRow('…', checkTexts.stillWaiting(awaited.title, this.#waitedSeconds, left));
     this.#explainOnce(checkTexts.timerAdvice);
     this.#isSlow = true;
   }

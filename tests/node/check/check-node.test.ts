@@ -29,9 +29,8 @@ const decide = (name: string, start: StartNode, electionTimeouts: readonly numbe
 const namesOf = (results: readonly CaseResult[], verdict: CaseResult['verdict']) =>
   results.filter((result) => result.verdict === verdict).map(({ name }) => name);
 
-const FIRST_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
+const ONLY_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
   'one-timer': 'heartbeats',
-  'log-from-zero': 'repairs-follower',
   'reply-term-ignored': 'adopts-reply-term',
   'reply-success-ignored': 'repairs-follower',
   'no-bounds-check': 'gap',
@@ -55,13 +54,21 @@ const FIRST_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
   'heartbeats-unchecked': 'gap',
   'always-truncates': 'late-request',
   'tail-kept': 'conflict',
-  'appends-blindly': 'late-request',
-  'commits-old-terms': 'old-term-commit',
-  'commits-own-tail': 'follower-commit',
-  'commits-blindly': 'follower-commit',
   'late-acks-counted': 'late-acknowledgement',
   'match-is-last-index': 'match-index',
   'match-not-reset': 'match-index-reset',
+};
+
+/** The bugs that break a second rule, with all the cases that fail. */
+const FAILURES_BY_BUG: Partial<Record<BugName, readonly string[]>> = {
+  // The leader neither sends its first entry to a follower that is behind, nor commits it.
+  'log-from-zero': ['repairs-follower', 'commits'],
+  'appends-blindly': ['late-request', 'conflict'],
+  // A leader that repairs a follower counts the replicas of older entries too.
+  'commits-old-terms': ['repairs-follower', 'old-term-commit'],
+  // These leaders never put entries into a heartbeat, so they do not repeat lost ones.
+  'commits-own-tail': ['follower-commit', 'reply-orders'],
+  'commits-blindly': ['follower-commit', 'reply-orders'],
 };
 
 /** Mistakes that the lab does not have, for the cases that none of its bugs reaches first. */
@@ -161,10 +168,23 @@ describe('checkNode', () => {
 
   it.each(FIGURE_2_BUG_NAMES)('reports %s in its own case, and no other mistake', async (bug) => {
     const results = await check(simulatedNodes({ rules: withBug(FIGURE_2_RULES, bug) }));
-    // A leader that repairs a follower counts the replicas of older entries too.
-    const alsoIn = bug === 'commits-old-terms' ? ['repairs-follower'] : [];
-    expect(namesOf(results, 'broken')).toEqual([...alsoIn, FIRST_FAILURE_BY_BUG[bug]]);
-    expect(new Set(results.flatMap((one) => ('correct' in one ? one.correct : []))).size).toBe(1);
+    expect(namesOf(results, 'broken')).toEqual(FAILURES_BY_BUG[bug] ?? [ONLY_FAILURE_BY_BUG[bug]]);
+  });
+
+  it.each<readonly [string, Rules]>([
+    [
+      'follower-commit',
+      withEdits(FIGURE_2_RULES, {
+        'follower-commit': 'max(commitIndex, min(leaderCommit, lastLogIndex))',
+      }),
+    ],
+    ['late-vote', withBug(FIGURE_2_RULES, 'late-votes-counted')],
+    ['heartbeats', withBug(FIGURE_2_RULES, 'one-timer')],
+  ])('decides all other cases if none relies on the mistake in %s', async (name, rules) => {
+    const results = await check(simulatedNodes({ rules }));
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toMatchObject([
+      { name, verdict: 'broken' },
+    ]);
   });
 
   it.each(Object.entries(EDITS_BY_CASE))('fails %s first with %o', async (name, edits) => {

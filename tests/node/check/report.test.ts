@@ -57,7 +57,9 @@ it('prints which case is pending, and afterwards why a case was inconclusive', (
   vi.advanceTimersByTime(14_000);
   expect(lines).toEqual(['Votes', `  undecided  ${STARTS_ELECTION_CASE.title}`]);
   vi.advanceTimersByTime(16_000);
-  expect(lines.at(-1)).toContain(`Waiting for “${CASES[1]?.title}” (30 s)`);
+  expect(lines.at(-1)).toContain(
+    `Waiting for “${CASES[1]?.title}” (30 s, ${CASES.length - 1} cases left)`,
+  );
   progress.show({ ...STARTS_ELECTION_CASE, verdict: 'passed' });
   progress.show({ ...STARTS_ELECTION_CASE, verdict: 'undecided', reason: 'Slow.\nOutput' });
   expect(lines.at(-1)?.trim()).toBe('Slow.');

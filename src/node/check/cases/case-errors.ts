@@ -1,10 +1,12 @@
 /** Ends a case in which the node broke a rule. The message says what it did. */
 export class RuleViolationError extends Error {
   readonly correct: string;
+  readonly blocksNothing: boolean;
 
-  constructor(observed: string, correct: string) {
+  constructor(observed: string, correct: string, blocksNothing: boolean) {
     super(observed);
     this.correct = correct;
+    this.blocksNothing = blocksNothing;
   }
 }
 

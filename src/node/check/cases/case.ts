@@ -10,7 +10,7 @@ export interface Case extends CaseDescription {
   readonly servers: 3 | 5;
   /**
    * The names of prerequisite cases. If one of them fails, this case is skipped, because it would only show the
-   * consequences.
+   * consequences. List only the rules that this case relies on.
    */
   readonly needs?: readonly string[];
   /** True if the cases that depend on this one are skipped even when it is only undecided. */

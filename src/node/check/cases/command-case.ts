@@ -1,6 +1,6 @@
 import { UndecidedCaseError, UnobservableRuleError } from './case-errors.js';
 import type { Case } from './case.js';
-import { expectRepair } from './expectations.js';
+import { repairs } from './expectations.js';
 import { lastIndexOf, type SentAppendEntries } from './node-link.js';
 
 const COMMAND_COUNT = 3;
@@ -12,7 +12,7 @@ export const COMMAND_CASE: Case = {
   title: 'Keeps each command unchanged',
   rule: 'Leaders 2 and 3; §5.3',
   servers: 3,
-  needs: ['repairs-follower'],
+  needs: ['heartbeats'],
   options: ['--submit'],
   dependsOnTiming: true,
   async play(node) {
@@ -38,6 +38,6 @@ export const COMMAND_CASE: Case = {
       'A leader appends each command to its log as it got it.',
     );
     node.sent.actionFor = () => 'deliver';
-    await expectRepair(node, term, 'S3', index);
+    await repairs(node, term, 'S3', index);
   },
 };

@@ -53,6 +53,47 @@ async function leadAgainWithNewLog(node: TestedNode, others: SimulatedPeers): Pr
   return term;
 }
 
+async function playCommitBeyondHeartbeat(node: TestedNode, others: SimulatedPeers): Promise<void> {
+  await startWithEntries(node, others, 1);
+  others.elect('S3', node.freshTerm());
+  others.write('S3', 2);
+  const late = others.delay(others.entries('S3'));
+  others.replicate('S3', ['S4', 'S5']);
+  await node.receive(others.heartbeat('S3'));
+  others.tick();
+  others.note(
+    'S1 commits nothing',
+    'S1 keeps commitIndex 0 despite leaderCommit, because the heartbeat confirmed none of its entries.',
+  );
+  // The node cannot be elected without the committed entries, so deliver a request that was sent before they were
+  // committed.
+  await node.receive(late);
+  const term = await node.lead(() => 'drop');
+  const [first] = node.sent.appends(term) as [SentAppendEntries];
+  node.sent.show(first);
+  const { leaderCommit } = first.request;
+  // Fail only if leaderCommit is 1, the end of the node's old log. A correct node can report 2, if it waited until
+  // its log matched the leader's.
+  node.expect(
+    leaderCommit !== 1,
+    'Your node committed an entry that differed from the leader’s. The check then elected it, because only a leader’s requests show commitIndex.',
+    'A follower commits at most up to prevLogIndex plus the number of entries in the request, not to the end of its log. This does harm only if a leader sends less than the follower lacks.',
+  );
+  if (leaderCommit > 1)
+    throw new UndecidedCaseError(
+      'Your node took leaderCommit from a heartbeat that confirmed none of its entries. That is safe only if it waits until its log matches, which its messages cannot show. Figure 2 commits at most up to prevLogIndex plus the number of entries in the request.',
+    );
+}
+
+async function playCommitBeyondEntries(node: TestedNode, others: SimulatedPeers): Promise<void> {
+  await startWithEntries(node, others, 3);
+  others.replicate('S2', ['S3']);
+  others.announceCommit('S2', 'S3');
+  others.elect('S3', node.freshTerm());
+  await node.receive(others.entriesAfter('S3', 0, 2));
+  await node.lead(() => 'drop');
+}
+
 /**
  * Test cases for commitment. They include the follower's rule, because a node reveals its commitIndex only as a leader.
  */
@@ -63,7 +104,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'As a follower, adopts the leader’s commitIndex',
     rule: 'AppendEntries 5',
     servers: 3,
-    needs: ['wins-election', 'stores-entries'],
+    needs: ['heartbeats', 'stores-entries'],
     dependsOnTiming: true,
     async play(node, others) {
       others.elect('S2', node.freshTerm());
@@ -87,38 +128,8 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'As a follower, commits only entries that match the leader’s',
     rule: 'AppendEntries 5',
     servers: 5,
-    needs: ['wins-election', 'conflict'],
-    async play(node, others) {
-      await startWithEntries(node, others, 1);
-      others.elect('S3', node.freshTerm());
-      others.write('S3', 2);
-      const late = others.delay(others.entries('S3'));
-      others.replicate('S3', ['S4', 'S5']);
-      await node.receive(others.heartbeat('S3'));
-      others.tick();
-      others.note(
-        'S1 commits nothing',
-        'S1 keeps commitIndex 0 despite leaderCommit, because the heartbeat confirmed none of its entries.',
-      );
-      // The node cannot be elected without the committed entries, so deliver a request that was sent before they were
-      // committed.
-      await node.receive(late);
-      const term = await node.lead(() => 'drop');
-      const [first] = node.sent.appends(term) as [SentAppendEntries];
-      node.sent.show(first);
-      const { leaderCommit } = first.request;
-      // Fail only if leaderCommit is 1, the end of the node's old log. A correct node can report 2, if it waited until
-      // its log matched the leader's.
-      node.expect(
-        leaderCommit !== 1,
-        'Your node committed an entry that differed from the leader’s. The check then elected it, because only a leader’s requests show commitIndex.',
-        'A follower commits at most up to prevLogIndex plus the number of entries in the request, not to the end of its log. This does harm only if a leader sends less than the follower lacks.',
-      );
-      if (leaderCommit > 1)
-        throw new UndecidedCaseError(
-          'Your node took leaderCommit from a heartbeat that confirmed none of its entries. That is safe only if it waits until its log matches, which its messages cannot show. Figure 2 commits at most up to prevLogIndex plus the number of entries in the request.',
-        );
-    },
+    needs: ['wins-election', 'conflict', 'late-request'],
+    play: [playCommitBeyondHeartbeat, playCommitBeyondEntries],
   },
   {
     name: 'old-term-commit',
@@ -126,7 +137,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'Does not commit an older term’s entries by counting',
     rule: 'Leaders 4; §5.4.2',
     servers: 3,
-    needs: ['wins-election', 'stores-entries', 'follower-commit'],
+    needs: ['heartbeats', 'stores-entries'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       const term = await node.lead((sent) =>
@@ -146,7 +157,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'Commits a command that a majority has stored',
     rule: 'Leaders 2 and 4',
     servers: 3,
-    needs: ['repairs-follower'],
+    needs: ['heartbeats'],
     options: ['--submit'],
     dependsOnTiming: true,
     async play(node) {
@@ -166,7 +177,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'Does not commit with 2 of 5 servers',
     rule: 'Leaders 4',
     servers: 5,
-    needs: ['repairs-follower'],
+    needs: ['heartbeats'],
     options: ['--submit'],
     async play(node) {
       const term = await node.lead(deliverOnlyTo('S2'));
@@ -220,7 +231,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'Ignores a reply from its earlier term as leader',
     rule: 'Leaders 3; §5.1',
     servers: 5,
-    needs: ['match-index-reset'],
+    needs: ['minority-commit', 'conflict', 'leads-again'],
     options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);

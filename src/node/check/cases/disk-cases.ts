@@ -1,7 +1,7 @@
 import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { deliverOnlyTo } from './commit-cases.js';
-import { announcesCommitIndex, expectRepair } from './expectations.js';
+import { announcesCommitIndex, repairs } from './expectations.js';
 import { startWithEntries } from './log-cases.js';
 import { lastIndexOf, type SentAppendEntries } from './node-link.js';
 
@@ -81,7 +81,6 @@ export const DISK_CASES: readonly Case[] = [
     servers: 3,
     needs: ['saves-log', 'commits'],
     options: ['--submit', '--durable'],
-    dependsOnTiming: true,
     async play(node) {
       const term = await node.lead(deliverOnlyTo('S2'));
       const [first] = node.sent.appends(term) as [SentAppendEntries];
@@ -100,7 +99,7 @@ export const DISK_CASES: readonly Case[] = [
         'A leader writes a new entry to its disk before it counts itself toward the majority.',
       );
       // S3 lacks the entry, so the node shows the command that it has read from its disk.
-      await expectRepair(node, await node.lead(() => 'deliver'), 'S3', index);
+      await repairs(node, await node.lead(() => 'deliver'), 'S3', index);
     },
   },
 ];

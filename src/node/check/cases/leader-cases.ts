@@ -52,8 +52,10 @@ export const LEADER_CASES: readonly Case[] = [
       const needsMoreSamples = () => heartbeats().length <= 16 || node.now < until;
       while (needsMoreSamples() && election() === undefined) {
         const before = heartbeats().length;
+        await node.waitFor(() => heartbeats().length > before || election());
+        // Even a leader that steps down for lack of replies has sent more than one heartbeat by then.
         node.expect(
-          (await node.waitFor(() => heartbeats().length > before || election())) !== undefined,
+          heartbeats().length > before || (election() !== undefined && before > 1),
           `Your node became leader, but did not keep sending heartbeats to ${follower}.`,
           'A leader repeats its AppendEntries to every server while it is idle, so that followers do not time out.',
         );
@@ -76,6 +78,7 @@ export const LEADER_CASES: readonly Case[] = [
         !isSlow || chanceOfTimeout(timeouts, [quantile(gaps, 0.5)]) < 0.2,
         `Your node’s heartbeats are about ${Math.round(quantile(gaps, 0.5))} ms apart, and as a follower it times out after about ${Math.round(usualTimeout)} ms.`,
         'Heartbeats have their own interval, well below the shortest election timeout. Otherwise followers depose a healthy leader.',
+        { blocksNothing: true },
       );
       // Compare the means, because a late measurement changes individual heartbeat intervals but not their mean.
       if (mean(gaps) > 0.75 * mean(timeouts) && chanceOfTimeout(timeouts, gaps) > 0.05)
@@ -90,7 +93,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Steps down when a reply has a higher term',
     rule: 'All servers 2',
     servers: 3,
-    needs: ['wins-election', 'adopts-reply-term'],
+    needs: ['heartbeats', 'adopts-reply-term'],
     dependsOnTiming: true,
     async play(node, others) {
       const term = await node.lead(() => 'deliver');
@@ -161,7 +164,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Keeps its log when it steps down',
     rule: 'AppendEntries 3; §5.3',
     servers: 3,
-    needs: ['follows-successor', 'late-request'],
+    needs: ['follows-successor', 'stores-entries'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       await node.lead(() => 'drop');
@@ -176,7 +179,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Brings a follower’s log up to date',
     rule: 'Leaders 3',
     servers: 3,
-    needs: ['wins-election', 'stores-entries', 'gap'],
+    needs: ['heartbeats', 'stores-entries'],
     dependsOnTiming: true,
     async play(node, others) {
       await startWithEntries(node, others, 3);
@@ -192,6 +195,7 @@ export const LEADER_CASES: readonly Case[] = [
         await node.reaches(term, 'S3', () => !latest().some(hasThirdEntry)),
         'Your node keeps sending an entry that S3 has acknowledged.',
         'After a success, matchIndex is prevLogIndex plus the number of entries sent, and nextIndex is one more.',
+        { blocksNothing: true },
       );
     },
   },

@@ -112,7 +112,7 @@ export const LOG_CASES: readonly Case[] = [
     title: 'Deletes a conflicting entry and all after it',
     rule: 'AppendEntries 3',
     servers: 5,
-    needs: ['stores-entries', 'late-request'],
+    needs: ['stores-entries'],
     async play(node, others) {
       await startWithEntries(node, others, 3);
       others.elect('S3', node.freshTerm());

@@ -41,7 +41,7 @@ export const isSentAppendEntries = (sent: SentRequest): sent is SentAppendEntrie
 export const lastIndexOf = ({ request }: SentAppendEntries): number =>
   request.prevLogIndex + request.entries.length;
 
-/** Strips the fields that are not in Figure 2 from a simulated server's reply. */
+/** Strips the fields that are not in Figure 2 from a reply. */
 export function toFigure2Reply(
   reply: RequestVoteReply | AppendReply,
 ): RequestVoteReply | AppendReply {

@@ -67,7 +67,14 @@ export async function startAndConnectRealNode(
         ? node.requestVote(request)
         : node.appendEntries(request));
       exchange.reply = body;
-      const reply = { kind: 'reply', from: TESTED_SERVER, path, request, sentAt, body };
+      const reply = {
+        kind: 'reply',
+        from: TESTED_SERVER,
+        path,
+        request,
+        sentAt,
+        body: toFigure2Reply(body),
+      };
       if (!isReplyLost) others.inject(from, reply as ReplyInput);
       return body;
     },

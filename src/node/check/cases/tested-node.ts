@@ -78,9 +78,9 @@ export class TestedNode {
     return this.#link.traits;
   }
 
-  expect(isMet: boolean, observed: string, correct: string): void {
+  expect(isMet: boolean, observed: string, correct: string, { blocksNothing = false } = {}): void {
     this.onExpectation(correct);
-    if (!isMet) throw new RuleViolationError(observed, correct);
+    if (!isMet) throw new RuleViolationError(observed, correct, blocksNothing);
   }
 
   /** Adds a sentence to the description of the situation. */

@@ -10,6 +10,7 @@ export interface Violation {
   readonly observed: string;
   /** A sentence about what correct Raft does. */
   readonly correct: string;
+  readonly blocksNothing?: true;
 }
 
 const RULES = {
@@ -225,12 +226,14 @@ export const LEADER_VIOLATIONS = {
       `Your node sent AppendEntries in a term in which it had only ${votes} of ${servers} votes, including its own.`,
       'A candidate needs votes from a majority of all servers. It counts only granted votes from its current election, and each voter once.',
     ),
-  mixedState: (state: 'log' | 'commitIndex') =>
-    violation(
+  mixedState: (state: 'log' | 'commitIndex'): Violation => ({
+    ...violation(
       RULES.stillLeads,
       `Your node sent an AppendEntries that mixes its old term with the ${state} that it had just got from a newer leader.`,
       'A sender checks that it still leads the request’s term, and reads its log and commitIndex without releasing the lock in between.',
     ),
+    blocksNothing: true,
+  }),
   commitBeforeReplies: (said: number, allowed: number) =>
     violation(
       RULES.followerCommit,

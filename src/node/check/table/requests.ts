@@ -101,6 +101,10 @@ const withOlderEntries = (
   },
 });
 
+/**
+ * No accepted request has a leaderCommit beyond its last entry. Many servers get that wrong, so only the case
+ * `follower-commit` depends on it.
+ */
 export const APPEND_REQUESTS = {
   heartbeat: appendEntries('a heartbeat that follows its last entry', { shared: 3 }),
   heartbeatInside: appendEntries('a heartbeat that follows an earlier entry', { shared: 2 }),
@@ -119,7 +123,7 @@ export const APPEND_REQUESTS = {
     committed: 1,
     uncommitted: 1,
   }),
-  firstEntries: appendEntries('the first two of its entries again', { shared: 3, range: [0, 2] }),
+  firstEntries: appendEntries('the first two of its entries again', { shared: 2, range: [0, 2] }),
   lastEntries: appendEntries('the last two of its entries again', { shared: 3, range: [1, 3] }),
   knownAndNewEntries: appendEntries('entries that it has, followed by a new one', {
     shared: 3,

@@ -128,25 +128,13 @@ const playsFor = (situations: readonly AnySituation[]): Play[] => [
 const inRoles = (...roles: readonly TableRole[]) =>
   REQUESTS.filter(({ role }) => roles.includes(role));
 
-/** The cases that test the steps and probes of the generated ones. */
-const PREREQUISITES = [
-  'old-candidate',
-  'lost-election',
-  'majority',
-  'late-vote',
-  'wrong-previous-term',
-  'old-leader',
-  'yields',
-  'up-to-date-log',
-  'steps-down',
-  'leads-again',
-  'keeps-log',
-  'repairs-follower',
-  'learns-commit',
-  'old-term-commit',
-];
+/* The prerequisites of the generated cases. Each case needs only the rules that its own situations use. */
+const FOR_SETUP = ['one-vote', 'old-candidate', 'shorter-log'];
+const FOR_PROBES = [...FOR_SETUP, 'repairs-follower', 'learns-commit'];
+const FOR_REQUESTS = [...FOR_PROBES, 'gap', 'conflict', 'old-leader'];
+const FOR_STEPPING_DOWN = ['leads-again', 'keeps-log'];
 
-const GENERATED = { servers: 5, dependsOnTiming: true, needs: PREREQUISITES } as const;
+const GENERATED = { servers: 5, dependsOnTiming: true } as const;
 
 export const TABLE_CASES: readonly Case[] = [
   {
@@ -155,6 +143,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Handles every kind of request as a follower',
     rule: 'RequestVote; AppendEntries; All servers 2',
+    needs: [...FOR_REQUESTS, 'wrong-previous-term', 'late-request', 'up-to-date-log'],
     play: playsFor(inRoles('follower', 'voter')),
   },
   {
@@ -163,7 +152,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Handles every kind of request as a candidate',
     rule: 'Candidates; All servers 2',
-    needs: ['follower-requests'],
+    needs: [...FOR_REQUESTS, 'lost-election', 'yields'],
     play: playsFor(inRoles('candidate')),
   },
   {
@@ -172,7 +161,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Handles every kind of request as leader',
     rule: 'All servers 2',
-    needs: ['follower-requests'],
+    needs: [...FOR_REQUESTS, ...FOR_STEPPING_DOWN],
     play: playsFor(inRoles('leader')),
   },
   {
@@ -181,7 +170,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Handles replies with every term, in every role',
     rule: 'All servers 2; §5.1',
-    needs: ['follower-requests'],
+    needs: [...FOR_PROBES, ...FOR_STEPPING_DOWN, 'lost-election', 'steps-down'],
     play: playsFor(REPLIES),
   },
   {
@@ -191,7 +180,9 @@ export const TABLE_CASES: readonly Case[] = [
     title: 'Resets its timer for the right requests, in every role',
     rule: 'Followers 2; Candidates 3 and 4',
     needs: [
-      ...PREREQUISITES,
+      ...FOR_SETUP,
+      'gap',
+      'wrong-previous-term',
       'heartbeat-resets-timer',
       'old-leader-keeps-timer',
       'refusal-keeps-timer',
@@ -204,7 +195,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Appends a command only as leader',
     rule: 'Leaders 2; All servers 2',
-    needs: ['leader-requests', 'reply-terms'],
+    needs: [...FOR_PROBES, ...FOR_STEPPING_DOWN, 'gap', 'steps-down'],
     options: ['--submit'],
     play: [playCommandAtStart, ...BEFORE_COMMAND.map(play('command'))],
   },
@@ -214,7 +205,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Commits the right entries, even if replies arrive out of order',
     rule: 'Leaders 3 and 4',
-    needs: [...PREREQUISITES, 'heartbeats', 'commits', 'match-index'],
+    needs: ['repairs-follower', 'old-term-commit', 'commits', 'match-index'],
     options: ['--submit'],
     play: [playStaggeredReplies, ...REPLICATIONS.map(playReplication)],
   },
@@ -226,7 +217,7 @@ export const TABLE_DISK_CASE: Case = {
   stage: 'disk',
   title: 'Remembers its state after every kind of message',
   rule: 'Persistent state',
-  needs: ['candidate-requests', 'leader-requests', 'reply-terms', 'saves-own-vote', 'saves-log'],
+  needs: [...FOR_REQUESTS, 'keeps-log', 'steps-down', 'saves-own-vote', 'saves-log'],
   options: ['--durable'],
   play: [...REQUESTS, ...REPLIES].filter(mayChangeSavedState).map(play('restart')),
 };

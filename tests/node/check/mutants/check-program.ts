@@ -165,7 +165,7 @@ class VirtualNode implements NodeUnderTest {
   }
 
   async restart(): Promise<void> {
-    await this.stop();
+    this.#process.kill();
     await this.start();
   }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkProgram } from './check-program.js';
+import { checkAndMeasure } from '../simulated-duration.js';
+import { checkProgram, virtualNodes } from './check-program.js';
 import { compareWith } from './cluster-oracle.js';
 import { mutantsOf, SERVERS, type ServerName } from './mutate.js';
 import { SURVIVING_MUTANTS } from './surviving-mutants.js';
@@ -93,6 +94,18 @@ describe('raftarium check on mutants', () => {
     },
     120_000,
   );
+
+  it.each([
+    ['example', 'sendHeartbeats: setTimer(sendHeartbeats, HEARTBEAT_MS); → ;', 'heartbeats'],
+    ['student', 'top: setInterval(sendHeartbeats, 50); → ;', 'heartbeats'],
+    ['example', "becomeLeader: role = 'leader'; → ;", 'steps-down'],
+  ] as const)('takes at most twice the simulated time for %s %s', async (server, name, failure) => {
+    const { source } = mutantsOf(server).find((one) => one.name === `${server} ${name}`)!;
+    const correct = await checkAndMeasure(await virtualNodes(originalOf(server)));
+    const { results, duration } = await checkAndMeasure(await virtualNodes(compileProgram(source)));
+    expect(results.find(({ verdict }) => verdict === 'broken')?.name).toBe(failure);
+    expect(duration).toBeLessThan(2 * correct.duration);
+  });
 
   it('lists only survivors that exist', () => {
     const names = SERVER_NAMES.flatMap(mutantsOf).map(({ name }) => name);
