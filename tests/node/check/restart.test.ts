@@ -22,6 +22,8 @@ const BURST = `
     fs.writeFileSync(mark, '');
   });`;
 
+const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+
 it('delivers no request of a killed process, even if it was not yet accepted', async () => {
   const folder = createTempFolder();
   const mark = join(folder, 'sent');
@@ -29,7 +31,6 @@ it('delivers no request of a killed process, even if it was not yet accepted', a
   onTestFinished(() => node.close());
   await node.start();
   // Block this process as a busy machine would, so that the connections pile up in the listener's queue.
-  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
   for (let i = 0; i < 4000 && !existsSync(mark); i++) stall();
   node.onRequest = stall;
   await node.kill();

@@ -180,21 +180,30 @@ export const LOG_VIOLATIONS = {
     ),
 };
 
-/** Where the node has an entry's command from: a leader, a client or its disk. */
-export type CommandOrigin = 'received' | 'own' | 'restored';
+export interface KnownEntry {
+  readonly index: number;
+  readonly command: string;
+  /** Where the node has the command from: a leader, a client or its disk. */
+  readonly origin: 'received' | 'own' | 'restored';
+}
 
 const MAX_COMMAND_CHARS = 40;
 
-export function wrongCommand(
-  index: number,
-  sent: string,
-  right: string,
-  origin: CommandOrigin,
-): Violation {
+function describeCommand(sent: string, index: number, source: KnownEntry | undefined): string {
+  if (sent === '') return 'no command';
   const shortened = sent.length > MAX_COMMAND_CHARS ? `${sent.slice(0, MAX_COMMAND_CHARS)}…` : sent;
-  const content =
-    sent === '' ? 'no command' : `the command "${escapeControlCharacters(shortened)}"`;
-  const deed = `sent entry ${index} with ${content}`;
+  const quoted = `the command "${escapeControlCharacters(shortened)}"`;
+  if (source === undefined) return quoted;
+  return `${quoted} from ${source.index === index ? 'a conflicting entry' : `entry ${source.index}`}`;
+}
+
+/** Describes an entry that was sent with the command `sent`. `source` is the entry to which that belongs, if any. */
+export function wrongCommand(
+  { index, command: right, origin }: KnownEntry,
+  sent: string,
+  source: KnownEntry | undefined,
+): Violation {
+  const deed = `sent entry ${index} with ${describeCommand(sent, index, source)}`;
   return {
     received: violation(
       RULES.commands,

@@ -91,12 +91,18 @@ export async function checkProgram(
   return { exitCode: 2, reason: undecided ? `${undecided.name}: ${undecided.reason}` : problem };
 }
 
+function acceptCall(call: RpcFromTestedNode): void {
+  call.reply({ term: call.request.term, voteGranted: true, success: true });
+}
+
 /** Submits a command to a leader, as the probes do, to find out whether its entries show commands. */
 async function probeTraits(plan: Omit<VirtualNodePlan, 'onCall' | 'traits'>): Promise<NodeTraits> {
   const { heard, dialect } = plan.translator;
-  const onCall = (call: RpcFromTestedNode) =>
-    void call.reply({ term: call.request.term, voteGranted: true, success: true } as never);
-  const node = await new VirtualNode({ ...plan, onCall, traits: FULLY_UNDERSTOOD }).start();
+  const node = await new VirtualNode({
+    ...plan,
+    onCall: acceptCall,
+    traits: FULLY_UNDERSTOOD,
+  }).start();
   const listen = async () => {
     while (!heard.heartbeat && node.now() < 2000) await node.waitForCall(100);
     node.submit(PROBE_COMMAND);

@@ -50,12 +50,12 @@ const PATH_MISTAKES: Record<string, readonly [name: string, observed: RegExp]> =
     /late rejections.* negative prevLogIndex/,
   ],
   'replace: command → log[index - 1].command': [
-    'follower-requests',
-    /replaces two of its own.* entry 2 with the command "SET b = 1".* with "SET d = 1"/,
+    'repairs-conflict',
+    /entry 3 with the command "SET c = 1" from a conflicting entry.* with "SET e = 1"/,
   ],
   'save: command → all[0].command': [
     'saves-every-change',
-    /After a restart.* "SET a = 1" instead of/,
+    /After a restart.* "SET a = 1" from entry 1 instead of/,
   ],
 };
 
