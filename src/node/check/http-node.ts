@@ -14,7 +14,7 @@ import {
   type AppendReply,
   type JsonObject,
 } from '../dialect/dialect.js';
-import { kindOfRequest, type UserSpecifiedRoutes } from '../dialect/routes.js';
+import { kindOfRequest, withoutQuery, type UserSpecifiedRoutes } from '../dialect/routes.js';
 import { ProgramError, type NodeProcess } from './node-process.js';
 import {
   NoReplyError,
@@ -194,8 +194,8 @@ export class HttpNode implements NodeUnderTest {
 
   #note(route: string, sentence: string): void {
     const { notes } = this.#context;
-    const withoutQuery = route.replace(/\?.*/, '');
-    if (notes.size < MAX_NOTES && !notes.has(withoutQuery)) notes.set(withoutQuery, sentence);
+    const key = withoutQuery(route);
+    if (notes.size < MAX_NOTES && !notes.has(key)) notes.set(key, sentence);
   }
 }
 

@@ -35,6 +35,7 @@ export const DEFAULT_WIRE_PROTOCOL: Language = {
   dialect: DEFAULT_DIALECT,
   entries: TEXT_COMMAND_ENTRY_FORMAT,
   commands: 'hidden',
+  refusesCommands: false,
   unknownHints: [],
   voteRoute: '/request_vote',
   appendRoute: '/append_entries',

@@ -14,11 +14,17 @@ export type CommandVisibility = 'shown' | 'hidden' | 'missing';
 /** How much of the node's messages the checker understands, beyond the numbers of Figure 2. */
 export interface NodeTraits {
   readonly commands: CommandVisibility;
+  /** True if the node, as leader, has replied to a command with a status that means a wrong route or body. */
+  readonly refusesCommands: boolean;
   /** The fields of its rejections whose values follow no rule that the checker knows. */
   readonly unknownHints: readonly string[];
 }
 
-export const FULLY_UNDERSTOOD: NodeTraits = { commands: 'shown', unknownHints: [] };
+export const FULLY_UNDERSTOOD: NodeTraits = {
+  commands: 'shown',
+  refusesCommands: false,
+  unknownHints: [],
+};
 
 /**
  * One running node, as a case sees it. Bodies have Figure 2's field names, the first entry has index 1, and an empty log

@@ -29,6 +29,8 @@ const REPLY_FIELDS = ['voteGranted', 'success'];
 const PING_ROUTE = /(?<![a-z])(?:ping|health|ready|alive|heartbeat)/i;
 export const HEARTBEAT_ROUTE_REGEX = /heart[_-]?beat/i;
 
+export const withoutQuery = (route: string): string => route.replace(/\?.*/, '');
+
 export function kindOfRequest(
   method: string,
   route: string,

@@ -32,7 +32,7 @@ describe.concurrent('commands with --submit', () => {
     expect(await decide(test, 'keeps-commands', [edit])).toEqual({ verdict: 'passed' });
     expect(await decide(test, 'repairs-follower', [edit])).toEqual({ verdict: 'passed' });
     expect(await decide(test, 'repairs-follower', [edit, MIX_UP])).toMatchObject({
-      observed: expect.stringContaining('with the command "SET c = 1", although'),
+      observed: expect.stringContaining('with the command "SET c = 1" from entry 3, although'),
     });
   });
 
@@ -60,6 +60,12 @@ describe.concurrent('commands with --submit', () => {
     expect(await decide(test, 'keeps-commands', [encodedAs('undefined')])).toEqual({
       verdict: 'undecided',
       reason: expect.stringContaining('entries have no command'),
+    });
+  });
+
+  it('are not expected to commit if the server has no such route', async (test) => {
+    expect(await decide(test, 'reply-orders', [["'/submit'", "'/command'"]])).toMatchObject({
+      reason: expect.stringContaining('no new entry after a command'),
     });
   });
 

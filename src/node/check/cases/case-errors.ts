@@ -25,3 +25,5 @@ export class UnexpectedStepDownError extends RetryableCaseError {
     super('Your node stopped leading in the middle of the case.');
   }
 }
+
+export const NO_NEW_ENTRY = 'Your node sent no new entry after a command to the --submit route.';

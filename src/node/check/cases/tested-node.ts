@@ -6,6 +6,7 @@ import type { CaseExchange } from '../case-result.js';
 import type { NodeTraits } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
+  NO_NEW_ENTRY,
   RuleViolationError,
   RetryableCaseError,
   UnexpectedStepDownError,
@@ -318,10 +319,7 @@ export class TestedNode {
         .appends(term)
         .find((one) => one.request.entries.length > 0 && lastIndexOf(one) > index),
     );
-    if (sent === undefined)
-      throw new RetryableCaseError(
-        'Your node sent no new entry after a command to the --submit route.',
-      );
+    if (sent === undefined) throw new RetryableCaseError(NO_NEW_ENTRY);
     this.sent.show(sent);
     this.#others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
     return sent;

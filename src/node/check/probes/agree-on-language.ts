@@ -1,4 +1,5 @@
 import { commandOf, fieldOf, type JsonObject } from '../../dialect/dialect.js';
+import { withoutQuery } from '../../dialect/routes.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
 import type { RpcFromTestedNode } from '../node-under-test.js';
@@ -49,7 +50,9 @@ export async function agreeOnLanguage(
   const language = await detectAppendEntriesFormat(withFreshNode, ofVotes, heard, routes, samples);
   if (isProbeFailure(language))
     throw new ProgramError(`${language.message}\n${probeTexts.notUnderstood('AppendEntries')}`);
-  translator.adopt(language);
+  const refusesCommands =
+    routes.submit !== undefined && context.notes.has(withoutQuery(routes.submit));
+  translator.adopt({ ...language, refusesCommands });
 }
 
 const hasProbeCommand = (entry: JsonObject): boolean => commandOf(entry) === PROBE_COMMAND;

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
+import { NO_NEW_ENTRY, UndecidedCaseError } from '../cases/case-errors.js';
 import type { Play } from '../cases/case.js';
 import { awaitAcknowledgement, deliverOnlyTo } from '../cases/commit-cases.js';
 import { lastIndexOf, type SentAppendEntries } from '../cases/node-link.js';
@@ -52,6 +53,8 @@ export function playReplication(situation: ReplicationSituation): Play {
       );
       ends.push(lastSentIndex());
     }
+    if (node.traits.refusesCommands && lastSentIndex() === ends[0])
+      throw new UndecidedCaseError(NO_NEW_ENTRY);
     node.describeSituation(describe(situation));
     node.sent.actionFor = () => 'drop';
     const delayed = node.sent.delayed as SentAppendEntries[];
