@@ -1,0 +1,63 @@
+/*
+ * Checks correct servers as real processes on a busy machine, and fails if the checker accuses one. It needs Go 1.21.
+ *
+ *     node scripts/program.mjs tests/node/check/load/soak.ts [CHECKS] [AT_ONCE] [BUSY_THREADS]
+ */
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { availableParallelism, loadavg, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { argv, execPath } from 'node:process';
+import { json } from 'node:stream/consumers';
+import { Worker } from 'node:worker_threads';
+import type { CaseResult } from '../../../../src/node/check/case-result.js';
+import { deleteFolderOnExit } from '../../../../src/node/processes/delete-folder-on-exit.js';
+import { printLine } from '../../../../src/node/terminal/terminal-output.js';
+import { buildCli } from '../../../support/real-processes.js';
+
+const cores = availableParallelism();
+const [checks = 30, atOnce = 3 * cores, busyThreads = 2 * cores] = argv.slice(2).map(Number);
+
+const folder = mkdtempSync(join(tmpdir(), 'raftarium-soak-'));
+deleteFolderOnExit(folder);
+const threaded = join(folder, 'threaded-node');
+execFileSync('go', ['build', '-o', threaded, 'tests/node/check/load/threaded-node.go']);
+const cli = await buildCli();
+
+/** Every second check is of the compiled server, which restarts fastest. */
+const SERVERS = [
+  [threaded],
+  [execPath, 'examples/node.mjs'],
+  [threaded],
+  [execPath, 'tests/node/check/mutants/student-node.mjs'],
+];
+
+async function check(command: readonly string[]): Promise<boolean> {
+  const args = [cli, 'check', '--submit', '/submit', '--durable', '--json', '--', ...command];
+  const { stdout } = spawn(execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const { verdict, problem, cases } = (await json(stdout)) as {
+    verdict: string;
+    problem: string | null;
+    cases: CaseResult[];
+  };
+  const others = cases.filter((one) => one.verdict !== 'passed');
+  printLine(
+    `${verdict}\t${command.at(-1)}\t${cases.length - others.length} of ${cases.length} cases passed\tload ${loadavg()[0]}\t${problem ?? ''}`,
+  );
+  for (const one of others)
+    printLine(
+      `  ${one.name}: ${one.verdict === 'broken' ? `${one.observed} ${JSON.stringify(one.exchanges)}` : one.reason}`,
+    );
+  return verdict === 'passed';
+}
+
+for (let i = 0; i < busyThreads; i++) new Worker('for (;;);', { eval: true }).unref();
+const waiting = Array.from({ length: checks }, (_, i) => SERVERS[i % SERVERS.length]!).values();
+let passed = 0;
+await Promise.all(
+  Array.from({ length: atOnce }, async () => {
+    for (const command of waiting) if (await check(command)) passed++;
+  }),
+);
+printLine(`${passed} of ${checks} checks passed.`);
+process.exitCode = passed === checks ? 0 : 1;
