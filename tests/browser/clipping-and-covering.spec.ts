@@ -79,6 +79,29 @@ for (const [width, height] of [
   });
 }
 
+for (const [name, ms] of [
+  ['Restart', 5000],
+  ['Send', 8000],
+] as const)
+  test(`A hint stays for its whole time after the latest press of ${name}`, async ({
+    app,
+    page,
+  }) => {
+    await page.clock.install({ time: 0 });
+    await app.openPaused();
+    const button = name === 'Send' ? app.sendButton : app.action('restart');
+    await button.waitFor();
+    await page.clock.pauseAt(600_000);
+    const hint = app.actions.getByRole('alert');
+    for (let press = 0; press < 2; press++) {
+      await button.click({ force: true });
+      await page.clock.runFor(ms - 1000);
+      await expect(hint).toBeVisible();
+    }
+    await page.clock.runFor(1500);
+    await expect(hint).toBeHidden();
+  });
+
 test.describe('On a phone in landscape', () => {
   test.use({ viewport: { width: 667, height: 320 }, hasTouch: true });
 

@@ -23,7 +23,8 @@ interface Props {
 export function ActionButton({ className, note, shortcut, impossible, onPress, children }: Props) {
   const { reasons } = useWords().actions;
   const key = useAppState(({ preferences }) => (preferences.letterKeys ? shortcut : undefined));
-  const [refusal, setRefusal] = useState<ImpossibleReason | null>(null);
+  // Each press stores a new object, so that it restarts the timer even if the reason is the same.
+  const [refusal, setRefusal] = useState<{ readonly reason: ImpossibleReason } | null>(null);
   useEffect(() => {
     if (refusal === null) return undefined;
     const timer = setTimeout(() => setRefusal(null), REASON_DISPLAY_MS);
@@ -37,7 +38,7 @@ export function ActionButton({ className, note, shortcut, impossible, onPress, c
         aria-disabled={impossible !== undefined}
         aria-keyshortcuts={key}
         title={impossible === undefined ? note : reasons[impossible]}
-        onClick={() => (impossible === undefined ? onPress() : setRefusal(impossible))}
+        onClick={() => (impossible === undefined ? onPress() : setRefusal({ reason: impossible }))}
       >
         {children}
         {key !== undefined && (
@@ -46,9 +47,9 @@ export function ActionButton({ className, note, shortcut, impossible, onPress, c
           </small>
         )}
       </button>
-      {refusal === impossible && (
+      {refusal !== null && refusal.reason === impossible && (
         <p className="action-hint popup" role="alert">
-          {reasons[refusal]}
+          {reasons[refusal.reason]}
         </p>
       )}
     </>

@@ -45,7 +45,9 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
   const [input, setInput] = useRequestInput();
   const { text, lastSent } = input;
-  const [hasFailed, setFailed] = useState(false);
+  // Count the failures, so that each one restarts the error's timer.
+  const [failures, setFailures] = useState(0);
+  const hasFailed = failures > 0;
   const obstacle = useAppState(({ moment: { world } }) => {
     if (to === CURRENT_LEADER_ALIAS)
       return findLeader(world) === null ? actions.reasons.noLeader : null;
@@ -56,7 +58,7 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
   const request = text.trim() === '' ? suggestion : text;
   const parsed = parseTypedRequest(request);
   const problem = parsed.ok ? obstacle : words.errors[parsed.error];
-  if (hasFailed && problem === null) setFailed(false);
+  if (hasFailed && problem === null) setFailures(0);
   const isRead = parsed.ok ? parsed.command.do === 'GET' : /^\s*GET\b/i.test(request);
   const readModes =
     isRead && rules.readsByIndex()
@@ -64,13 +66,13 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
       : [];
   const read = readModes.find((mode) => mode === input.readMode);
   useEffect(() => {
-    if (!hasFailed) return undefined;
-    const timer = setTimeout(() => setFailed(false), ERROR_DISPLAY_MS);
+    if (failures === 0) return undefined;
+    const timer = setTimeout(() => setFailures(0), ERROR_DISPLAY_MS);
     return () => clearTimeout(timer);
-  }, [hasFailed]);
+  }, [failures]);
 
   function send(): boolean {
-    setFailed(problem !== null);
+    setFailures(problem === null ? 0 : failures + 1);
     if (!parsed.ok || problem !== null) return false;
     // Send the canonical form, as in a log. Released versions of the page can only read that form in links.
     const command = formatKvCommand(parsed.command);
@@ -90,7 +92,7 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
     text,
     setText(typed) {
       setInput({ ...input, text: typed });
-      setFailed(false);
+      setFailures(0);
     },
     suggestion,
     label: parsed.ok ? labelOf(parsed.command) : '',
