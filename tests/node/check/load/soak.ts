@@ -1,27 +1,28 @@
 /*
  * Checks correct servers as real processes on a busy machine, and fails if the checker accuses one. It needs Go 1.21.
  *
- *     node scripts/program.mjs tests/node/check/load/soak.ts [CHECKS] [AT_ONCE] [BUSY_THREADS]
+ *     node scripts/program.mjs tests/node/check/load/soak.ts [CHECKS] [AT_ONCE]
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { argv, execPath } from 'node:process';
+import { argv, env, execPath } from 'node:process';
 import { json } from 'node:stream/consumers';
-import { Worker } from 'node:worker_threads';
 import type { CaseResult } from '../../../../src/node/check/case-result.js';
 import { deleteFolderOnExit } from '../../../../src/node/processes/delete-folder-on-exit.js';
 import { printLine } from '../../../../src/node/terminal/terminal-output.js';
 import { buildCli } from '../../../support/real-processes.js';
 
-const cores = availableParallelism();
-const [checks = 30, atOnce = 3 * cores, busyThreads = 2 * cores] = argv.slice(2).map(Number);
+// Each check runs six servers, so the checks themselves overload the machine.
+const [checks = 30, atOnce = 5 * availableParallelism()] = argv.slice(2).map(Number);
 
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-soak-'));
 deleteFolderOnExit(folder);
 const threaded = join(folder, 'threaded-node');
-execFileSync('go', ['build', '-o', threaded, 'tests/node/check/load/threaded-node.go']);
+execFileSync('go', ['build', '-o', threaded, 'tests/node/check/load/threaded-node.go'], {
+  env: { ...env, CGO_ENABLED: '0' },
+});
 const cli = await buildCli();
 
 /** Every second check is of the compiled server, which restarts fastest. */
@@ -51,7 +52,6 @@ async function check(command: readonly string[]): Promise<boolean> {
   return verdict === 'passed';
 }
 
-for (let i = 0; i < busyThreads; i++) new Worker('for (;;);', { eval: true }).unref();
 const waiting = Array.from({ length: checks }, (_, i) => SERVERS[i % SERVERS.length]!).values();
 let passed = 0;
 await Promise.all(
