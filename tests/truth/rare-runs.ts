@@ -220,6 +220,19 @@ export const EARLIER_LOG_RUNS = {
     disks: [disk(null, 2), disk(null, 1, 1), disk(null)],
     agenda: [{ at: 1, command: { do: 'time-out', node: 'S1' } }],
   },
+  'tail kept after a conflicting snapshot': {
+    seed: 1,
+    capabilities: ['snapshots'],
+    edits: { 'keeps-entries': 'true' },
+    disks: [disk(null, 2), disk(null, 1, 1, 1), disk(null, 2)],
+    agenda: [
+      { at: 1, command: { do: 'kill', node: 'S2' } },
+      { at: 1, command: { do: 'time-out', node: 'S1' } },
+      { at: 120, command: { do: 'request', to: 'S1', command: 'SET x = 9' } },
+      { at: 200, command: { do: 'compact', node: 'S1' } },
+      { at: 230, command: { do: 'restart', node: 'S2' } },
+    ],
+  },
   'tail kept after its first copy was lost': {
     seed: 1,
     edits: { 'delete-to': 'i', 'disk-log': '0' },

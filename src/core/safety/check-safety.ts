@@ -81,7 +81,7 @@ export function checkSafety(
     const stateBefore = state;
     state = checkNode(state, oldServer.node, newServer.node, after);
     if (hasCapabilities && newServer.node.lastApplied > oldServer.node.lastApplied)
-      state = checkSameKvState(state, stateBefore, newServer, after);
+      state = checkSameKvState(state, stateBefore, oldServer, newServer, after);
   }
   if (hasCapabilities && capabilities.includes('read-index')) {
     for (const fact of after.event?.facts ?? []) state = checkFreshReads(state, fact, after);
@@ -232,7 +232,11 @@ function checkLogMatching(
   const shared = after.log.extends(before.log)
     ? before.log.length
     : sharedLength(before.log, after.log);
-  let index = Math.max(shared, after.log.start);
+  // A snapshot that replaces a conflicting entry gives the entries after it another past.
+  const { start } = after.log;
+  const hasNewPast =
+    before.log.has(start) && termAt(before.log, start) !== termAt(after.log, start);
+  let index = hasNewPast ? start : Math.max(shared, start);
   while (++index <= after.log.length) {
     const entry = after.log.at(index);
     const previousTerm = termAt(after.log, index - 1);

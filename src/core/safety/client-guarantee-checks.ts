@@ -25,6 +25,7 @@ const withClientHistory = (
 export function checkSameKvState(
   safety: SafetyCheckerState,
   before: SafetyCheckerState,
+  oldServer: SafetyCheckedServer,
   server: SafetyCheckedServer,
   world: SafetyCheckedCluster,
 ): SafetyCheckerState {
@@ -35,7 +36,7 @@ export function checkSameKvState(
   if (first === COMPACTED_ENTRY_PLACEHOLDER) return safety;
   if (index > before.applied.length) {
     const state = { ...safety, applied: safety.applied.with(index, { ...first, machine }) };
-    return checkExactlyOnce(state, before.applied.length + 1, server, world);
+    return checkExactlyOnce(state, before.applied.length + 1, oldServer, server, world);
   }
   const firstMachine = first.machine ?? machine;
   // Skip the comparison after another violation, because the states are then expected to differ.
@@ -49,29 +50,42 @@ export function checkSameKvState(
   });
 }
 
-/**
- * Checks that a retried command is not executed again (D§6.3). If it was, the server's session holds the retry's index.
- */
+/** Checks that a retried command is not executed again (D§6.3). */
 function checkExactlyOnce(
   safety: SafetyCheckerState,
   from: number,
-  { node, sessions }: SafetyCheckedServer,
+  oldServer: SafetyCheckedServer,
+  server: SafetyCheckedServer,
   world: SafetyCheckedCluster,
 ): SafetyCheckerState {
   return safety.applied.slice(from).reduce((state, { entry: { term, session } }, i) => {
     if (session === undefined) return state;
     const [{ client, sequence }, index] = [session, from + i];
     const last = state.clients.numbers.get(client);
-    if (last === undefined || sequence > last.sequence) {
-      return withClientHistory(state, {
-        numbers: state.clients.numbers.set(client, { sequence, index }),
-      });
-    }
-    if (sequence < last.sequence || sessions?.get(client)?.index !== index) return state;
-    const nodes = [state.applied.at(last.index).node, node.id];
-    return withViolation(state, world, 'exactly-once', nodes, term, index, { first: last.index });
+    if (last === undefined || sequence > last)
+      return withClientHistory(state, { numbers: state.clients.numbers.set(client, sequence) });
+    const isExecuted =
+      server.sessions?.get(client)?.index === index || hasOneEntryChangedValues(oldServer, server);
+    if (!isExecuted) return state;
+    const first =
+      1 +
+      state.applied
+        .slice(1, index)
+        .findIndex(
+          ({ entry }) => entry.session?.client === client && entry.session.sequence === sequence,
+        );
+    // A request that a later one has overtaken is not a retry.
+    if (first === index) return state;
+    const nodes = [state.applied.at(first).node, server.node.id];
+    return withViolation(state, world, 'exactly-once', nodes, term, index, { first });
   }, safety);
 }
+
+/** Checks whether a server has applied a single entry, with an effect. This shows an execution that no session records. */
+const hasOneEntryChangedValues = (was: SafetyCheckedServer, is: SafetyCheckedServer): boolean =>
+  is.node.lastApplied === was.node.lastApplied + 1 &&
+  is.machine !== undefined &&
+  was.machine?.findDifferentKey(is.machine) != null;
 
 /** Checks that a read is at least as new as every reply that was sent before it began (D§6.4). */
 export function checkFreshReads(

@@ -103,8 +103,8 @@ export interface ClientGuaranteeState {
   readonly newest: ClientReplyAtIndex;
   /** The reads that are still pending. Each holds the newest reply that any client had received when the read began. */
   readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
-  /** Each client's highest applied sequence number, and the index of that entry. */
-  readonly numbers: PersistentMap<{ readonly sequence: number; readonly index: number }>;
+  /** Each client's highest applied sequence number. */
+  readonly numbers: PersistentMap<number>;
 }
 
 /** Everything about the past that is needed to check later events. */
