@@ -14,15 +14,20 @@ const jointConsensusLine = createEditableLineFactory('joint-consensus');
 const singleServerLine = createEditableLineFactory('single-server');
 
 const timeoutScope = { electionTimeout: 'number' } as const;
+const compactionScope = { lastIncludedIndex: 'number', lastApplied: 'number' } as const;
+const sessionScope = { sequence: 'number', lastSequence: 'number', isLeader: 'boolean' } as const;
 const commitTermScope = { committedTerm: 'number', currentTerm: 'number' } as const;
 
 /** The decisions that capabilities add to Figure 2. `compile-capability-rules.ts` turns them into rules. */
 export const CAPABILITY_EDITABLE_LINES = {
   /** The term of the empty entry with which a leader begins. */
-  'first-entry': noOpLine('the first entry’s term ←', 'number', 'currentTerm', {
-    currentTerm: 'number',
-    lastLogTerm: 'number',
-  }),
+  'first-entry': noOpLine(
+    'the first entry’s term ←',
+    'number',
+    'currentTerm',
+    { currentTerm: 'number', lastLogTerm: 'number' },
+    { handler: 'elected' },
+  ),
   'skips-no-op': noOpLine('the state machine skips the empty entry if', 'boolean', 'true'),
 
   'too-short': fastBackupLine(
@@ -30,44 +35,70 @@ export const CAPABILITY_EDITABLE_LINES = {
     'boolean',
     'prevLogIndex > lastLogIndex',
     { prevLogIndex: 'number', lastLogIndex: 'number' },
+    { handler: 'append-entries' },
   ),
-  'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'boolean', 'true'),
+  'tells-conflict': fastBackupLine(
+    'tell the leader where its term begins if',
+    'boolean',
+    'true',
+    {},
+    { handler: 'append-entries' },
+  ),
   /** `hint` is the next index to try, judging by what the follower said about its log. */
-  'after-hint': fastBackupLine('after a hint: nextIndex ←', 'number', 'min(nextIndex - 1, hint)', {
-    nextIndex: 'number',
-    hint: 'number',
-  }),
+  'after-hint': fastBackupLine(
+    'after a hint: nextIndex ←',
+    'number',
+    'min(nextIndex - 1, hint)',
+    { nextIndex: 'number', hint: 'number' },
+    { handler: 'append-reply' },
+  ),
   /** `since` is the time at which the leader began to send from nextIndex. */
   'late-rejection': fastBackupLine(
     'ignore the rejection if',
     'boolean',
     'sentAt < since or prevLogIndex ≠ nextIndex - 1',
     { prevLogIndex: 'number', sentAt: 'number', nextIndex: 'number', since: 'number' },
+    { handler: 'append-reply' },
   ),
 
-  'pre-vote-answer': preVoteLine('count the answer if', 'boolean', 'isPreVote = isAsking', {
-    isPreVote: 'boolean',
-    isAsking: 'boolean',
-  }),
-  'pre-vote-resets-timer': preVoteLine('reset election timer if', 'boolean', 'false'),
+  'pre-vote-answer': preVoteLine(
+    'count the answer if',
+    'boolean',
+    'isPreVote = isAsking',
+    { isPreVote: 'boolean', isAsking: 'boolean' },
+    { handler: 'vote-reply' },
+  ),
+  'pre-vote-resets-timer': preVoteLine(
+    'reset election timer if',
+    'boolean',
+    'false',
+    {},
+    { handler: 'request-vote' },
+  ),
   'newer-pre-vote': preVoteLine(
     'on an answer to a pre-vote, adopt its term if',
     'boolean',
     'term > currentTerm',
     { term: 'number', currentTerm: 'number' },
+    { handler: 'vote-reply' },
   ),
 
   'hears-leader': {
-    ...checkQuorumLine('a leader was heard lately if', 'boolean', 'ago < electionTimeout', {
-      ago: 'number',
-      ...timeoutScope,
-    }),
+    ...checkQuorumLine(
+      'a leader was heard lately if',
+      'boolean',
+      'ago < electionTimeout',
+      { ago: 'number', ...timeoutScope },
+      { handler: 'request-vote' },
+    ),
     alsoUsedBy: 'pre-vote' as const,
   },
   'adopts-ignored-term': checkQuorumLine(
     'adopt the term of an ignored request if',
     'boolean',
     'false',
+    {},
+    { handler: 'request-vote' },
   ),
   'checks-quorum': checkQuorumLine('step down without a majority if', 'boolean', 'true'),
   'leader-contact': checkQuorumLine('a reply shows contact at', 'number', 'sentAt', {
@@ -96,6 +127,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'boolean',
     'heardRound ≥ readRound',
     { heardRound: 'number', readRound: 'number', heardAt: 'number', askedAt: 'number' },
+    { addedIn: { 6: ['heardRound', 'readRound'] } },
   ),
 
   lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
@@ -106,43 +138,59 @@ export const CAPABILITY_EDITABLE_LINES = {
     'false',
   ),
 
-  'snapshot-state': snapshotLine('save the state as of index', 'number', 'lastIncludedIndex', {
-    lastIncludedIndex: 'number',
-    lastApplied: 'number',
-  }),
+  'snapshot-state': snapshotLine(
+    'save the state as of index',
+    'number',
+    'lastIncludedIndex',
+    compactionScope,
+  ),
   'old-snapshot': snapshotLine(
     'ignore the snapshot if',
     'boolean',
     'lastIncludedIndex ≤ commitIndex',
     { lastIncludedIndex: 'number', commitIndex: 'number' },
+    { handler: 'install-snapshot' },
   ),
   'keeps-entries': snapshotLine(
     'keep the entries after the snapshot if',
     'boolean',
     'hasLastEntry',
     { hasLastEntry: 'boolean' },
+    { handler: 'install-snapshot' },
   ),
   'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'boolean', 'true'),
 
-  duplicate: sessionLine('skip the command if', 'boolean', 'sequence ≤ lastSequence', {
-    sequence: 'number',
-    lastSequence: 'number',
-  }),
-  'records-session': sessionLine('remember the number and the result if', 'boolean', 'true', {
-    isLeader: 'boolean',
-  }),
+  duplicate: sessionLine(
+    'skip the command if',
+    'boolean',
+    'sequence ≤ lastSequence',
+    sessionScope,
+    { addedIn: { 7: ['isLeader'] } },
+  ),
+  'records-session': sessionLine(
+    'remember the number and the result if',
+    'boolean',
+    'true',
+    sessionScope,
+    { addedIn: { 7: ['sequence', 'lastSequence'] } },
+  ),
   'snapshot-sessions': createEditableLineFactory('sessions', 'snapshots')(
     'put the sessions into snapshots if',
     'boolean',
     'true',
+    compactionScope,
+    { addedIn: { 7: ['lastIncludedIndex', 'lastApplied'] } },
   ),
 
   'counts-learners': learnerLine('count learners in majorities if', 'boolean', 'false'),
   'learner-election': learnerLine('a learner starts elections if', 'boolean', 'false'),
-  'considers-vote': learnerLine('consider a RequestVote if', 'boolean', 'true', {
-    isVoter: 'boolean',
-    isCandidateVoter: 'boolean',
-  }),
+  'considers-vote': learnerLine(
+    'consider a RequestVote if',
+    'boolean',
+    'true',
+    { isVoter: 'boolean', isCandidateVoter: 'boolean' },
+    { handler: 'request-vote' },
+  ),
 
   /** `changed` is the number of voters that are added or removed. */
   'needs-joint': jointConsensusLine('go through a joint configuration if', 'boolean', 'true', {
@@ -159,16 +207,25 @@ export const CAPABILITY_EDITABLE_LINES = {
     'boolean',
     'false',
   ),
-  'change-open': singleServerLine('refuse another change if', 'boolean', 'isChanging', {
-    isChanging: 'boolean',
-  }),
-  'small-change': singleServerLine('allow the change only if', 'boolean', 'changed ≤ 1', {
-    changed: 'number',
-  }),
+  'change-open': singleServerLine(
+    'refuse another change if',
+    'boolean',
+    'isChanging',
+    { isChanging: 'boolean' },
+    { handler: 'change-members' },
+  ),
+  'small-change': singleServerLine(
+    'allow the change only if',
+    'boolean',
+    'changed ≤ 1',
+    { changed: 'number' },
+    { handler: 'change-members' },
+  ),
   'ready-to-change': singleServerLine(
     'start a change only if',
     'boolean',
     'committedTerm = currentTerm',
     commitTermScope,
+    { handler: 'change-members' },
   ),
 } as const;

@@ -5,32 +5,25 @@
  * are rebuilt.
  */
 import { MissingEntryError } from '../raft/missing-entry-error.js';
-import { termAt, type Entry, type Log } from '../raft/node.js';
-import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
+import type { Entry } from '../raft/node.js';
+import { FIGURE_2_RULES, rulesInStep, type Rules, type StepInProgress } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
 import {
   EDITABLE_LINES,
+  sharedVariablesOf,
   variablesOfEditableLine,
   type LineEdits,
   type EditableLineName,
 } from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
+import { termLookupOf } from './term-lookup.js';
 import { usesVariable } from './uses-variable.js';
 import { parseExpression } from './parse-expression.js';
 import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 
 /** Shortest and longest timer in ms. A timer of 0 ms would stop time. */
 const TIMER_RANGE_MS = [10, 60_000] as const;
-
-/** Returns the function behind `log[i].term`. An edited line can pass it any number, even a fraction. */
-const termLookupOf = (log: Log) => (index: number) => {
-  try {
-    return termAt(log, index);
-  } catch (failure) {
-    throw new MissingEntryError(failure, index, log);
-  }
-};
 
 const RULE_BUILDERS: RuleBuilders = {
   majority: (getLine) => getLine('majority'),
@@ -110,16 +103,23 @@ const RULE_BUILDERS: RuleBuilders = {
         }
       };
       let stored = log;
+      const valuesAt = (i: number) => [
+        i,
+        lastNewIndex,
+        newTerm,
+        termLookupOf(stored),
+        stored.length,
+      ];
       for (let i = prevLogIndex + 1; i <= stored.length; i++) {
-        if (!conflicts(i, lastNewIndex, newTerm, termLookupOf(stored), stored.length)) continue;
-        const to = clampToInteger(deleteTo(i, stored.length));
+        if (!conflicts(...valuesAt(i))) continue;
+        const to = clampToInteger(deleteTo(...valuesAt(i)));
         if (to >= stored.length) stored = stored.truncate(i - 1);
         // A log cannot have a hole. The new entries fill the deleted range, and later entries move up to close the rest.
         else if (to >= i)
           stored = stored.splice(i, to, entries.slice(i - prevLogIndex - 1, to - prevLogIndex));
       }
       for (let i = prevLogIndex + 1; i <= lastNewIndex; i++) {
-        if (appends(i, stored.length)) stored = stored.append(newEntry(i));
+        if (appends(...valuesAt(i))) stored = stored.append(newEntry(i));
       }
       return stored;
     };
@@ -241,12 +241,15 @@ const RULE_BUILDERS: RuleBuilders = {
 
   stateAfterCrash(getLine) {
     const [term, vote, last] = [getLine('disk-term'), getLine('disk-vote'), getLine('disk-log')];
-    return (node) => ({
-      ...FIGURE_2_RULES.stateAfterCrash(node),
-      currentTerm: clampToInteger(term(node.currentTerm), 0, MAX_TERM),
-      votedFor: vote(node.votedFor),
-      log: node.log.truncate(clampToInteger(last(node.log.length, node.commitIndex))),
-    });
+    return (node) => {
+      const values = [node.currentTerm, node.votedFor, node.log.length, node.commitIndex];
+      return {
+        ...FIGURE_2_RULES.stateAfterCrash(node),
+        currentTerm: clampToInteger(term(...values), 0, MAX_TERM),
+        votedFor: vote(...values),
+        log: node.log.truncate(clampToInteger(last(...values))),
+      };
+    };
   },
 
   ...CAPABILITY_RULE_BUILDERS,
@@ -258,11 +261,30 @@ export function compileEditedRules(
   base: Rules = FIGURE_2_RULES,
   clusterSize = 0,
 ): Partial<Rules> {
-  const getLine = ((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup;
-  const rules = Object.entries(RULE_BUILDERS)
-    .filter(([, build]) => linesUsedBy(build, base).some((name) => Object.hasOwn(edits, name)))
-    .map(([rule, build]) => [rule, build(getLine, base, edits)]);
-  return Object.fromEntries(rules) as Partial<Rules>;
+  const builders = Object.entries(RULE_BUILDERS).filter(([, build]) =>
+    linesUsedBy(build, base).some((name) => Object.hasOwn(edits, name)),
+  );
+  const names = builders.flatMap(([, build]) => linesUsedBy(build, base));
+  const lines = new Map(names.map((name) => [name, compileLine(name, edits[name], clusterSize)]));
+
+  function buildRules(unedited: Rules, step?: StepInProgress): Partial<Rules> {
+    const getLine = ((name) =>
+      (...values) =>
+        lines.get(name)!.evaluate(values, step)) as CompiledLineLookup;
+    return Object.fromEntries(
+      builders.map(([rule, build]) => [rule, build(getLine, unedited, edits)]),
+    );
+  }
+
+  const needsStep = base.inStep !== undefined || [...lines.values()].some((line) => line.needsStep);
+  if (!needsStep) return buildRules(base);
+  return {
+    ...buildRules(base),
+    inStep(step) {
+      const unedited = rulesInStep(base, step);
+      return { ...unedited, ...buildRules(unedited, step) };
+    },
+  };
 }
 
 /** Runs a builder without compiling anything, to see which lines it asks for. */
@@ -279,18 +301,32 @@ function linesUsedBy(
   return names;
 }
 
-/** Compiles a line into a function, from its edited text or else its default text. */
+interface CompiledLine {
+  /** True if the line uses a variable that its rule does not pass to it. */
+  readonly needsStep: boolean;
+  readonly evaluate: (values: unknown[], step: StepInProgress | undefined) => unknown;
+}
+
+/** Compiles a line from its edited text, or else from its default text. */
 function compileLine(
   name: EditableLineName,
   edited: string | undefined,
   clusterSize: number,
-): (...values: unknown[]) => unknown {
-  const { text, type, scope } = EDITABLE_LINES[name];
-  const fullScope = variablesOfEditableLine(name);
-  const compute = compileExpression(parseExpression(edited ?? text), fullScope, type);
-  if (fullScope === scope) return (...values) => compute(values);
-  return (...values) => {
-    values[scope.length] = clusterSize;
-    return compute(values);
+): CompiledLine {
+  const { text: original, type, scope } = EDITABLE_LINES[name];
+  const text = edited ?? original;
+  const shared = sharedVariablesOf(name).filter((variable) => usesVariable(text, variable.name));
+  const usedScope = variablesOfEditableLine(name).filter(
+    ([word], i) => i < scope.length || usesVariable(text, word),
+  );
+  const compute = compileExpression(parseExpression(text), usedScope, type);
+  return {
+    needsStep: shared.length > 0,
+    evaluate(values, step) {
+      let slot = scope.length;
+      for (const { read } of shared) values[slot++] = read(step!);
+      if (slot < usedScope.length) values[slot] = clusterSize;
+      return compute(values);
+    },
   };
 }

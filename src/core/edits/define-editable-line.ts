@@ -1,13 +1,22 @@
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { ExpressionScope } from './compile-expression.js';
 import type { ExpressionType } from './expression-types.js';
+import type { HandlerName } from './handler-variables.js';
+
+interface LineOptions {
+  /** The handler whose variables the line can use in addition to its `scope`. */
+  readonly handler?: HandlerName;
+  /** The variables of `scope` that were added later, keyed by the first file version that has them. */
+  readonly addedIn?: Readonly<Record<number, readonly string[]>>;
+}
 
 /** A line that can be edited: an expression, and the names that it can use. */
-export interface EditableLine<T extends ExpressionType> {
+export interface EditableLine<T extends ExpressionType> extends LineOptions {
   /** The pseudocode before the expression. */
   readonly label: string;
   readonly type: T;
   readonly text: string;
+  /** The values that the line's rule passes to it, in order. */
   readonly scope: ExpressionScope;
   /** The capabilities that add this line; none for Figure 2. */
   readonly needs: readonly CapabilityName[];
@@ -23,6 +32,7 @@ export const createEditableLineFactory =
     type: T,
     text: string,
     scope: Readonly<Record<string, ExpressionType>> = {},
-  ): EditableLine<T> => ({ label, type, text, scope: Object.entries(scope), needs });
+    options: LineOptions = {},
+  ): EditableLine<T> => ({ label, type, text, scope: Object.entries(scope), needs, ...options });
 
 export const defineFigure2Line = createEditableLineFactory();

@@ -1,7 +1,6 @@
 import { parseKvCommand } from '../kv/command.js';
 import { isBugInFileVersion1 } from '../edits/bugs.js';
-import type { EditableLineName, LineEdits } from '../edits/editable-lines.js';
-import { usesVariable } from '../edits/uses-variable.js';
+import { fileVersionOfVariables } from '../edits/editable-lines.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
@@ -101,34 +100,18 @@ export function toRunFileJson(
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
 export function fileVersionOfRun(run: RunData): number {
-  if (editsOfRun(run).some(editsNeedVersion7)) return 7;
+  return Math.max(fileVersionOfFeatures(run), ...editsOfRun(run).map(fileVersionOfVariables));
+}
+
+function fileVersionOfFeatures(run: RunData): number {
   if (needsVersion6(run)) return CLOCK_SKIP_VERSION;
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
 }
 
-const editsNeedVersion7 = (edits: LineEdits): boolean =>
-  usesVariable(edits['first-match'] ?? '', 'ledBefore');
-
-/** The variables that editable lines have offered since file version 6. */
-const VERSION_6_VARIABLES: { readonly [Name in EditableLineName]?: readonly string[] } = {
-  'up-to-date': ['term', 'currentTerm', 'commitIndex'],
-  'vote-reply': ['term'],
-  'append-reply': ['term'],
-  success: ['term', 'currentTerm'],
-  'match-index': ['nextIndex', 'matchIndex'],
-  'confirms-read': ['heardRound', 'readRound'],
-};
-
-const editsNeedVersion6 = (edits: LineEdits): boolean =>
-  dependsOnFirstMatchMeaning(edits) ||
-  Object.entries(edits).some(([name, text]) =>
-    VERSION_6_VARIABLES[name as EditableLineName]?.some((variable) => usesVariable(text, variable)),
-  );
-
 const needsVersion6 = (run: RunData): boolean =>
-  editsOfRun(run).some(editsNeedVersion6) || timedCommandsOf(run).some(skipsClock);
+  editsOfRun(run).some(dependsOnFirstMatchMeaning) || timedCommandsOf(run).some(skipsClock);
 
 /**
  * True if a run needs file version 3. Releases of version 2 lack the `send` command, and let a membership change

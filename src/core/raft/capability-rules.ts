@@ -82,11 +82,11 @@ export interface CapabilityRules {
   /** Decides if entries contain the client's name and number. */
   hasSessions(): boolean;
   /** Checks whether a command was executed before. */
-  isDuplicate(sequence: number, lastSequence: number): boolean;
+  isDuplicate(sequence: number, lastSequence: number, isLeader: boolean): boolean;
   /** Decides if a node remembers the number and result of a command that it applies. */
-  recordsSession(isLeader: boolean): boolean;
+  recordsSession(sequence: number, lastSequence: number, isLeader: boolean): boolean;
   /** Decides if snapshots contain the sessions. */
-  snapshotHasSessions(): boolean;
+  snapshotHasSessions(lastIncludedIndex: number, lastApplied: number): boolean;
 
   // Learners, D§4.2.1
   /** Decides if a cluster can have members that are not voters. */

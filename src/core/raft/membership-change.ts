@@ -30,7 +30,7 @@ import {
   reportIfConfigurationChanged,
   reportLeaderRemoved,
 } from './reports/membership-change.js';
-import type { Rules } from './rules.js';
+import { rulesInStep, type Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
 /** The number of rounds of replication after which a leader gives up on new servers (D§4.2.1). */
@@ -40,7 +40,7 @@ const without = (ids: readonly NodeId[], others: readonly NodeId[]) =>
   ids.filter((id) => !others.includes(id));
 
 /** Counts the servers that are in only one of two sets. */
-const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]) =>
+export const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]) =>
   without(a, b).length + without(b, a).length;
 
 const isConfigurationCommitted = ({ log, commitIndex }: RaftNode) =>
@@ -60,9 +60,12 @@ export function isChangingMembers(node: RaftNode): boolean {
 /** Returns the reason why a node cannot start a membership change now, or null if it can. */
 export function whyCannotChangeMembers(
   node: RaftNode,
-  { voters, learners }: TargetMembers,
-  rules: Rules,
+  members: TargetMembers,
+  nodeRules: Rules,
 ): MembershipChangeRefusal | null {
+  // The page also asks this question outside of a step.
+  const rules = rulesInStep(nodeRules, { node, input: { kind: 'reconfigure', members } });
+  const { voters, learners } = members;
   const { leadership, log, commitIndex, currentTerm } = node;
   const configuration = configurationOf(node);
   const changed = countDifferences(newestVoterSet(configuration), voters);

@@ -18,13 +18,13 @@ export function receiveRequestVote(ctx: StepContext, request: RequestVote): void
   const decision = decideVote(ctx, request);
   reportVote(ctx, request, decision);
   const voteGranted = decision === 'granted';
-  if (voteGranted) ctx.editNode().votedFor = request.candidateId;
 
   // Followers 2: granting a vote resets the election timer.
   if (ctx.node.electionTimer !== null && ctx.rules.voteRestartsTimer(voteGranted)) {
     ctx.editNode().electionTimer = ctx.newElectionTimer();
   }
 
+  if (voteGranted) ctx.editNode().votedFor = request.candidateId;
   ctx.reply = { term: ctx.node.currentTerm, voteGranted };
 }
 

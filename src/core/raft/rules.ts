@@ -1,6 +1,12 @@
 import { DEFAULT_BUG_HOOKS, type BugHooks } from './bug-hooks.js';
 import { DEFAULT_CAPABILITY_RULES, type CapabilityRules } from './capability-rules.js';
-import type { AppendEntries, AppendEntriesReply, RequestVote, RpcPath } from './messages.js';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  RaftInput,
+  RequestVote,
+  RpcPath,
+} from './messages.js';
 import {
   keepPersistentState,
   resetToEmptyNode,
@@ -191,7 +197,19 @@ type Figure2Decisions = typeof FIGURE_2_DECISIONS;
  * Every decision that a node makes. Capabilities and bugs replace some of them: for example, `{ ...FIGURE_2_RULES,
  * logMatches: () => true }` is a Raft without the consistency check.
  */
-export interface Rules extends Figure2Decisions, CapabilityRules, BugHooks {}
+export interface Rules extends Figure2Decisions, CapabilityRules, BugHooks {
+  /** Returns the rules for one step. Edited rules need this if they read more than their arguments. */
+  readonly inStep?: (step: StepInProgress) => Rules;
+}
+
+/** A node's state so far in a step, and the input that it handles. A leader that a run starts with has no input. */
+export interface StepInProgress {
+  readonly node: RaftNode;
+  readonly input: RaftInput | null;
+}
+
+export const rulesInStep = (rules: Rules, step: StepInProgress): Rules =>
+  rules.inStep?.(step) ?? rules;
 
 /** Raft as Figure 2 of the extended paper defines it, without capabilities or bugs. */
 export const FIGURE_2_RULES: Rules = {

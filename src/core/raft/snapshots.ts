@@ -1,6 +1,6 @@
 import { advanceCommitIndex } from './commit.js';
 import { readRoundField, updateFollowerLastContact } from './follower-contact.js';
-import { Log } from './log.js';
+import { Log, type Snapshot } from './log.js';
 import type { AppendEntries, InstallSnapshot, RaftInput, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
 import {
@@ -92,8 +92,7 @@ export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): voi
   // InstallSnapshot 6: if the log has the snapshot's last entry, keep the entries after it.
   // InstallSnapshot 7: otherwise, discard the whole log.
   const { log } = node;
-  const hasLastEntry =
-    log.has(lastIncludedIndex) && termAt(log, lastIncludedIndex) === lastIncludedTerm;
+  const hasLastEntry = hasLastEntryOf(snapshot, log);
   const keepsTail = lastIncludedIndex >= log.start && rules.keepsAfterSnapshot(hasLastEntry);
   reportSnapshotInstalled(ctx, request, keepsTail, hasLastEntry);
   node.log = keepsTail ? log.withSnapshot(snapshot) : Log.of([], snapshot);
@@ -102,6 +101,12 @@ export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): voi
   node.commitIndex = lastIncludedIndex;
   node.lastApplied = lastIncludedIndex;
 }
+
+/** Checks whether a log has the last entry that a snapshot covers. */
+export const hasLastEntryOf = (
+  { lastIncludedIndex, lastIncludedTerm }: Snapshot,
+  log: Log,
+): boolean => log.has(lastIncludedIndex) && termAt(log, lastIncludedIndex) === lastIncludedTerm;
 
 /** Handles a reply to InstallSnapshot. The follower now has everything that the snapshot covers. */
 export function receiveSnapshotReply(

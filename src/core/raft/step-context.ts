@@ -1,8 +1,8 @@
 import type { RaftFact } from './facts.js';
-import type { StepClockAndTimeouts, RaftReply, OutgoingRequest } from './messages.js';
+import type { StepClockAndTimeouts, RaftInput, RaftReply, OutgoingRequest } from './messages.js';
 import { mutableCopyOfNode, type NodeDraft, type RaftNode, type Timer } from './node.js';
 import { canLead } from './quorum.js';
-import type { Rules } from './rules.js';
+import { rulesInStep, type Rules } from './rules.js';
 
 /** The result of a step: the new state, messages to send, the reply to a request, and the facts. */
 export interface StepResult {
@@ -21,8 +21,9 @@ export interface ResolvedRead {
   readonly readIndex: number | null;
 }
 
-/** A step in progress: its time and rules, the node's state so far, and the results that it has collected. */
+/** A step in progress: its input, time and rules, the node's state so far, and the results that it has collected. */
 export class StepContext {
+  readonly input: RaftInput | null;
   readonly time: StepClockAndTimeouts;
   readonly rules: Rules;
   node: RaftNode;
@@ -32,9 +33,10 @@ export class StepContext {
   readonly reads: ResolvedRead[] = [];
   readonly #original: RaftNode;
 
-  constructor(node: RaftNode, time: StepClockAndTimeouts, rules: Rules) {
+  constructor(node: RaftNode, input: RaftInput | null, time: StepClockAndTimeouts, rules: Rules) {
+    this.input = input;
     this.time = time;
-    this.rules = rules;
+    this.rules = rulesInStep(rules, this);
     this.node = node;
     this.#original = node;
   }

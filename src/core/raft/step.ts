@@ -32,7 +32,7 @@ export function step(
   time: StepClockAndTimeouts,
   rules: Rules,
 ): StepResult {
-  const ctx = new StepContext(node, time, rules);
+  const ctx = new StepContext(node, input, time, rules);
   receiveInput(ctx, input);
 
   // [capability: read-index, transfer, learners, joint-consensus, single-server]

@@ -21,7 +21,7 @@ export type ServerStepDraft = Mutable<Omit<ServerStepResult, 'server'>> & {
 };
 
 /** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */
-const REAPPLIED_ENTRIES = 8;
+export const REAPPLIED_ENTRIES = 8;
 
 /** Applies the newly committed entries, and replies to the clients that waited for them. */
 export function applyCommittedEntries(

@@ -6,7 +6,7 @@ import type { RaftFact } from '../raft/facts.js';
 import type { StepClockAndTimeouts } from '../raft/messages.js';
 import { MissingEntryError } from '../raft/missing-entry-error.js';
 import type { NodeId, RaftNode } from '../raft/node.js';
-import type { Rules } from '../raft/rules.js';
+import { rulesInStep, type Rules, type StepInProgress } from '../raft/rules.js';
 import { step } from '../raft/step.js';
 import type { ServerInput } from './raft-server.js';
 import { chooseReadMode } from './read-modes.js';
@@ -79,17 +79,21 @@ function repeatStep(
       unfinished = null;
       return result;
     };
-  const watched = { ...rules };
-  watched.store = watch(rules.store.bind(rules), { during: 'conflict-check' });
-  watched.leaderCommit = watch(rules.leaderCommit.bind(rules), { during: 'commit-check' });
-  if (input.kind === 'request' && input.path === '/append_entries') {
-    const { leaderId: leader, prevLogIndex } = input.body;
-    const check = { during: 'consistency-check', leader, prevLogIndex } as const;
-    watched.logMatches = watch(rules.logMatches.bind(rules), check);
+  function inStep(progress: StepInProgress): Rules {
+    const own = rulesInStep(rules, progress);
+    const watched = { ...own };
+    watched.store = watch(own.store.bind(own), { during: 'conflict-check' });
+    watched.leaderCommit = watch(own.leaderCommit.bind(own), { during: 'commit-check' });
+    if (input.kind === 'request' && input.path === '/append_entries') {
+      const { leaderId: leader, prevLogIndex } = input.body;
+      const check = { during: 'consistency-check', leader, prevLogIndex } as const;
+      watched.logMatches = watch(own.logMatches.bind(own), check);
+    }
+    return watched;
   }
 
   try {
-    const result = step(node, input, time, watched);
+    const result = step(node, input, time, { ...rules, inStep });
     const departures = result.facts.filter((fact) => 'despite' in fact && fact.despite);
     return { during: 'apply', commitIndex: result.node.commitIndex, departures };
   } catch {

@@ -102,11 +102,14 @@ export function executeEntry(
 ): EntryExecutionResult {
   if (command === NO_OP_COMMAND && !rules.appliesNoOp()) throw new EmptyCommandError(index);
   const lastSession = session && findClientSession(sessions, session.client);
-  if (lastSession && rules.isDuplicate(session.sequence, lastSession.sequence)) {
+  if (lastSession && rules.isDuplicate(session.sequence, lastSession.sequence, isLeader)) {
     return { machine: before, sessions, result: null, skippedBy: lastSession };
   }
   const { machine, result } = applyKvCommand(before, command);
-  if (session === undefined || !rules.recordsSession(isLeader)) {
+  if (
+    session === undefined ||
+    !rules.recordsSession(session.sequence, lastSession?.sequence ?? 0, isLeader)
+  ) {
     return { machine, sessions, result, skippedBy: null };
   }
   const newSession = { sequence: session.sequence, index, term, result };

@@ -53,7 +53,9 @@ function buildCompactInput(
   const index = requestedIndex ?? lastApplied;
   const stateIndex = rules.snapshotStateAt(index, lastApplied);
   const state = stateIndex >= lastApplied ? server : stateMachineStateAt(log, stateIndex);
-  const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_STATE_MACHINE_STATE;
+  const { sessions } = rules.snapshotHasSessions(index, lastApplied)
+    ? state
+    : EMPTY_STATE_MACHINE_STATE;
   return { kind: 'compact', index, data: toPlainState({ machine: state.machine, sessions }) };
 }
 

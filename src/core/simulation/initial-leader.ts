@@ -17,7 +17,7 @@ export function asInitialLeader(
   time: StepClockAndTimeouts,
   rules: Rules,
 ): RaftNode {
-  const ctx = new StepContext(node, time, rules);
+  const ctx = new StepContext(node, null, time, rules);
   becomeLeader(ctx);
   const heartbeatTimer = { ...ctx.newHeartbeatTimer(), deadline: FIRST_HEARTBEAT_AT };
   return {

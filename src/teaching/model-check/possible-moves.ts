@@ -127,7 +127,7 @@ export interface FaultyVariant {
 /** Variants of a move in which the network fails or delays a message midway. Only one message is late at a time. */
 export function listFaultyVariants(state: ModelState, move: ModelMove): readonly FaultyVariant[] {
   if (move.group === 1 << move.node) return [];
-  const length = countRoundTrips(move.action, state.cluster.rules) - 1;
+  const length = countRoundTrips(move.action, state.cluster.correct) - 1;
   const cuts = Array.from({ length }, (_, i) => ({ move: { ...move, trips: i + 1 }, late: null }));
   return state.late === null ? [...cuts, ...delayedVariants(state, move)] : cuts;
 }

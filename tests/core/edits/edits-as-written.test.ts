@@ -183,6 +183,8 @@ describe('the variables for well-known mistakes', () => {
     [{ 'up-to-date': 'lastLogTerm > 0' }, 2],
     [{ 'match-index': 'matchIndex + 1' }, 6],
     [{ 'first-match': 'oldMatchIndex' }, 2],
+    [{ vote: 'votedFor = null and term = currentTerm' }, 7],
+    [{ 'log-matches': 'log[prevLogIndex].term = prevLogTerm' }, 2],
     [{ 'confirms-read': 'heardRound > readRound' }, 6],
   ])('decide the file version: %j needs %i', (edits, version) => {
     const later = new TestRun({ seed: 1 });
@@ -193,8 +195,8 @@ describe('the variables for well-known mistakes', () => {
 });
 
 it('lists a line’s variables when it meets an unknown name', () => {
-  const result = validateEditedLine('vote', 'term > 0');
+  const result = validateEditedLine('stale', 'votedFor = null');
   expect(!result.ok && enExpressionErrors(result.error.reason, null)).toContain(
-    'votedFor, candidateId and n',
+    'term, currentTerm and n',
   );
 });
