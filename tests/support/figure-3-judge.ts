@@ -27,7 +27,7 @@ const lacksCommitted = (leader: LeaderRecord, commit: LeaderRecord): boolean =>
   leader.term > commit.term && !isPrefix(commit.entries, leader.entries);
 
 /**
- * Returns a judge for one run without snapshots. It reports only crashes and violations of the paper's Figure 3, because
+ * Returns a judge for one run. It reports only crashes and violations of the paper's Figure 3, because
  * a safe edit may break the finer invariants of `InvariantChecker`. It shares no code with `src/core/safety`.
  */
 export function createFigure3Judge(): RunJudge<Figure3Finding> {
@@ -46,25 +46,36 @@ export function createFigure3Judge(): RunJudge<Figure3Finding> {
     });
   }
 
+  /** Returns a node's entries from index 1 on. A snapshot stands for the entries that were applied. */
+  const entriesOf = ({ log }: RaftNode): readonly Entry[] => [
+    ...(applied.slice(0, log.start) as Entry[]),
+    ...log,
+  ];
+
   function judgeNode(was: RaftNode, is: RaftNode): Figure3Finding | null {
     const { id, currentTerm: term, log } = is;
-    if (log !== was.log && breaksLogMatching([...log])) return 'log-matching';
+    // A server can apply entries and replace them with a snapshot in one event. Some log has held them before.
+    const replaced = firstLogs.get(`${log.start - 1} ${log.snapshot?.lastIncludedTerm}`) ?? [];
+    applied.push(...replaced.slice(applied.length, log.start));
+    if (log !== was.log && breaksLogMatching(entriesOf(is))) return 'log-matching';
     if (is.leadership !== null) {
       if (was.leadership === null || was.currentTerm !== term) {
-        const leader = { id, term, entries: [...log] };
+        const leader = { id, term, entries: entriesOf(is) };
         if (elections.some((other) => other.term === term && other.id !== id))
           return 'election-safety';
         if (commits.some((commit) => lacksCommitted(leader, commit))) return 'leader-completeness';
         elections.push(leader);
-      } else if (log !== was.log && !isPrefix([...was.log], [...log])) return 'leader-append-only';
-      if (is.commitIndex > was.commitIndex) {
-        const commit = { id, term, entries: [...log].slice(0, is.commitIndex) };
-        if (elections.some((leader) => lacksCommitted(leader, commit)))
-          return 'leader-completeness';
-        commits.push(commit);
-      }
+      } else if (log !== was.log && !isPrefix(entriesOf(was), entriesOf(is)))
+        return 'leader-append-only';
     }
-    for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
+    // A leader that commits its own removal steps down in the same event.
+    const hasResigned = was.leadership !== null && was.currentTerm === term && is.leaderId === null;
+    if ((is.leadership !== null || hasResigned) && is.commitIndex > was.commitIndex) {
+      const commit = { id, term, entries: entriesOf(is).slice(0, is.commitIndex) };
+      if (elections.some((leader) => lacksCommitted(leader, commit))) return 'leader-completeness';
+      commits.push(commit);
+    }
+    for (let index = Math.max(was.lastApplied, log.start) + 1; index <= is.lastApplied; index++) {
       const entry = index <= log.length ? log.at(index) : undefined;
       if (index > applied.length) applied.push(entry);
       if (!isSameEntry(applied[index - 1], entry)) return 'state-machine-safety';

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import { createWorld } from '../../src/core/simulation/world.js';
 import { formatHandMove } from '../../src/i18n/catalogs/hand-move-text.js';
 import { enCounterexampleSearch } from '../../src/i18n/en/counterexample-search.js';
+import { driveRace, racesFor } from '../../src/teaching/model-check/driver/drive-race.js';
 import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { listHandMoves } from '../../src/teaching/model-check/driver/hand-moves.js';
@@ -32,9 +34,17 @@ const FACT_BY_PHRASE: readonly (readonly [RegExp, Fact['kind']])[] = [
   [/crashes/, 'killed'],
 ];
 
-it('lists the actions and deliveries that happen in each step of a run by hand', () => {
+function* drivenRuns(): Generator<DrivenRun> {
+  const capabilities = CAPABILITY_NAMES.filter((name) => name !== 'joint-consensus');
   for (let seed = 1; seed <= sampleSize(26); seed++) {
-    const run = driveRandomly(new DrivenRun(randomCluster(seed), () => () => null), seed);
+    yield driveRandomly(new DrivenRun(randomCluster(seed), () => () => null), seed);
+    for (const race of racesFor(capabilities))
+      yield driveRace(new DrivenRun({ seed, capabilities }, () => () => null), race, seed);
+  }
+}
+
+it('lists the actions and deliveries that happen in each step of a run by hand', () => {
+  for (const run of drivenRuns()) {
     let world = createWorld(run.origin);
     for (const move of listHandMoves(run)) {
       const facts: Fact[] = [];
@@ -47,6 +57,14 @@ it('lists the actions and deliveries that happen in each step of a run by hand',
         new Set(facts.flatMap(deliveredLinks)),
       );
       const [action = ''] = sentences;
+      if (action.includes('shortest possible timeout'))
+        expect(world.servers.map(({ node }) => node.electionTimer?.deadline)).toContain(
+          world.time + world.settings.electionTimeout[0],
+        );
+      for (const [, index] of action.matchAll(/snapshot up to index (\d+)/g))
+        expect(facts).toContainEqual(
+          expect.objectContaining({ kind: 'snapshot-taken', lastIncludedIndex: Number(index) }),
+        );
       const node = /S\d/.exec(action)?.[0];
       for (const [, kind] of FACT_BY_PHRASE.filter(([phrase]) => phrase.test(action)))
         expect(facts).toContainEqual(expect.objectContaining({ kind, node }));

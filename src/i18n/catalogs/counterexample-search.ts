@@ -30,6 +30,7 @@ export function formatFinding(
   { broken, stall }: ModelCheckResult,
   words: CounterexampleSearchWords,
 ): readonly [answer: string, ...notes: string[]] | null {
+  if (stall?.hasFaults) return [words.withFaults.stuck, words.withFaults.note(stall.seconds)];
   if (broken === null) return stall && [words.stuck(stall), words.stallNote(stall)];
   const {
     violation,
@@ -67,7 +68,13 @@ export function listCounterexampleSteps(
   }));
   return stall === null
     ? steps
-    : [...steps, { text: words.lastStallStep(stall), event: stall.event }];
+    : [
+        ...steps,
+        {
+          text: stall.hasFaults ? words.withFaults.step : words.lastStallStep(stall),
+          event: stall.event,
+        },
+      ];
 }
 
 const nodeIdAt = (position: number) => `S${position + 1}`;
@@ -123,7 +130,6 @@ export function formatPerformanceVerdict(
   { figure2, edited }: EditPerformanceComparison,
   words: CounterexampleSearchWords,
 ): string {
-  if (edited.committed === 0) return words.nothing;
   const isComparable =
     edited.committed >= 0.9 * figure2.committed &&
     edited.leaderless <= figure2.leaderless + 500 &&

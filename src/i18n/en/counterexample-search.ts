@@ -67,6 +67,7 @@ const byHand = {
   cut: (from: string, to: string) => `The link from ${from} to ${to} is cut.`,
   partition: (nodes: readonly string[]) =>
     `The network is partitioned, with ${and(nodes)} on one side.`,
+  spread: 'The election timers are reset, and one gets the shortest possible timeout.',
   heal: 'All links work again.',
   transfer: (to: string) => `The leader starts transferring leadership to ${to}.`,
   exchange: (node: string, others: readonly string[]) =>
@@ -101,6 +102,13 @@ export const enCounterexampleSearch = {
     `In this run, ${majority.length} of ${servers(majority.length + crashed.length)} can communicate, but nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
   lastStallStep: ({ crashed }: Stall) =>
     `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
+  /** The text for a stall that needs the faults of the measured runs. */
+  withFaults: {
+    stuck: 'It gets stuck. With ordinary faults, the cluster commits nothing.',
+    note: (seconds: number) =>
+      `In this run, nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
+    step: 'A client keeps trying to write, and the network loses some messages. One server crashes and restarts, and another is later cut off for a while.',
+  },
   noneFound: (count: number, nodes: readonly number[], runs: string) =>
     `The search found no violation of a safety property with ${and(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} random runs. That is not a proof.`,
   stopped: 'Stopped. No violation found so far, but that is not a proof.',
@@ -132,7 +140,6 @@ export const enCounterexampleSearch = {
   },
   figure2: 'Original',
   edited: 'Edited',
-  nothing: 'In ordinary use, your version commits nothing.',
   alike: 'In ordinary use, your version performs about as well as the original.',
   worse: 'In ordinary use, your version performs worse than the original.',
 };

@@ -47,6 +47,7 @@ const byHand: CounterexampleSearchWords['byHand'] = {
   thaw: (node) => `${node} 恢复运行。`,
   cut: (from, to) => `从 ${from} 到 ${to} 的链路断开。`,
   partition: (nodes) => `网络发生分区，${nodes.join('、')} 在其中一侧。`,
+  spread: '各选举计时器被重置，其中一个取到最短的选举超时。',
   heal: '所有链路恢复正常。',
   transfer: (to) => `领导者开始把领导权转移给 ${to}。`,
   exchange: (node, others) => `${node} 与 ${others.join('、')} 互通消息。`,
@@ -78,6 +79,12 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
     `在这次运行中，${majority.length + crashed.length} 台服务器中有 ${majority.length} 台能互相通信，但 ${seconds} 秒内没有提交任何条目。按原来的规则，同样的操作之后可以提交。`,
   lastStallStep: ({ crashed }) =>
     `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,
+  withFaults: {
+    stuck: '集群会停滞。遇到常见的故障时，集群提交不了任何条目。',
+    note: (seconds) =>
+      `在这次运行中，${seconds} 秒内没有提交任何条目。按原来的规则，同样的操作之后可以提交。`,
+    step: '客户端不断尝试写入，网络会丢失一部分消息。一台服务器宕机后重启，之后另一台被隔离一段时间。',
+  },
   noneFound: (count, nodes, runs) =>
     `在 ${nodes.toSorted((a, b) => a - b).join('、')} 台服务器的集群中，没有发现违反安全性质的情况。已检查 ${nodes[0]} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次随机运行。但这不是证明。`,
   stopped: '已停止。目前没有发现违反安全性质的情况，但这不能证明改动是安全的。',
@@ -104,7 +111,6 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   costs: { committed: '已提交的条目', leaderless: '没有领导者的时间', elections: '选举次数' },
   figure2: '改动前',
   edited: '改动后',
-  nothing: '在一般情况下，你的版本一个条目也提交不了。',
   alike: '在一般情况下，改动前后的性能差不多。',
   worse: '在一般情况下，改动后的性能比改动前差。',
 };

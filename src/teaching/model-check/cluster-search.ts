@@ -1,14 +1,21 @@
 import type { LineEdits } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
+import type { Origin } from '../../core/simulation/world.js';
 import { MEASURED_PERIOD_MS } from '../bug-lab/measure-run.js';
 import { BreadthFirstSearcher, movesTo, type SearchPath } from './breadth-first-searcher.js';
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
-import { confirmStall, type Stall } from './confirm-stall.js';
+import { confirmStall, findStallInMeasuredRuns, type Stall } from './confirm-stall.js';
+import { racesFor } from './driver/drive-race.js';
 import { listMeasuredRuns } from './measure-edit-performance.js';
 import { createModelCluster, type ModelCluster } from './model-cluster.js';
 import { initialModelState } from './model-state.js';
 import { RandomSearcher } from './random-searcher.js';
-import { checkScriptedRun, playRandomRun, toCounterexample } from './search-simulation.js';
+import {
+  checkScriptedRun,
+  playRace,
+  playRandomRun,
+  toCounterexample,
+} from './search-simulation.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 import { findStuckMajorities } from './stuck-majorities.js';
 
@@ -20,6 +27,8 @@ interface SearchBudget {
   /** The random runs of one round, in the model and on the simulation. */
   readonly modelRuns: number;
   readonly simulatedRuns: number;
+  /** The runs of one round for each race of the cluster's capabilities. */
+  readonly raceRuns: number;
 }
 
 /** The random runs are divided into rounds, so that no size and no method has to wait long for its turn. */
@@ -27,17 +36,21 @@ export const RANDOM_ROUNDS = 10;
 
 /** Three servers get the most, because nearly every bug shows there. A change of members needs a fourth server. */
 function budgetFor(nodes: number, hasCapabilities: boolean): SearchBudget {
-  if (nodes < 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 950, simulatedRuns: 50 };
-  if (nodes === 3) return { steps: 6, stepsWithFaults: 4, modelRuns: 550, simulatedRuns: 40 };
+  if (nodes < 3)
+    return { steps: 6, stepsWithFaults: 4, modelRuns: 950, simulatedRuns: 50, raceRuns: 20 };
+  if (nodes === 3)
+    return { steps: 6, stepsWithFaults: 4, modelRuns: 550, simulatedRuns: 40, raceRuns: 40 };
   if (nodes === 4)
     return {
       steps: 4,
       stepsWithFaults: 3,
       modelRuns: hasCapabilities ? 600 : 60,
       simulatedRuns: 10,
+      raceRuns: 30,
     };
-  if (nodes === 5) return { steps: 3, stepsWithFaults: 3, modelRuns: 150, simulatedRuns: 6 };
-  return { steps: 2, stepsWithFaults: 1, modelRuns: 50, simulatedRuns: 4 };
+  if (nodes === 5)
+    return { steps: 3, stepsWithFaults: 3, modelRuns: 150, simulatedRuns: 6, raceRuns: 15 };
+  return { steps: 2, stepsWithFaults: 1, modelRuns: 50, simulatedRuns: 4, raceRuns: 4 };
 }
 
 /**
@@ -65,11 +78,13 @@ export class ClusterSearch {
   stall: Stall | null = null;
   readonly #cluster: ModelCluster;
   readonly #budget: SearchBudget;
+  readonly #measuredRuns: readonly Origin[];
   readonly #random: RandomSearcher;
   readonly #withoutFaults: BreadthFirstSearcher;
   readonly #withFaults: BreadthFirstSearcher;
   readonly #seenMajorities = new Set<string>();
   #simulatedRuns = 0;
+  #raceRuns = 0;
   #unconfirmedRuns = 0;
   #unconfirmedStalls = 0;
 
@@ -77,6 +92,7 @@ export class ClusterSearch {
     const cluster = createModelCluster(nodes, edits, capabilities);
     this.#cluster = cluster;
     this.#budget = budgetFor(nodes, capabilities.length > 0);
+    this.#measuredRuns = listMeasuredRuns({ nodes, edits, capabilities });
     const { steps, stepsWithFaults } = this.#budget;
     this.#random = new RandomSearcher(cluster, SEED);
     this.#withoutFaults = new BreadthFirstSearcher({ cluster, steps, withFaults: false });
@@ -89,13 +105,16 @@ export class ClusterSearch {
 
   /** Plays the next random runs, first in the model and then on the simulation. */
   *playRandomRound(): Generator<void, Counterexample | null> {
-    return (yield* this.playModelRuns()) ?? (yield* this.#playSimulatedRuns());
+    return (
+      (yield* this.playModelRuns()) ??
+      (yield* this.#playRaces()) ??
+      (yield* this.#playSimulatedRuns())
+    );
   }
 
   /** Checks the runs that measure the performance of a cluster of this size. */
   *playMeasuredRuns(): Generator<void, Counterexample | null> {
-    const { servers, edits, capabilities } = this.#cluster.world;
-    for (const origin of listMeasuredRuns({ nodes: servers.length, edits, capabilities })) {
+    for (const origin of this.#measuredRuns) {
       const broken = yield* checkScriptedRun(origin, MEASURED_PERIOD_MS);
       if (broken !== null) return broken;
     }
@@ -105,7 +124,9 @@ export class ClusterSearch {
   /** Tries all runs of the model with this number of steps and no faults. The shorter runs must have been tried. */
   *searchLevel(steps: number, looksForStall: boolean): Generator<void, Counterexample | null> {
     const start = { state: initialModelState(this.#cluster), last: null, before: null };
-    if (steps === 1 && looksForStall) this.stall = yield* this.#findStall(start);
+    if (steps === 1 && looksForStall)
+      this.stall =
+        (yield* this.#findStall(start)) ?? (yield* findStallInMeasuredRuns(this.#measuredRuns));
     return yield* this.#extend(this.#withoutFaults, steps, looksForStall);
   }
 
@@ -165,12 +186,29 @@ export class ClusterSearch {
     return null;
   }
 
-  *#playSimulatedRuns(): Generator<void, Counterexample | null> {
-    // Use the page's default timing instead of the model's, so that timers also expire by themselves.
+  /** Returns a start with the page's default timing instead of the model's, so that timers also expire by themselves. */
+  #startOfSimulatedRun(number: number): Origin {
     const { settings: _, ...start } = this.#cluster.origin;
+    return { ...start, seed: SEED + number };
+  }
+
+  *#playRaces(): Generator<void, Counterexample | null> {
+    for (const race of racesFor(this.#cluster.world.capabilities)) {
+      for (let i = 0; i < this.#budget.raceRuns; i++) {
+        yield;
+        const run = playRace(this.#startOfSimulatedRun(this.#raceRuns++), race);
+        const broken = yield* toCounterexample(run);
+        if (broken !== null) return broken;
+        this.randomRuns++;
+      }
+    }
+    return null;
+  }
+
+  *#playSimulatedRuns(): Generator<void, Counterexample | null> {
     for (let spent = 0; spent < this.#budget.simulatedRuns;) {
       yield;
-      const run = playRandomRun({ ...start, seed: SEED + this.#simulatedRuns++ });
+      const run = playRandomRun(this.#startOfSimulatedRun(this.#simulatedRuns++));
       const hasCommitted = run.world.servers.some(({ node }) => node.commitIndex > 0);
       spent += hasCommitted ? 1 : COST_OF_RUN_WITHOUT_COMMIT;
       const broken = yield* toCounterexample(run);

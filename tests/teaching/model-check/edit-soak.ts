@@ -1,8 +1,11 @@
 /*
  * Compares the search's verdicts on generated edits with an oracle: a much longer random search that has other seeds
  * and an independent judge. An edit is unsafe if that judge has seen it fail, in the oracle's run or in the search's.
+ * For edits of capabilities, the oracle also has its own moves.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
+import { withRequiredCapabilities } from '../../../src/core/raft/capabilities.js';
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
@@ -14,11 +17,19 @@ import {
   DEFAULT_CLUSTER_SIZES,
   searchForCounterexample,
   verdictOf,
+  type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
-import { mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
+import { isHeldBack, mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
+import { createOracleJudge, playOracleRun, type OracleFinding } from './oracle-runs.js';
+
+export const EDIT_SETS = {
+  'figure-2': () => mechanicalEdits('figure-2'),
+  capabilities: () => mechanicalEdits('capabilities').filter((edit) => !isHeldBack(edit)),
+  'held-back': () => mechanicalEdits('capabilities').filter(isHeldBack),
+} as const;
 
 export interface EditSoakOptions {
+  readonly set: keyof typeof EDIT_SETS;
   readonly count: number;
   readonly scale: number;
   /** This process takes the edits number `part`, `part + parts`, and so on, counting from 1. */
@@ -35,7 +46,7 @@ interface OracleResult {
   readonly size: number | null;
   /** The number of runs at that size, or at all sizes if none failed. */
   readonly runs: number;
-  readonly kind: Figure3Finding | null;
+  readonly kind: OracleFinding | null;
   /** The seed of the failing run, for both its simulation and its driver. */
   readonly seed: number | null;
 }
@@ -59,6 +70,13 @@ const ORACLE_RUNS = [
   { size: 5, runs: 1000 },
 ] as const;
 
+/** Most failures of a membership change need a fourth server. */
+const MEMBERSHIP_ORACLE_RUNS = [
+  { size: 3, runs: 2000 },
+  { size: 4, runs: 5000 },
+  { size: 5, runs: 2000 },
+] as const;
+
 /** Far above the seeds that the search gives to the driver. */
 const FIRST_ORACLE_SEED = 1_000_000;
 
@@ -67,19 +85,32 @@ const CONFIGURATIONS = [
   { nodes: DEFAULT_CLUSTER_SIZES, maxMissedShare: 0 },
 ] as const;
 
+const MAX_MISSED_SHARE_OF_CAPABILITIES = 0.05;
+
 const nameOf = ({ line, text }: MechanicalEdit): string => `${line}='${text}'`;
 
 const describeOracleResult = ({ size, runs, kind }: OracleResult): string =>
   size === null ? `nothing in ${runs} runs` : `${kind} in run ${runs} with ${size} nodes`;
 
+function rulesOf({ line, text }: MechanicalEdit): Omit<ModelCheckQuery, 'nodes'> {
+  const edits = { [line]: text };
+  return { edits, capabilities: withRequiredCapabilities(capabilitiesNeededByEdits(edits)) };
+}
+
 function askOracle(edit: MechanicalEdit, scale: number): OracleResult {
-  const edits = { [edit.line]: edit.text };
+  const rules = rulesOf(edit);
+  const changesVoters = rules.capabilities.some((name) =>
+    ['joint-consensus', 'single-server'].includes(name),
+  );
   let total = 0;
-  for (const { size, runs: maxRuns } of ORACLE_RUNS) {
+  for (const { size, runs: maxRuns } of changesVoters ? MEMBERSHIP_ORACLE_RUNS : ORACLE_RUNS) {
     for (let runs = 1; runs <= maxRuns * scale; runs++, total++) {
       const seed = FIRST_ORACLE_SEED + total;
-      const run = new DrivenRun({ seed, nodes: size, edits }, createFigure3Judge);
-      const kind = driveRandomly(run, seed).finding;
+      const cluster = { ...rules, seed, nodes: size };
+      const { finding: kind } =
+        rules.capabilities.length > 0
+          ? playOracleRun(cluster)
+          : driveRandomly(new DrivenRun(cluster, createOracleJudge), seed);
       if (kind !== null) return { edit, size, runs, kind, seed };
     }
   }
@@ -105,7 +136,7 @@ function findOrAskOracle(
 
 /** Replays a counterexample up to the event at which it claims to fail. Returns the size of its cluster if the judge finds a failure. */
 function confirm({ origin, steps }: Counterexample): number | null {
-  const judge = createFigure3Judge();
+  const judge = createOracleJudge();
   let world = createWorld(origin);
   while (world.events < (steps.at(-1)?.event ?? 0)) {
     const before = world;
@@ -115,8 +146,8 @@ function confirm({ origin, steps }: Counterexample): number | null {
   return null;
 }
 
-function askSearch({ line, text }: MechanicalEdit, nodes: readonly number[]): SearchOutcome {
-  const query = { edits: { [line]: text }, capabilities: [], nodes };
+function askSearch(edit: MechanicalEdit, nodes: readonly number[]): SearchOutcome {
+  const query = { ...rulesOf(edit), nodes };
   const result = runGeneratorToEnd(searchForCounterexample(query));
   const { broken } = result;
   const confirmedSize = broken === null ? null : confirm(broken);
@@ -134,7 +165,7 @@ function askSearches(edit: MechanicalEdit): readonly SearchOutcome[] {
 }
 
 /** Prints the misses and false accusations of each configuration. Returns true if all of them meet their targets. */
-function printSummary(comparisons: readonly Comparison[]): boolean {
+function printSummary(comparisons: readonly Comparison[], set: EditSoakOptions['set']): boolean {
   const passes = CONFIGURATIONS.map(({ nodes, maxMissedShare }, i) => {
     const unsafe = comparisons.filter(({ oracle, searches }) =>
       [oracle.size, ...searches.map(({ confirmedSize }) => confirmedSize)].some(
@@ -154,15 +185,16 @@ function printSummary(comparisons: readonly Comparison[]): boolean {
         printLine(
           `  ${label}: ${nameOf(oracle.edit)} (search: ${searches[i]!.verdict}; oracle: ${describeOracleResult(oracle)})`,
         );
-    return accused.length === 0 && missed.length <= maxMissedShare * unsafe.length;
+    const share = set === 'figure-2' ? maxMissedShare : MAX_MISSED_SHARE_OF_CAPABILITIES;
+    return accused.length === 0 && missed.length <= share * unsafe.length;
   });
   return passes.every(Boolean);
 }
 
 /** Prints a line for each edit, and then a summary. Returns false after a false accusation or too many misses. */
 export function soakEdits(options: EditSoakOptions): boolean {
-  const { count, part, parts, isOracleOnly } = options;
-  const edits = mechanicalEdits().filter((_, i) => i < count && i % parts === part - 1);
+  const { set, count, part, parts, isOracleOnly } = options;
+  const edits = EDIT_SETS[set]().filter((_, i) => i < count && i % parts === part - 1);
   const comparisons = edits.map((edit): Comparison => {
     const oracle = findOrAskOracle(edit, options);
     const searches = isOracleOnly ? [] : askSearches(edit);
@@ -170,5 +202,5 @@ export function soakEdits(options: EditSoakOptions): boolean {
     printLine([nameOf(edit), describeOracleResult(oracle), ...verdicts].join('\t'));
     return { oracle, searches };
   });
-  return isOracleOnly || printSummary(comparisons);
+  return isOracleOnly || printSummary(comparisons, set);
 }

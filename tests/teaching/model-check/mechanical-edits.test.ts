@@ -1,11 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { BUG_EDITS } from '../../../src/core/edits/bugs.js';
+import { CAPABILITY_EDITABLE_LINES } from '../../../src/core/edits/capability-editable-lines.js';
 import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
-import { mechanicalEdits, mechanicalEditsOfLine } from './mechanical-edits.js';
+import {
+  isHeldBack,
+  mechanicalEdits,
+  mechanicalEditsOfLine,
+  REPORTED_EDITS,
+} from './mechanical-edits.js';
 
 describe('mechanical edits', () => {
   it.each([
@@ -30,6 +36,15 @@ describe('mechanical edits', () => {
     }
     const figure2 = Object.entries(EDITABLE_LINES).filter(([, { needs }]) => needs.length === 0);
     expect(new Set(edits.map(({ line }) => line))).toEqual(new Set(figure2.map(([line]) => line)));
+  });
+
+  it('cover every line of the capabilities, and include the reported edits', () => {
+    const edits = mechanicalEdits('capabilities');
+    expect(new Set(edits.map(({ line }) => line))).toEqual(
+      new Set(Object.keys(CAPABILITY_EDITABLE_LINES)),
+    );
+    expect(edits).toEqual(expect.arrayContaining([...REPORTED_EDITS]));
+    expect(edits.filter(isHeldBack).length / edits.length).toBeCloseTo(1 / 3, 1);
   });
 });
 

@@ -1,4 +1,5 @@
-/* Generates small edits of Figure 2 from the syntax trees of its lines, so that nobody chooses what the search is tested on. */
+/* Generates small edits from the syntax trees of the editable lines, so that nobody chooses what the search is tested on. */
+import { createHash } from 'node:crypto';
 import { EDITABLE_LINES, type EditableLineName } from '../../../src/core/edits/editable-lines.js';
 import { formatExpression } from '../../../src/core/edits/format-expression.js';
 import { parseExpression, type ExpressionTree } from '../../../src/core/edits/parse-expression.js';
@@ -74,6 +75,22 @@ const replaceLine: Mutation = (tree, parent, variables) => {
 
 const MUTATIONS = [dropOperand, changeComparison, shiftByOne, swapVariable, replaceLine];
 
+/** Multiplies a duration. A shift by one millisecond would hardly change it. */
+const scaleDuration: Mutation = (tree, parent) => {
+  const isDuration = /^(?:[\d.]+ \* )?electionTimeout$/.test(formatExpression(tree));
+  if (!isDuration || isOperation(parent, '*')) return [];
+  return [1.2, 0.5, 1.05, 2].map((factor) => parseExpression(`${factor} * electionTimeout`));
+};
+
+/** Replaces a comparison by one of its left side with a small number. */
+const compareWithConstant: Mutation = (tree) => {
+  const [left] = isOperation(tree, ...COMPARISONS) ? partsOf(tree) : [];
+  if (left === undefined) return [];
+  return ['> 0', '> 1'].map((rest) => parseExpression(`${formatExpression(left)} ${rest}`));
+};
+
+const CAPABILITY_MUTATIONS = [...MUTATIONS, scaleDuration, compareWithConstant];
+
 /** Takes the first item of every list, then the second item of every list, and so on. */
 function interleave<T>(lists: readonly (readonly T[])[]): T[] {
   const length = Math.max(0, ...lists.map((list) => list.length));
@@ -106,10 +123,11 @@ function mutantsByNode(
 
 /** Returns the valid edits of a line. Any prefix of the list mixes the kinds of mutation and the places in the line. */
 export function mechanicalEditsOfLine(line: EditableLineName): readonly string[] {
-  const { text: original, scope } = EDITABLE_LINES[line];
-  const variables = scope.map(([name]) => name);
+  const { text: original, scope, needs, addedIn } = EDITABLE_LINES[line];
+  // Leave out the newer variables, so that the edits stay those that the guide has measured.
+  const variables = scope.map(([name]) => name).filter((name) => !addedIn?.[7]?.includes(name));
   const isValid = (text: string): boolean => text !== original && validateEditedLine(line, text).ok;
-  const byMutation = MUTATIONS.map((mutation) =>
+  const byMutation = (needs.length === 0 ? MUTATIONS : CAPABILITY_MUTATIONS).map((mutation) =>
     mutantsByNode(parseExpression(original), null, (tree, parent) =>
       mutation(tree, parent, variables),
     ).map((mutants) => mutants.map((mutant) => formatExpression(mutant)).filter(isValid)),
@@ -117,12 +135,26 @@ export function mechanicalEditsOfLine(line: EditableLineName): readonly string[]
   return [...new Set(interleave(byMutation.map((byNode) => interleave(byNode))))];
 }
 
-/** Returns all edits of Figure 2. The lines take turns, so any prefix of the list is spread evenly over them. */
-export function mechanicalEdits(): readonly MechanicalEdit[] {
+/** Returns all edits of Figure 2, or of the capabilities. The lines take turns, so any prefix of the list is spread evenly over them. */
+export function mechanicalEdits(
+  of: 'figure-2' | 'capabilities' = 'figure-2',
+): readonly MechanicalEdit[] {
   const lines = (Object.keys(EDITABLE_LINES) as EditableLineName[]).filter(
-    (line) => EDITABLE_LINES[line].needs.length === 0,
+    (line) => (EDITABLE_LINES[line].needs.length === 0) === (of === 'figure-2'),
   );
   return interleave(
     lines.map((line) => mechanicalEditsOfLine(line).map((text) => ({ line, text }))),
   );
 }
+
+/** Edits that users have reported. The search was written to find them, so they cannot be held back. */
+export const REPORTED_EDITS: readonly MechanicalEdit[] = [
+  { line: 'keeps-entries', text: 'false' },
+  { line: 'ready-to-change', text: 'committedTerm > 0' },
+  { line: 'lease', text: '1.2 * electionTimeout' },
+];
+
+/** Checks whether an edit belongs to the third that only measures the search, and must not be used to improve it. */
+export const isHeldBack = ({ line, text }: MechanicalEdit): boolean =>
+  createHash('sha256').update(`${line}=${text}`).digest().readUInt32BE() % 3 === 0 &&
+  !REPORTED_EDITS.some((edit) => edit.line === line && edit.text === text);

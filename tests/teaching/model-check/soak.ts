@@ -15,7 +15,7 @@ import {
   defaultClusterSizesIncluding,
   type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { soakEdits } from './edit-soak.js';
+import { EDIT_SETS, soakEdits, type EditSoakOptions } from './edit-soak.js';
 import { answerOf, EXAM_EDITS } from './exam-edits.js';
 
 /*
@@ -25,6 +25,8 @@ import { answerOf, EXAM_EDITS } from './exam-edits.js';
  * The argument `edits` compares the search with a long random search (the oracle) on generated edits, which takes hours.
  * The argument `oracle` runs only the oracle. Both take these options:
  *
+ *   --set NAME      `figure-2` (the default), `capabilities` or `held-back`. The last is a third of the edits of
+ *                   capabilities. Use it only to measure a finished search.
  *   --count N       The number of edits. The default is 300.
  *   --scale X       Multiplies the number of the oracle's runs.
  *   --part I/N      Takes every Nth edit, starting with the Ith, so that N processes can share the work.
@@ -35,6 +37,7 @@ import { answerOf, EXAM_EDITS } from './exam-edits.js';
 const { positionals: selection, values: options } = parseArgs({
   allowPositionals: true,
   options: {
+    set: { type: 'string', default: 'figure-2' },
     count: { type: 'string', default: '300' },
     scale: { type: 'string', default: '1' },
     part: { type: 'string', default: '1/1' },
@@ -94,7 +97,10 @@ if (selection.includes('edits') || selection.includes('oracle')) {
   const [part = 0, parts = 0] = options.part.split('/').map(Number);
   if (!(count >= 1 && scale > 0 && part >= 1 && part <= parts))
     throw new Error('--count and --scale need positive numbers, and --part looks like 1/2.');
+  if (!Object.hasOwn(EDIT_SETS, options.set))
+    throw new Error(`--set must be one of ${Object.keys(EDIT_SETS).join(', ')}.`);
+  const set = options.set as EditSoakOptions['set'];
   const isOracleOnly = !selection.includes('edits');
-  if (!soakEdits({ count, scale, part, parts, resultsFile: options.results, isOracleOnly }))
+  if (!soakEdits({ set, count, scale, part, parts, resultsFile: options.results, isOracleOnly }))
     process.exitCode = 1;
 }

@@ -1,15 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { canReuseSearchFor } from '../../../src/app/features/break-it/counterexample-controller.js';
-import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
+import {
+  capabilitiesNeededByEdits,
+  type LineEdits,
+} from '../../../src/core/edits/editable-lines.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
-import { ETCD_CAPABILITIES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
+import {
+  ETCD_CAPABILITIES,
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../../src/core/raft/capabilities.js';
 import { nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { formatFinding } from '../../../src/i18n/catalogs/counterexample-search.js';
 import { enCounterexampleSearch } from '../../../src/i18n/en/counterexample-search.js';
 import {
   confirmStall,
-  STALL_SECONDS,
+  findStallInMeasuredRuns,
   type Stall,
 } from '../../../src/teaching/model-check/confirm-stall.js';
 import {
@@ -17,8 +24,10 @@ import {
   searchForCounterexample,
   type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
+import { listMeasuredRuns } from '../../../src/teaching/model-check/measure-edit-performance.js';
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
 import { answerOf, EXAM_EDITS } from './exam-edits.js';
+import { REPORTED_EDITS } from './mechanical-edits.js';
 
 /** Searches until the answer comes up, or to a depth. soak.ts runs the whole searches. */
 function search(
@@ -37,10 +46,10 @@ function search(
 }
 
 /** The kinds of facts from a time on, for as long as a stall lasts. */
-function playFrom(origin: Origin, from: number) {
+function playFrom(origin: Origin, from: number, seconds: number) {
   const kinds = new Set<string>();
   let moment = createFirstMoment(origin);
-  while (nextEventAt(moment.world) <= from + 1000 * STALL_SECONDS) {
+  while (nextEventAt(moment.world) <= from + 1000 * seconds) {
     moment = nextMoment(moment);
     if (moment.world.time >= from) for (const { kind } of moment.world.event.facts) kinds.add(kind);
   }
@@ -48,17 +57,20 @@ function playFrom(origin: Origin, from: number) {
 }
 
 /** Checks everything that the page says about a stall against its run. */
-function expectTrueStall({ origin, kind, majority, crashed }: Stall): void {
-  const from = origin.agenda?.at(-1)?.at ?? 0;
-  const { kinds, world } = playFrom(origin, from);
+function expectTrueStall({ origin, kind, majority, crashed, seconds, hasFaults }: Stall): void {
+  const from = hasFaults ? 0 : (origin.agenda?.at(-1)?.at ?? 0);
+  const { kinds, world } = playFrom(origin, from, seconds);
   expect(world.servers.filter(({ status }) => status === 'up').map(({ id }) => id)).toEqual(
     majority,
   );
   expect(majority.length).toBeGreaterThan(crashed.length);
   expect(world.cuts).toEqual([]);
+  expect(world.settings.loss > 0).toBe(hasFaults);
+  if (hasFaults)
+    expect([...kinds]).toEqual(expect.arrayContaining(['killed', 'restarted', 'partitioned']));
   expect(kinds).not.toContain('committed');
   expect(kinds.has('became-leader')).toBe(kind === 'no-commit');
-  expect(playFrom({ ...origin, edits: {} }, from).kinds).toContain('committed');
+  expect(playFrom({ ...origin, edits: {} }, from, seconds).kinds).toContain('committed');
 }
 
 describe('The verdict on an edit', { timeout: 120_000 }, () => {
@@ -84,8 +96,35 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     expect(runGeneratorToEnd(confirmStall(cluster, [], [0]))).toBeNull();
   });
 
+  it.each(['10', '100 * random'])(
+    'is a stall if the measured runs commit nothing with the timeout %s',
+    (text) => {
+      const { stall } = search({ 'election-timeout': text }, 'no-leader', [3]);
+      expect(stall).toMatchObject({ hasFaults: false, crashed: [] });
+      expectTrueStall(stall!);
+    },
+  );
+
+  it('is a stall with faults if only the measured runs commit nothing', () => {
+    // Nine servers elect a leader unanimously only if no message is lost, because they never ask twice.
+    const edits = {
+      majority: 'n',
+      'election-timeout': '15 * random',
+      'heartbeat-interval': '60000',
+    };
+    const stall = runGeneratorToEnd(findStallInMeasuredRuns(listMeasuredRuns({ nodes: 9, edits })));
+    expect(stall?.hasFaults).toBe(true);
+    expectTrueStall(stall!);
+  });
+
+  it.each(REPORTED_EDITS)('is unsafe for $line = $text', ({ line, text }) => {
+    const edits = { [line]: text };
+    const capabilities = withRequiredCapabilities(capabilitiesNeededByEdits(edits));
+    expect(answerOf(search(edits, 'unsafe', [3, 4], capabilities))).toBe('unsafe');
+  });
+
   it('is not a stall if elections are only slow', () => {
-    expect(search({ 'election-timeout': '100 * random' }, 'nothing-found', [3]).stall).toBeNull();
+    expect(search({ 'election-timeout': '10 * random' }, 'nothing-found', [3]).stall).toBeNull();
   });
 
   it('is withdrawn when the screen shows a size that was not searched', () => {

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../../core/simulation/advance-world.js';
 import { applyCommand } from '../../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../../core/simulation/command.js';
@@ -94,6 +95,12 @@ export class DrivenRun<Finding = unknown> {
       command,
       message: exchange ? this.#trace(exchange) : undefined,
     });
+  }
+
+  /** Crashes a server and restarts it at once, so that it loses only what it had in memory. */
+  reboot(node: NodeId): void {
+    this.do({ do: 'kill', node });
+    this.do({ do: 'restart', node });
   }
 
   /** Lets the clock run, so that messages arrive and timers expire by themselves. */

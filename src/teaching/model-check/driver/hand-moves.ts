@@ -62,6 +62,11 @@ function actionOf({ step, after, elapsedMs }: PlayedStep): HandAction {
       ...command,
       to: after.event.facts.find((fact) => fact.kind === 'client-asked')?.node ?? command.to,
     };
+  if (command.do === 'compact')
+    return {
+      ...command,
+      index: after.servers.find(({ id }) => id === command.node)!.node.log.start,
+    };
   if (!('exchange' in command)) return command;
   const { from, to, path, phase } = step.message!.exchange;
   const isReply = phase === 'reply';

@@ -41,7 +41,8 @@ export class RandomUser {
   #side: readonly NodeId[];
   #lastValue = 0;
 
-  constructor(run: DrivenRun, dice: Dice) {
+  /** A reliable user delivers every message on a side exactly once. */
+  constructor(run: DrivenRun, dice: Dice, { isReliable = false } = {}) {
     this.run = run;
     this.dice = dice;
     this.ids = run.world.servers.map(({ id }) => id);
@@ -52,6 +53,7 @@ export class RandomUser {
       stopsEarly: dice.pick([0.05, 0.3, 0.6]),
       skips: dice.pick([0, 0, 0.05, 0.2]),
       duplicates: dice.pick([0, 0, 0.05]),
+      ...(isReliable && { stopsEarly: 0, skips: 0, duplicates: 0 }),
     };
   }
 

@@ -1,7 +1,7 @@
 /* The moves of a random user. None of them loses a disk or changes a clock's speed, so correct Raft survives them all. */
 import { newestVoterSet } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
-import type { ClientRequest } from '../../../core/server/raft-server.js';
+import type { ClientRequest, RaftServer } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { findAllLeaders, findLeader } from '../../../core/simulation/world.js';
 import type { RandomUser } from './random-user.js';
@@ -130,11 +130,8 @@ export function sendSomeEntries(user: RandomUser): void {
 
 // Faults
 
-/** Crashes a server and restarts it at once, so that it loses only what it had in memory. */
 export function reboot(user: RandomUser): void {
-  const { id: node } = user.pickServer();
-  user.run.do({ do: 'kill', node });
-  user.run.do({ do: 'restart', node });
+  user.run.reboot(user.pickServer().id);
 }
 
 /** Crashes or pauses a server, or brings one back. */
@@ -177,11 +174,18 @@ export function takeSnapshot(user: RandomUser): void {
   user.run.do({ do: 'compact', node: id, index });
 }
 
-/** Asks a leader for other voters and learners, as far as the cluster's capabilities allow them. */
 export function changeMembers(user: RandomUser): void {
+  const leader = user.pickLeader();
+  actAt(user, leader.id, pickMembershipChange(user, leader));
+}
+
+/** Returns a request for other voters and learners, as far as the cluster's capabilities allow them. */
+export function pickMembershipChange(
+  user: RandomUser,
+  { id: to, node }: RaftServer,
+): SimulationCommand {
   const { dice, ids } = user;
   const { capabilities } = user.run.world;
-  const { id: to, node } = user.pickLeader();
   const oldVoters = newestVoterSet(configurationOf(node));
   const chosen = dice.pick(ids);
   const changes = (id: NodeId): boolean =>
@@ -192,5 +196,5 @@ export function changeMembers(user: RandomUser): void {
   const learners = ids.filter(
     (id) => capabilities.includes('learners') && !voters.includes(id) && dice.chance(0.4),
   );
-  actAt(user, to, { do: 'reconfigure', to, voters, learners, catchUp: dice.chance(0.7) });
+  return { do: 'reconfigure', to, voters, learners, catchUp: dice.chance(0.7) };
 }
