@@ -57,10 +57,11 @@ it('lists the actions and deliveries that happen in each step of a run by hand',
         new Set(facts.flatMap(deliveredLinks)),
       );
       const [action = ''] = sentences;
-      if (action.includes('shortest possible timeout'))
-        expect(world.servers.map(({ node }) => node.electionTimer?.deadline)).toContain(
-          world.time + world.settings.electionTimeout[0],
-        );
+      const earliest = world.time + world.settings.electionTimeout[0];
+      const hasShortest = world.servers.some(
+        ({ node }) => node.electionTimer?.deadline === earliest,
+      );
+      expect(hasShortest || !action.includes('shortest possible timeout')).toBe(true);
       for (const [, index] of action.matchAll(/snapshot up to index (\d+)/g))
         expect(facts).toContainEqual(
           expect.objectContaining({ kind: 'snapshot-taken', lastIncludedIndex: Number(index) }),

@@ -43,7 +43,6 @@ it('offers each line of a handler the variables that the docs list for that hand
         variablesOfEditableLine(line)
           .map(([name]) => name)
           .toSorted(),
-        line,
       ).toEqual([...variables, ...(LOCAL_VARIABLES[line] ?? []), 'n'].toSorted());
   }
   expect(listed).toEqual(
@@ -51,21 +50,13 @@ it('offers each line of a handler the variables that the docs list for that hand
   );
 });
 
-function expectSameRuns(edits: LineEdits, reference: LineEdits): void {
-  for (let seed = 1; seed <= sampleSize(100); seed++) {
+/** Plays random runs, and returns the kinds of facts in each. */
+const runsWith = (edits: LineEdits): readonly string[] =>
+  Array.from({ length: sampleSize(100) }, (_, seed) => {
     const capabilities = [[], ['snapshots'] as const, ETCD_CAPABILITIES][seed % 3]!;
-    const [actual, expected] = [edits, reference].map((lines) => {
-      const run = driveRandomly(
-        new DrivenRun({ seed, capabilities, edits: lines }, () => () => null),
-        seed,
-      );
-      return JSON.stringify(
-        run.playedSteps.map(({ after }) => after.event.facts.map(({ kind }) => kind)),
-      );
-    });
-    expect(actual).toBe(expected);
-  }
-}
+    const run = driveRandomly(new DrivenRun({ seed, capabilities, edits }, () => () => null), seed);
+    return run.playedSteps.flatMap(({ after }) => after.event.facts.map(({ kind }) => kind)).join();
+  });
 
 describe('a shared variable', { timeout: 60_000 }, () => {
   it('can be read wherever its line is evaluated', () => {
@@ -79,7 +70,7 @@ describe('a shared variable', { timeout: 60_000 }, () => {
       if (numbers.length === 0) return [line, text];
       return [line, type === 'number' ? `${text} + ${zero}` : `(${text}) = (${zero} = 0)`];
     });
-    expectSameRuns(Object.fromEntries(texts) as LineEdits, {});
+    expect(runsWith(Object.fromEntries(texts) as LineEdits)).toEqual(runsWith({}));
   });
 
   it.each<[EditableLineName, EditableLineName]>([
@@ -114,7 +105,7 @@ describe('a shared variable', { timeout: 60_000 }, () => {
     [{ 'first-entry': 'currentTerm * (nextIndex - lastLogIndex)' }, {}],
     [{ 'ready-to-change': 'committedTerm = currentTerm and changed ≤ 1 and not isChanging' }, {}],
   ])('gives %j the same runs as %j', (edits, reference) => {
-    expectSameRuns(edits, reference);
+    expect(runsWith(edits)).toEqual(runsWith(reference));
   });
 
   it('still applies to a server that also has a bug', () => {

@@ -66,8 +66,7 @@ function expectTrueStall({ origin, kind, majority, crashed, seconds, hasFaults }
   expect(majority.length).toBeGreaterThan(crashed.length);
   expect(world.cuts).toEqual([]);
   expect(world.settings.loss > 0).toBe(hasFaults);
-  if (hasFaults)
-    expect([...kinds]).toEqual(expect.arrayContaining(['killed', 'restarted', 'partitioned']));
+  expect(['killed', 'restarted', 'partitioned'].every((fault) => kinds.has(fault))).toBe(hasFaults);
   expect(kinds).not.toContain('committed');
   expect(kinds.has('became-leader')).toBe(kind === 'no-commit');
   expect(playFrom({ ...origin, edits: {} }, from, seconds).kinds).toContain('committed');
