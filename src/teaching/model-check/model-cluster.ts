@@ -59,5 +59,7 @@ export function createModelCluster(
  */
 function countSpareNodes(nodes: number, rules: Rules): number {
   if (rules.changesVoters() !== null) return nodes >= 5 ? 2 : 0;
-  return rules.hasLearners() && nodes > 1 ? 1 : 0;
+  if (!rules.hasLearners() || nodes === 1) return 0;
+  // A single extra server cannot create two majorities that do not overlap.
+  return nodes >= 5 ? 2 : 1;
 }

@@ -122,6 +122,12 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     expect(answerOf(search(edits, 'unsafe', [3, 4], capabilities))).toBe('unsafe');
   });
 
+  it('is unsafe if learners count, which takes two of them', () => {
+    expect(answerOf(search({ 'counts-learners': 'true' }, 'unsafe', [5], ['learners']))).toBe(
+      'unsafe',
+    );
+  });
+
   it('is not a stall if elections are only slow', () => {
     expect(search({ 'election-timeout': '10 * random' }, 'nothing-found', [3]).stall).toBeNull();
   });
