@@ -17,6 +17,7 @@ export type Race = (user: RandomUser, leader: NodeId) => void;
 const RACES: readonly { readonly race: Race; readonly needs: readonly CapabilityName[] }[] = [
   { race: catchUpOutOfOrder, needs: ['snapshots'] },
   { race: changeMembersUnderTwoLeaders, needs: ['learners', 'joint-consensus', 'single-server'] },
+  { race: changeMembersUnderTwoNewLeaders, needs: ['single-server'] },
   { race: readAfterElection, needs: ['read-index'] },
   { race: readAfterTransfer, needs: ['transfer'] },
   { race: readAsLeaseEnds, needs: ['lease-reads'] },
@@ -127,6 +128,13 @@ function changeMembersUnderTwoLeaders(user: RandomUser, first: NodeId): void {
   const { id: second } = user.pickServer(({ node }) => node.electionTimer !== null);
   electServer(run, second, allExcept(user, first));
   changeMembers(second, 0.4);
+}
+
+/** The same race, but the first leader has not committed anything in its term either. */
+function changeMembersUnderTwoNewLeaders(user: RandomUser, established: NodeId): void {
+  const { id: first } = user.pickServer(({ id }) => id !== established);
+  electServer(user.run, first, user.ids);
+  changeMembersUnderTwoLeaders(user, first);
 }
 
 /** A new leader is elected behind the old one's back, before it learns of the latest commit. */
