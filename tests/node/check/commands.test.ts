@@ -20,7 +20,7 @@ const NO_OP: Edit = [
   "role = 'leader'; log.push({ term: currentTerm }); persist();",
 ];
 
-describe.concurrent('commands with --submit', () => {
+describe.concurrent('commands', () => {
   it.for<readonly [string, Edit]>([
     ['text after a no-op', NO_OP],
     ['bytes', encodedAs('[...Buffer.from(command)]')],
@@ -67,6 +67,11 @@ describe.concurrent('commands with --submit', () => {
     expect(await decide(test, 'reply-orders', [["'/submit'", "'/command'"]])).toMatchObject({
       reason: expect.stringContaining('no new entry after a command'),
     });
+  });
+
+  it('are varied in a sample entry, which may have one of the checker’s own commands', async (test) => {
+    const { program } = await agreeWith(test, [], { sampleEntry: { command: 'SET a = 1' } });
+    expect(await decideCase(program, 'repairs-follower')).toEqual({ verdict: 'passed' });
   });
 
   it('must all be appended', async (test) => {

@@ -79,7 +79,7 @@ export const DISK_CASES: readonly Case[] = [
     title: 'Remembers a command that it committed as leader',
     rule: 'Persistent state; Leaders 2 and 4',
     servers: 3,
-    needs: ['saves-log', 'commits'],
+    needs: ['saves-log', 'commits', 'repairs-follower'],
     options: ['--submit', '--durable'],
     async play(node) {
       const term = await node.lead(deliverOnlyTo('S2'));

@@ -179,7 +179,8 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Brings a follower’s log up to date',
     rule: 'Leaders 3',
     servers: 3,
-    needs: ['heartbeats', 'stores-entries'],
+    // The followers copy their hints from the node's own rejection of a gap.
+    needs: ['heartbeats', 'stores-entries', 'gap'],
     dependsOnTiming: true,
     async play(node, others) {
       await startWithEntries(node, others, 3);

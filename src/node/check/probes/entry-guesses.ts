@@ -1,5 +1,5 @@
 import { isJsonObject } from '../../../external/observed/rpc-schemas.js';
-import { COMMAND_ENCODINGS, replaceCommand } from '../../dialect/commands.js';
+import { COMMAND_ENCODINGS, findClientCommand, replaceCommand } from '../../dialect/commands.js';
 import {
   commandOf,
   entryFormatsFromSample,
@@ -34,14 +34,12 @@ export function guessEntryFormats(
   dialect: Dialect,
 ): readonly EntryGuess[] {
   const sample = named ?? own;
-  const showsCommand = own !== undefined && commandOf(own) === PROBE_COMMAND;
-  // A copy with another command needs proof, because the entry may have a checksum.
-  const varied = showsCommand ? entryFormatsFromSample(own, own).map(withEachCommand) : [];
-  const others = sample ? entryFormatsFromSample(sample, own) : usualFormats(dialect);
   const commands = own !== undefined && hasNoContent(own) ? 'missing' : 'hidden';
+  const fixed = sample ? entryFormatsFromSample(sample, own) : usualFormats(dialect);
   return [
-    ...varied.map((entries): EntryGuess => ({ entries, commands: 'shown', isProofNeeded: true })),
-    ...others.map((entries): EntryGuess => ({
+    ...(own && commandOf(own) === PROBE_COMMAND ? withEachCommand(own, own, 'shown') : []),
+    ...(named ? withEachCommand(named, own, commands) : []),
+    ...fixed.map((entries): EntryGuess => ({
       entries,
       commands,
       isProofNeeded: own === undefined,
@@ -49,11 +47,20 @@ export function guessEntryFormats(
   ];
 }
 
-const withEachCommand = ({ hasIndex, fieldsOf }: EntryFormat): EntryFormat => ({
-  hasIndex,
-  fieldsOf: (command, index) =>
-    replaceCommand(fieldsOf(command, index), PROBE_COMMAND, command) as JsonObject,
-});
+/** Returns formats that replace a sample's command, if it has one. They need proof, because an entry may have a checksum. */
+function withEachCommand(
+  sample: JsonObject,
+  own: JsonObject | undefined,
+  commands: CommandVisibility,
+): readonly EntryGuess[] {
+  const old = findClientCommand(commandOf(sample));
+  if (old === undefined) return [];
+  return entryFormatsFromSample(sample, own).map((format) => {
+    const fieldsOf = (command: string, index: number) =>
+      replaceCommand(format.fieldsOf(command, index), old, command) as JsonObject;
+    return { entries: { ...format, fieldsOf }, commands, isProofNeeded: true };
+  });
+}
 
 const usualFormats = (dialect: Dialect): readonly EntryFormat[] =>
   COMMAND_ENCODINGS.flatMap((encode) =>
