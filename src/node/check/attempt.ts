@@ -147,8 +147,8 @@ function judgeError(
   // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
   if (error instanceof RuleViolationError) {
-    const { correct, blocksNothing } = error;
-    return { outcome: { ...broken(sentence, correct), blocksNothing }, isFinal: !dependsOnTiming };
+    const { correct, details } = error;
+    return { outcome: { ...broken(sentence, correct), ...details }, isFinal: !dependsOnTiming };
   }
   if (!(error instanceof RetryableCaseError))
     return { outcome: withoutVerdict(sentence), isFinal: true };

@@ -49,7 +49,7 @@ export type CaseOutcome =
       readonly correct: string;
       /** The last requests that matter, oldest first. */
       readonly exchanges: readonly CaseExchange[];
-      /** The rule that a message broke, which may be another one than the case is about. */
+      /** The rule that the node broke, which may be another one than the case is about. */
       readonly brokenRule?: CheckedRule;
       /** The position of the failed play among the case's plays. The default is the first. */
       readonly playIndex?: number;

@@ -58,7 +58,8 @@ docs/your-own-run.md shows the requests and replies.`,
   crashed: (how: string) => `Your program ${how} in the middle of the case.`,
   crashedInHandler: (path: string, how: string) =>
     `Your program ${how} instead of replying to POST ${path}.`,
-  mustReply: 'A server replies to every request, also to one that it must reject.',
+  mustReply:
+    'A server keeps running, and replies to every request, also to one that it must reject.',
   noReplyInTime: (path: string, ms: number) =>
     `Your program did not reply to POST ${path} within ${ms / 1000} seconds.`,
   failures: {
@@ -109,7 +110,7 @@ docs/your-own-run.md shows the requests and replies.`,
   firstFailure: (heading: string) => `First failure: ${heading}`,
   otherFailures: 'Also broken:',
   undecided: 'Undecided:',
-  exchanges: 'The last messages (your node is S1):',
+  exchanges: 'The last messages, without repetitions (your node is S1):',
   restart: 'S1 is killed and restarted. The messages below are those of its new process.',
   noReply: 'no reply',
   noUsableReply: 'no usable reply',

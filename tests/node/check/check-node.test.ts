@@ -324,6 +324,28 @@ describe('checkNode', () => {
     expect(namesOf(results, 'broken')).toEqual(['heartbeats']);
   });
 
+  it.each(['leads-again', 'learns-commit'])(
+    'reports a leader whose heartbeats stop only in the situation of %s',
+    async (name) => {
+      const startWhole = simulatedNodes();
+      const results = await check((servers, onCall) => {
+        const electedAt = new Map<number, number>();
+        return startWhole(servers, (call) => {
+          if (call.path === '/request_vote') return onCall(call);
+          const { term, leaderCommit, prevLogTerm, entries } = call.request;
+          if (!electedAt.has(term)) electedAt.set(term, call.at);
+          const isIdle =
+            entries.length === 0 && prevLogTerm < term && call.at > electedAt.get(term)! + 50;
+          const stops = name === 'leads-again' ? electedAt.size > 1 : leaderCommit > 0;
+          if (!isIdle || !stops) onCall(call);
+        });
+      });
+      expect(results.filter(({ verdict }) => verdict === 'broken')).toMatchObject([
+        { name, observed: expect.stringContaining('stopped sending heartbeats') },
+      ]);
+    },
+  );
+
   it('reports a leader that steps down on a reply and never times out again', async () => {
     const startWhole = simulatedNodes();
     const results = await check((servers, onCall) => {

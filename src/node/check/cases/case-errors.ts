@@ -1,12 +1,16 @@
+import type { FailedCaseResult } from '../case-result.js';
+
+export type FailureDetails = Pick<FailedCaseResult, 'brokenRule' | 'blocksNothing'>;
+
 /** Ends a case in which the node broke a rule. The message says what it did. */
 export class RuleViolationError extends Error {
   readonly correct: string;
-  readonly blocksNothing: boolean;
+  readonly details: FailureDetails;
 
-  constructor(observed: string, correct: string, blocksNothing: boolean) {
+  constructor(observed: string, correct: string, details: FailureDetails) {
     super(observed);
     this.correct = correct;
-    this.blocksNothing = blocksNothing;
+    this.details = details;
   }
 }
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { announcesCommitIndex } from './expectations.js';
+import { announcesCommitIndex, expectIdleHeartbeats } from './expectations.js';
 import { startWithEntries } from './log-cases.js';
 import {
   isSentAppendEntries,
@@ -119,6 +119,11 @@ export const COMMIT_CASES: readonly Case[] = [
         await announcesCommitIndex(node, term, 2),
         'Your node was told that its 2 entries are committed, but as leader it sends a lower leaderCommit.',
         'A follower raises commitIndex to leaderCommit, up to the last entry of the request. It never lowers it.',
+      );
+      await expectIdleHeartbeats(
+        node,
+        term,
+        'Your node stopped sending heartbeats once S2 had all its entries and its commitIndex.',
       );
     },
   },

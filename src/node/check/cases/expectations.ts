@@ -2,7 +2,7 @@ import type { RequestVote } from '../../../core/raft/messages.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { FIGURE_2_RULES, type LastLogIndexAndTerm as LastEntry } from '../../../core/raft/rules.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
-import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError, UnexpectedStepDownError } from './case-errors.js';
 import {
   isSentAppendEntries,
   isVoteRequest,
@@ -101,6 +101,25 @@ export async function expectToLead(
   return (first as SentAppendEntries).request.term;
 }
 
+export const IDLE_HEARTBEATS =
+  'A leader repeats its AppendEntries to every server while it is idle, so that followers do not time out.';
+
+/** Expects the leader of `term` to go on sending to S2, which must be replying, once it has nothing new to say. */
+export async function expectIdleHeartbeats(
+  node: TestedNode,
+  term: number,
+  observed: string,
+): Promise<void> {
+  const count = () => node.sent.appends(term).filter(({ to }) => to === 'S2').length;
+  await node.sleep(node.shortestTimeout);
+  const before = count();
+  await node.waitFor(() => count() > before || node.term > term);
+  if (node.term > term) throw new UnexpectedStepDownError();
+  node.expect(count() > before, observed, IDLE_HEARTBEATS, {
+    brokenRule: { title: 'Keeps sending heartbeats', rule: 'Leaders 1' },
+  });
+}
+
 /** True if the leader's leaderCommit reaches `index` while a follower keeps replying. */
 export function announcesCommitIndex(
   node: TestedNode,
@@ -193,7 +212,7 @@ export async function expectRepair(
   node.expect(
     await repairs(node, term, follower, index),
     `Your node was leader, but never sent ${follower} all the entries that it lacks.`,
-    'After a rejection, a leader decrements nextIndex and retries until the logs match.',
+    'After a rejection, a leader lowers nextIndex, by one or as the reply’s hints say, and retries until the logs match.',
   );
 }
 

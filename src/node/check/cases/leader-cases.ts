@@ -1,6 +1,11 @@
 import { RetryableCaseError, UnexpectedStepDownError } from './case-errors.js';
 import type { Case } from './case.js';
-import { expectRepair, expectToLead } from './expectations.js';
+import {
+  expectIdleHeartbeats,
+  expectRepair,
+  expectToLead,
+  IDLE_HEARTBEATS,
+} from './expectations.js';
 import { msBetweenCalls, quantile } from './timing.js';
 import { startWithEntries } from './log-cases.js';
 import { isVoteRequest, lastIndexOf, type SentAppendEntries } from './node-link.js';
@@ -57,7 +62,7 @@ export const LEADER_CASES: readonly Case[] = [
         node.expect(
           heartbeats().length > before || (election() !== undefined && before > 1),
           `Your node became leader, but did not keep sending heartbeats to ${follower}.`,
-          'A leader repeats its AppendEntries to every server while it is idle, so that followers do not time out.',
+          IDLE_HEARTBEATS,
         );
       }
       const silence = (election()?.at ?? Infinity) - (heartbeats().at(-1)?.at ?? 0);
@@ -145,16 +150,21 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Sends heartbeats when it is elected a second time',
     rule: 'Leaders 1',
     servers: 3,
-    needs: ['follows-successor'],
+    needs: ['heartbeats', 'follows-successor'],
     dependsOnTiming: true,
     async play(node, others) {
       await node.lead(() => 'drop');
       others.elect('S2', node.freshTerm());
       await node.receive(others.heartbeat('S2'));
-      await expectToLead(
+      const term = await expectToLead(
         node,
-        { voters: others.ids },
+        { voters: others.ids, actionFor: () => 'deliver' },
         'Your node won a second election, but sent no AppendEntries in that term.',
+      );
+      await expectIdleHeartbeats(
+        node,
+        term,
+        'Your node won a second election, but then stopped sending heartbeats.',
       );
     },
   },

@@ -11,6 +11,7 @@ import {
   RetryableCaseError,
   UnexpectedStepDownError,
   UndecidedCaseError,
+  type FailureDetails,
 } from './case-errors.js';
 import { quantile } from './timing.js';
 import { describeExchange } from './describe-exchange.js';
@@ -79,9 +80,9 @@ export class TestedNode {
     return this.#link.traits;
   }
 
-  expect(isMet: boolean, observed: string, correct: string, { blocksNothing = false } = {}): void {
+  expect(isMet: boolean, observed: string, correct: string, details: FailureDetails = {}): void {
     this.onExpectation(correct);
-    if (!isMet) throw new RuleViolationError(observed, correct, blocksNothing);
+    if (!isMet) throw new RuleViolationError(observed, correct, details);
   }
 
   /** Adds a sentence to the description of the situation. */

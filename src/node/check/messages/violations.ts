@@ -204,6 +204,8 @@ export function wrongCommand(
   source: KnownEntry | undefined,
 ): Violation {
   const deed = `sent entry ${index} with ${describeCommand(sent, index, source)}`;
+  // The command of a conflicting entry points to that conflict, even if a restart has followed it.
+  const cause = source?.index === index && origin === 'restored' ? 'received' : origin;
   return {
     received: violation(
       RULES.commands,
@@ -220,7 +222,7 @@ export function wrongCommand(
       `After a restart, your node ${deed} instead of "${right}".`,
       'A server writes each entry to its disk with its command, and reads both back when it starts.',
     ),
-  }[origin];
+  }[cause];
 }
 
 export const LEADER_VIOLATIONS = {

@@ -177,7 +177,9 @@ export function playReply(situation: ReplySituation, ending: Ending): Play {
     else node.releaseIfAwaited(request);
     const hasNewTerm = await entersNewTerm(node, others, term);
     if (isCurrent && relation === 'higher' && !hasNewTerm)
-      throw new RetryableCaseError('Your node did not adopt the term of a reply in time.');
+      throw new RetryableCaseError(
+        'Your node still had its old term shortly after a reply with a higher one.',
+      );
     const mustKeepRole = relation !== 'higher';
     await probeState(node, others, {
       role,
