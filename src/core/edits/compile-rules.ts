@@ -268,9 +268,10 @@ export function compileEditedRules(
   const lines = new Map(names.map((name) => [name, compileLine(name, edits[name], clusterSize)]));
 
   function buildRules(unedited: Rules, step?: StepInProgress): Partial<Rules> {
-    const getLine = ((name) =>
-      (...values) =>
-        lines.get(name)!.evaluate(values, step)) as CompiledLineLookup;
+    const getLine = ((name) => {
+      const { evaluate } = lines.get(name)!;
+      return (...values) => evaluate(values, step);
+    }) as CompiledLineLookup;
     return Object.fromEntries(
       builders.map(([rule, build]) => [rule, build(getLine, unedited, edits)]),
     );

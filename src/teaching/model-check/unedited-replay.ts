@@ -17,6 +17,7 @@ export const isUneditedReplay = (before: World, after: World): boolean =>
 
 /** Checks the first events of a run for such a replay. */
 export function hasUneditedReplay(origin: Origin, events: number): boolean {
+  if (origin.edits?.duplicate === undefined) return false;
   for (let world = createWorld(origin); world.events < events;) {
     const before = world;
     world = advanceWorldOneEvent(before);
