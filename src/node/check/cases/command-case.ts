@@ -1,5 +1,6 @@
 import { UndecidedCaseError, UnobservableRuleError } from './case-errors.js';
 import type { Case } from './case.js';
+import { deliverOnlyTo } from './commit-cases.js';
 import { repairs } from './expectations.js';
 import { lastIndexOf, type SentAppendEntries } from './node-link.js';
 
@@ -17,7 +18,7 @@ export const COMMAND_CASE: Case = {
   dependsOnTiming: true,
   async play(node) {
     // S2 gets the commands one by one, and S3 then gets them together.
-    const term = await node.lead(({ to }) => (to === 'S2' ? 'deliver' : 'drop'));
+    const term = await node.lead(deliverOnlyTo('S2'));
     let index = lastIndexOf(node.sent.appends(term)[0] as SentAppendEntries);
     for (let i = 0; i < COMMAND_COUNT; i++) index = lastIndexOf(await node.submit(term, index));
     if (node.traits.commands === 'missing')

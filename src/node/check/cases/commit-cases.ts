@@ -53,7 +53,10 @@ async function leadAgainWithNewLog(node: TestedNode, others: SimulatedPeers): Pr
   return term;
 }
 
-async function playCommitBeyondHeartbeat(node: TestedNode, others: SimulatedPeers): Promise<void> {
+async function playHeartbeatWithHigherLeaderCommit(
+  node: TestedNode,
+  others: SimulatedPeers,
+): Promise<void> {
   await startWithEntries(node, others, 1);
   others.elect('S3', node.freshTerm());
   others.write('S3', 2);
@@ -85,7 +88,10 @@ async function playCommitBeyondHeartbeat(node: TestedNode, others: SimulatedPeer
     );
 }
 
-async function playCommitBeyondEntries(node: TestedNode, others: SimulatedPeers): Promise<void> {
+async function playEntriesWithHigherLeaderCommit(
+  node: TestedNode,
+  others: SimulatedPeers,
+): Promise<void> {
   await startWithEntries(node, others, 3);
   others.replicate('S2', ['S3']);
   others.announceCommit('S2', 'S3');
@@ -134,7 +140,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'AppendEntries 5',
     servers: 5,
     needs: ['wins-election', 'conflict', 'late-request'],
-    play: [playCommitBeyondHeartbeat, playCommitBeyondEntries],
+    play: [playHeartbeatWithHigherLeaderCommit, playEntriesWithHigherLeaderCommit],
   },
   {
     name: 'old-term-commit',

@@ -120,12 +120,17 @@ const CAUSES: Record<Exclude<LogChange, 'none'>, readonly [event: string, correc
 };
 
 /** Describes a message that contradicts the node's log, and blames the last change of that log if there was one. */
-function wrongLog(change: LogChange, rule: CheckedRule, deed: string, correct: string): Violation {
-  if (change === 'none') return violation(rule, `Your node ${deed}.`, correct);
+function wrongLog(
+  change: LogChange,
+  rule: CheckedRule,
+  action: string,
+  correct: string,
+): Violation {
+  if (change === 'none') return violation(rule, `Your node ${action}.`, correct);
   const [event, correctChange] = CAUSES[change];
   return violation(
     change === 'restarted' ? RULES.disk : RULES.ownLog,
-    `${event}, your node ${deed}.`,
+    `${event}, your node ${action}.`,
     `${correctChange} ${correct}`,
   );
 }
@@ -203,23 +208,23 @@ export function wrongCommand(
   sent: string,
   source: KnownEntry | undefined,
 ): Violation {
-  const deed = `sent entry ${index} with ${describeCommand(sent, index, source)}`;
+  const action = `sent entry ${index} with ${describeCommand(sent, index, source)}`;
   // The command of a conflicting entry points to that conflict, even if a restart has followed it.
   const cause = source?.index === index && origin === 'restored' ? 'received' : origin;
   return {
     received: violation(
       RULES.commands,
-      `Your node ${deed}, although it had got that entry with "${right}".`,
+      `Your node ${action}, although it had got that entry with "${right}".`,
       'A follower stores each entry with its own command, also when it replaces an entry or skips some that it has. As leader, it sends that command unchanged.',
     ),
     own: violation(
       RULES.commands,
-      `Your node ${deed}, and earlier with "${right}".`,
+      `Your node ${action}, and earlier with "${right}".`,
       'A leader never changes an entry, and sends the same command to every follower.',
     ),
     restored: violation(
       RULES.disk,
-      `After a restart, your node ${deed} instead of "${right}".`,
+      `After a restart, your node ${action} instead of "${right}".`,
       'A server writes each entry to its disk with its command, and reads both back when it starts.',
     ),
   }[cause];

@@ -1,10 +1,10 @@
-import { commandOf, fieldOf, type JsonObject } from '../../dialect/dialect.js';
+import { fieldOf, type JsonObject } from '../../dialect/dialect.js';
 import { withoutQuery } from '../../dialect/routes.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
 import type { RpcFromTestedNode } from '../node-under-test.js';
 import { detectAppendEntriesFormat } from './append-probes.js';
-import { PROBE_COMMAND } from './entry-guesses.js';
+import { hasProbeCommand, PROBE_COMMAND } from './entry-guesses.js';
 import { probeTexts } from './probe-texts.js';
 import { isProbeFailure, catchProbeFailure, type WithFreshNode } from './probe.js';
 import { detectRequestVoteFormat, ELECTION_WAIT_MS } from './vote-probes.js';
@@ -54,8 +54,6 @@ export async function agreeOnLanguage(
     routes.submit !== undefined && context.notes.has(withoutQuery(routes.submit));
   translator.adopt({ ...language, refusesCommands });
 }
-
-const hasProbeCommand = (entry: JsonObject): boolean => commandOf(entry) === PROBE_COMMAND;
 
 /** Elects the node, so that the translator can record its AppendEntries. Adds the entries that it sends to `entries`. */
 async function listenToLeader(

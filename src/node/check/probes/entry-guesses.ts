@@ -14,6 +14,8 @@ import type { CommandVisibility } from '../node-under-test.js';
 /** The command that the probes submit, to see where the node puts it in an entry. */
 export const PROBE_COMMAND = commandForNode(0);
 
+export const hasProbeCommand = (entry: JsonObject): boolean => commandOf(entry) === PROBE_COMMAND;
+
 export interface EntrySamples {
   /** The entry from `--entry`. */
   readonly named: JsonObject | undefined;
@@ -37,7 +39,7 @@ export function guessEntryFormats(
   const commands = own !== undefined && hasNoContent(own) ? 'missing' : 'hidden';
   const fixed = sample ? entryFormatsFromSample(sample, own) : usualFormats(dialect);
   return [
-    ...(own && commandOf(own) === PROBE_COMMAND ? withEachCommand(own, own, 'shown') : []),
+    ...(own && hasProbeCommand(own) ? withEachCommand(own, own, 'shown') : []),
     ...(named ? withEachCommand(named, own, commands) : []),
     ...fixed.map((entries): EntryGuess => ({
       entries,
