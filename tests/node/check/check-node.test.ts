@@ -187,6 +187,13 @@ describe('checkNode', () => {
     ]);
   });
 
+  it('gives one explanation for a mistake that shows in two cases', async () => {
+    const results = await check(
+      simulatedNodes({ rules: withBug(FIGURE_2_RULES, 'commits-old-terms') }),
+    );
+    expect(new Set(results.flatMap((one) => ('correct' in one ? one.correct : []))).size).toBe(1);
+  });
+
   it.each(Object.entries(EDITS_BY_CASE))('fails %s first with %o', async (name, edits) => {
     const results = await check(simulatedNodes({ rules: withEdits(FIGURE_2_RULES, edits) }));
     expect(namesOf(results, 'broken')[0]).toBe(name);
