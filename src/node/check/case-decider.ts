@@ -2,13 +2,14 @@ import { playAttempt, LONGEST_STALL, type Attempt, type AttemptPlan } from './at
 import { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
-import { measureFollowerTimeouts } from './cases/follower-timeouts.js';
+import { measureFollowerTimeout } from './cases/follower-timeouts.js';
 import type { StartNode } from './node-under-test.js';
 import { RetryBudget } from './retry-budget.js';
 
 const MAX_ATTEMPTS = 6;
 /** The number of times that a case must fail if a slow machine could have caused the failure. */
 const FAILURES_FOR_PROOF = 3;
+const FOLLOWER_TIMEOUT_SAMPLES = 10;
 
 interface RetryLimits {
   readonly maxFailures: number;
@@ -56,9 +57,7 @@ export class TestCaseRunner {
         outcomes[i] = outcome.verdict === 'broken' ? { ...outcome, playIndex: i } : outcome;
       }
     };
-    // Wait for all of them even after an error, so that no node is left running.
-    const turns = await Promise.allSettled(Array.from({ length: this.#concurrency }, playInTurn));
-    for (const turn of turns) if (turn.status === 'rejected') throw turn.reason;
+    await runCopies(this.#concurrency, playInTurn);
     return firstThatIs('broken') ?? firstThatIs('undecided') ?? { verdict: 'passed' };
   }
 
@@ -78,11 +77,20 @@ export class TestCaseRunner {
     if (first.timeouts) this.#electionTimeouts = first.timeouts;
     if (!failureIsInDoubt || first.isFinal || first.outcome.verdict !== 'broken')
       return first.outcome;
-    this.#followerTimeouts ??= this.#repeat({ servers: 3, play: measureFollowerTimeouts }, null, {
-      ...limits,
-      isWorthRetrying: () => true,
-    }).then((measured) => measured.timeouts ?? []);
+    this.#followerTimeouts ??= this.#measureFollowerTimeouts();
     return (await this.#repeat(plan, await this.#followerTimeouts, limits)).outcome;
+  }
+
+  /** Takes each sample on a fresh node. Resolves with an empty list unless all of them succeed. */
+  async #measureFollowerTimeouts(): Promise<readonly number[]> {
+    const plan: AttemptPlan = { servers: 3, play: measureFollowerTimeout };
+    const limits = { maxFailures: FAILURES_FOR_PROOF, isWorthRetrying: () => true };
+    const measure = async () => (await this.#repeat(plan, null, limits)).timeouts ?? [];
+    // Take one sample before the others, because a node that never times out makes each of them slow.
+    const first = await measure();
+    if (first.length === 0) return [];
+    const all = first.concat(...(await runCopies(FOLLOWER_TIMEOUT_SAMPLES - 1, measure)));
+    return all.length === FOLLOWER_TIMEOUT_SAMPLES ? all : [];
   }
 
   /**
@@ -123,4 +131,11 @@ export class TestCaseRunner {
     this.#budget.record(last, attempt);
     return attempt;
   }
+}
+
+/** Runs a task several times at once. Waits for all of them even after an error, so that no node is left running. */
+async function runCopies<T>(count: number, task: () => Promise<T>): Promise<T[]> {
+  const copies = Array.from({ length: count }, task);
+  await Promise.allSettled(copies);
+  return Promise.all(copies);
 }

@@ -170,7 +170,7 @@ export async function expectTimerReset(
   node.expect(
     !(await timesOutDespite(node, nextRequest, 2)),
     `Your node started an election although it kept ${requests}.`,
-    'A server resets its election timer when it grants a vote, and for every AppendEntries from the current leader, even one that is empty or does not match its log.',
+    'A server resets its election timer when it grants a vote, and for every AppendEntries from the current leader, even one that is empty or does not match its log. A reset cancels the previous timeout.',
   );
 }
 

@@ -3,15 +3,17 @@ import { isVoteRequest } from './node-link.js';
 import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
-const SAMPLES = 10;
 /**
  * How long to wait, at least, for a follower to time out, in ms. A candidate's timeouts are no guide, because they may
  * be much shorter.
  */
 const LONGEST_WAIT = 15_000;
 
-/** Measures the times in ms from a leader's heartbeat to the node's next election. Needs three servers. */
-export async function measureFollowerTimeouts(
+/**
+ * Measures the time in ms from a leader's heartbeat to the node's next election. Needs three servers. It takes only one
+ * sample, because a node that never cancels its timer would time out sooner with each further heartbeat.
+ */
+export async function measureFollowerTimeout(
   node: TestedNode,
   others: SimulatedPeers,
 ): Promise<number[]> {
@@ -24,18 +26,13 @@ export async function measureFollowerTimeouts(
       throw new UndecidedCaseError('As a follower, your node did not time out.');
     return election;
   };
-  // Wait for an election first, so that the first sample starts with a fresh timer even if heartbeats do not reset the
-  // timer.
+  // Wait for an election first, so that the timer is fresh even if heartbeats do not reset it.
   await electionAfter(node.term);
-  const timeouts: number[] = [];
-  while (timeouts.length < SAMPLES) {
-    const term = node.freshTerm();
-    others.elect('S2', term);
-    const heartbeat = others.heartbeat('S2');
-    const sentAt = node.now;
-    const reply = await node.receive(heartbeat, { mayTimeOut: true });
-    if (!reply.success) throw new RetryableCaseError('Your node rejected a heartbeat.');
-    timeouts.push((await electionAfter(term)).at - sentAt);
-  }
-  return timeouts;
+  const term = node.freshTerm();
+  others.elect('S2', term);
+  const heartbeat = others.heartbeat('S2');
+  const sentAt = node.now;
+  const reply = await node.receive(heartbeat, { mayTimeOut: true });
+  if (!reply.success) throw new RetryableCaseError('Your node rejected a heartbeat.');
+  return [(await electionAfter(term)).at - sentAt];
 }

@@ -47,8 +47,11 @@ export const LEADER_CASES: readonly Case[] = [
     servers: 3,
     needs: ['wins-election'],
     dependsOnTiming: true,
-    play: ['S2', 'S3'].map((follower) => async (node) => {
+    play: ['S2', 'S3'].map((follower) => async (node, others) => {
       const timeouts = node.requireFollowerTimeouts();
+      // The node follows another leader first, because a timer that is left from then would depose it.
+      others.elect('S2', node.freshTerm());
+      await node.receive(others.heartbeat('S2'));
       const term = await node.lead(() => 'deliver');
       const heartbeats = () => node.sent.appends(term).filter(({ to }) => to === follower);
       const election = () => node.sent.firstAfter(term, isVoteRequest);

@@ -99,6 +99,8 @@ describe('raftarium check on mutants', () => {
     ['example', 'sendHeartbeats: setTimer(sendHeartbeats, HEARTBEAT_MS); → ;', 'heartbeats'],
     ['student', 'top: setInterval(sendHeartbeats, 50); → ;', 'heartbeats'],
     ['example', "becomeLeader: role = 'leader'; → ;", 'steps-down'],
+    ['student', 'resetElectionTimer: clearTimeout(electionTimer); → ;', 'vote-resets-timer'],
+    ['example', 'setTimer: clearTimeout(timer); → ;', 'vote-resets-timer'],
   ] as const)('takes at most twice the simulated time for %s %s', async (server, name, failure) => {
     const { source } = mutantsOf(server).find((one) => one.name === `${server} ${name}`)!;
     const correct = await checkAndMeasure(await virtualNodes(originalOf(server)));
