@@ -39,6 +39,11 @@ export interface Attempt extends Judgement {
   readonly timeouts: readonly number[] | undefined;
 }
 
+const STALLED: Judgement = {
+  outcome: { verdict: 'undecided', reason: checkTexts.stalled, isDueToStall: true },
+  isFinal: false,
+};
+
 /** Runs a play once on a fresh node, and judges both the play's own checks and every message. */
 export async function playAttempt(
   start: StartNode,
@@ -70,8 +75,7 @@ export async function playAttempt(
     return { outcome: describeWrongMessage(wrong, ofPlay, node), isFinal: true, ...measured };
   const { verdict } = ofPlay.outcome;
   const isInDoubt = verdict === 'passed' || (verdict === 'broken' && !ofPlay.isFinal);
-  const stalled = { outcome: withoutVerdict(checkTexts.stalled), isFinal: false };
-  return { ...(hasStalled && isInDoubt ? stalled : ofPlay), ...measured };
+  return { ...(hasStalled && isInDoubt ? STALLED : ofPlay), ...measured };
 }
 
 /** If the play has failed on the same message, its own sentences are used, because they know the circumstances. */

@@ -66,6 +66,8 @@ export type CaseOutcome =
       readonly reason: string;
       /** True if the case needs an option that was not given, or a part of the node's format that the checker cannot read. */
       readonly isLeftOut?: true;
+      /** True if the checker's own stalls are the reason, which says nothing about the node. */
+      readonly isDueToStall?: true;
     };
 
 /** Returns the sentence in `observed` or `reason`, without the program output that may follow it. */

@@ -29,7 +29,7 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
   const decider = new TestCaseRunner(start, options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
-    const { title, needs = [], mustPass } = testCase;
+    const { title, needs = [] } = testCase;
     const given = { '--submit': options.canSubmit, '--durable': options.isDurable };
     const missing = testCase.options?.filter((option) => !given[option]) ?? [];
     if (missing.length > 0) {
@@ -47,10 +47,7 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
     }
     const outcome = await decider.decide(testCase);
     await options.agreeOnLanguage?.();
-    const isObstacle = mustPass
-      ? outcome.verdict !== 'passed'
-      : outcome.verdict === 'broken' && !outcome.blocksNothing;
-    return { outcome, obstacle: isObstacle ? title : null };
+    return { outcome, obstacle: isObstacle(testCase, outcome) ? title : null };
   }
 
   for (const testCase of CASES) decisions.set(testCase.name, decide(testCase));
@@ -67,4 +64,9 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
     await allStopped;
   }
   return results;
+}
+
+function isObstacle({ mustPass }: Case, outcome: CaseOutcome): boolean {
+  if (outcome.verdict === 'undecided') return mustPass === true && !outcome.isDueToStall;
+  return outcome.verdict === 'broken' && !outcome.blocksNothing;
 }

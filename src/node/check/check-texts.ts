@@ -124,6 +124,7 @@ docs/your-own-run.md shows the requests and replies.`,
       ? 'No rule is broken.'
       : `No rule is broken so far, but only ${decided} of ${all} cases were decided.`,
   neverReplied: 'Your node has not passed, because it gave no reply that could be checked.',
+  tooBusy: 'This machine was too busy to check your node. Try again when it has less to do.',
   incomplete: (count: number) =>
     `No rule is broken so far, but ${count === 1 ? '1 case is' : `${count} cases are`} undecided, which --strict does not allow.`,
 };

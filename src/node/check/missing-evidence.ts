@@ -14,10 +14,11 @@ export function whyCheckIsInconclusive(
   { isStrict }: { readonly isStrict: boolean },
 ): string | null {
   if (results.some(({ verdict }) => verdict === 'broken')) return null;
-  const hasReplied = results.some(
-    ({ name, verdict }) => REPLY_CASES.has(name) && verdict === 'passed',
-  );
-  if (!hasReplied) return checkTexts.neverReplied;
+  const ofReplies = results.filter(({ name }) => REPLY_CASES.has(name));
+  if (ofReplies.every((result) => result.verdict === 'undecided'))
+    return ofReplies.some(({ isDueToStall }) => isDueToStall)
+      ? checkTexts.tooBusy
+      : checkTexts.neverReplied;
   const { length } = undecidedCasesOf(results);
   return isStrict && length > 0 ? checkTexts.incomplete(length) : null;
 }

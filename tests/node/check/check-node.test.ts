@@ -15,6 +15,7 @@ import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import { checkTexts } from '../../../src/node/check/check-texts.js';
+import { whyCheckIsInconclusive } from '../../../src/node/check/missing-evidence.js';
 import { NoReplyError, type StartNode } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes, type SimulatedNodeOptions } from './simulated-node.js';
 
@@ -416,10 +417,23 @@ describe('checkNode', () => {
       expect(await decideOneVote(stalling(simulatedNodes(), Infinity, true))).toEqual({
         verdict: 'undecided',
         reason: checkTexts.stalled,
+        isDueToStall: true,
       });
       expect(await decideOneVote(stalling(simulatedNodes(), 2, true))).toEqual({
         verdict: 'passed',
       });
+    });
+
+    it('goes on to the cases that need a stalled one', async () => {
+      const start = simulatedNodes({ rules: withBug(FIGURE_2_RULES, 'tail-kept') });
+      expect(namesOf(await check(stalling(start, Infinity, true)), 'broken')).toEqual(['conflict']);
+    });
+
+    it('blames the machine, and not the node, if it could check no reply', async () => {
+      const results = await check(stalling(simulatedNodes(), Infinity, true));
+      expect(whyCheckIsInconclusive(results, { isStrict: false })).toContain(
+        'machine was too busy',
+      );
     });
 
     it('still reports a wrong message', async () => {

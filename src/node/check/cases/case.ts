@@ -13,7 +13,7 @@ export interface Case extends CaseDescription {
    * consequences. List only the rules that this case relies on.
    */
   readonly needs?: readonly string[];
-  /** True if the cases that depend on this one are skipped even when it is only undecided. */
+  /** True if the cases that depend on this one are skipped even when the node only leaves it undecided. */
   readonly mustPass?: true;
   readonly options?: readonly ('--submit' | '--durable')[];
   /**
