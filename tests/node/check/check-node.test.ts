@@ -60,13 +60,19 @@ const ONLY_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
   'match-not-reset': 'match-index-reset',
 };
 
-/** The bugs that break a second rule, with all the cases that fail. */
+/** The bugs that fail several cases. */
 const FAILURES_BY_BUG: Partial<Record<BugName, readonly string[]>> = {
   // The leader neither sends its first entry to a follower that is behind, nor commits it.
   'log-from-zero': ['repairs-follower', 'commits'],
   'appends-blindly': ['late-request', 'conflict'],
-  // A leader that repairs a follower counts the replicas of older entries too.
-  'commits-old-terms': ['repairs-follower', 'old-term-commit'],
+  // This mistake shows wherever a majority confirms older entries.
+  'commits-old-terms': [
+    'repairs-follower',
+    'old-term-commit',
+    'leader-requests',
+    'reply-terms',
+    'reply-orders',
+  ],
   // These leaders never put entries into a heartbeat, so they do not repeat lost ones.
   'commits-own-tail': ['follower-commit', 'reply-orders'],
   'commits-blindly': ['follower-commit', 'reply-orders'],
@@ -188,11 +194,12 @@ describe('checkNode', () => {
     ]);
   });
 
-  it('gives one explanation for a mistake that shows in two cases', async () => {
+  it('gives one explanation for a mistake that shows in several cases, and decides the others', async () => {
     const results = await check(
       simulatedNodes({ rules: withBug(FIGURE_2_RULES, 'commits-old-terms') }),
     );
     expect(new Set(results.flatMap((one) => ('correct' in one ? one.correct : []))).size).toBe(1);
+    expect(namesOf(results, 'undecided')).toEqual([]);
   });
 
   it.each(Object.entries(EDITS_BY_CASE))('fails %s first with %o', async (name, edits) => {

@@ -262,10 +262,12 @@ export const LEADER_VIOLATIONS = {
       `Your node committed entry ${index}, although only ${copies} of ${servers} servers, including itself, had confirmed it in that term.`,
       'A leader commits an entry only when a majority has it. A successful reply confirms only prevLogIndex plus the number of entries in its request, and a rejection confirms nothing.',
     ),
-  oldTermCommit: (index: number, copies: number, servers: number) =>
-    violation(
+  oldTermCommit: (index: number, copies: number, servers: number): Violation => ({
+    ...violation(
       RULES.oldTermCommit,
       `Your node committed entry ${index}, which is from an older term, because ${copies} of ${servers} servers have it.`,
       'A leader counts replicas only for an entry from its own term. Older ones could still be overwritten, as in Figure 8.',
     ),
+    blocksNothing: true,
+  }),
 };
