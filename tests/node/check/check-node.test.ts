@@ -461,6 +461,29 @@ describe('checkNode', () => {
     expect(attempts).toBe(2);
   });
 
+  it('does not blame the --submit route if a leader waits for its followers’ replies', async () => {
+    const startWhole = simulatedNodes();
+    const start: StartNode = (servers, onCall) =>
+      startWhole(servers, (call) => {
+        if (call.path === '/request_vote' || call.request.entries.length === 0) onCall(call);
+      });
+    expect(await decide('match-index', start, [150, 300])).toMatchObject({
+      reason: expect.stringContaining('A leader may wait'),
+    });
+    expect(await decide('commits', start, [150, 300])).toMatchObject({
+      reason: expect.stringContaining('--submit route'),
+    });
+  });
+
+  it('does not blame the --submit route if a leader steps down before the command', async () => {
+    const startWhole = simulatedNodes({ capabilities: ['check-quorum'] });
+    const start: StartNode = async (servers, onCall) =>
+      Object.assign(await startWhole(servers, onCall), { submit: () => {} });
+    expect(await decide('minority-commit', start, [150, 300])).toMatchObject({
+      reason: expect.stringContaining('stopped leading'),
+    });
+  });
+
   it('does not pass a node that rejects the late request', async () => {
     const startWhole = simulatedNodes();
     const results = await check(async (servers, onCall) => {

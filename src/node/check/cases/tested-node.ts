@@ -320,10 +320,21 @@ export class TestedNode {
         .appends(term)
         .find((one) => one.request.entries.length > 0 && lastIndexOf(one) > index),
     );
-    if (sent === undefined) throw new RetryableCaseError(NO_NEW_ENTRY);
+    if (sent === undefined) throw this.#explainMissingEntry(term);
     this.sent.show(sent);
     this.#others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
     return sent;
+  }
+
+  #explainMissingEntry(term: number): RetryableCaseError {
+    if (this.traits.refusesCommands) return new RetryableCaseError(NO_NEW_ENTRY);
+    if (this.term > term) return new UnexpectedStepDownError();
+    const hasReply = this.sent.appends(term).some(({ reply }) => reply !== null);
+    return new RetryableCaseError(
+      hasReply
+        ? NO_NEW_ENTRY
+        : 'Your node sent no new entry while its followers had not replied yet. A leader may wait for them, but that hides this rule.',
+    );
   }
 
   /**
