@@ -47,6 +47,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
     [{ 'ready-to-change': 'committedTerm > 0' }, 4, 'leader-completeness'],
     [{ 'ready-to-change': 'committedTerm > 1' }, 4, 'leader-completeness'],
     [{ 'ready-to-change': 'committedTerm < currentTerm' }, 4, 'leader-completeness'],
+    [{ 'ready-to-change': 'committedTerm = currentTerm - 1' }, 4, 'leader-completeness'],
     [{ 'knows-committed': 'committedTerm > 1' }, 3, 'fresh-reads'],
     [{ lease: '1.2 * electionTimeout' }, 3, 'fresh-reads'],
     [{ lease: 'electionTimeout + 1' }, 3, 'fresh-reads'],

@@ -4,6 +4,7 @@
  */
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { findLeader, rulesOf } from '../../../core/simulation/world.js';
 import { Dice } from '../dice.js';
 import type { DrivenRun } from './driven-run.js';
@@ -18,6 +19,7 @@ const RACES: readonly { readonly race: Race; readonly needs: readonly Capability
   { race: catchUpOutOfOrder, needs: ['snapshots'] },
   { race: changeMembersUnderTwoLeaders, needs: ['learners', 'joint-consensus', 'single-server'] },
   { race: changeMembersUnderTwoNewLeaders, needs: ['single-server'] },
+  { race: announceCommitBeforeChange, needs: ['single-server'] },
   { race: readAfterElection, needs: ['read-index'] },
   { race: readAfterTransfer, needs: ['transfer'] },
   { race: readAsLeaseEnds, needs: ['lease-reads'] },
@@ -106,28 +108,33 @@ function catchUpOutOfOrder(user: RandomUser, first: NodeId): void {
   }
 }
 
+function pickChangeBy(user: RandomUser, leader: NodeId): SimulationCommand {
+  const server = user.pickServer(({ id }) => id === leader);
+  return pickMembershipChange(user, server);
+}
+
+/** Makes a leader start one or more changes, which reach each other server with the probability `reach`. */
+function changeMembers(user: RandomUser, leader: NodeId, reach: number): void {
+  const { run, dice, ids } = user;
+  const side = ids.filter((id) => id === leader || dice.chance(reach));
+  do {
+    user.doAndDeliver(side, pickChangeBy(user, leader));
+    user.doAndDeliver(side, { do: 'beat', node: leader });
+    electServerWithoutCommittedEntry(run);
+  } while (dice.chance(0.3));
+}
+
+function changeMembersUnderSuccessor(user: RandomUser, leader: NodeId): void {
+  const { id: successor } = user.pickServer(({ node }) => node.electionTimer !== null);
+  electServer(user.run, successor, allExcept(user, leader));
+  changeMembers(user, successor, 0.4);
+}
+
 /** A leader's changes reach only some servers. Its successor starts other changes as soon as it is elected. */
 function changeMembersUnderTwoLeaders(user: RandomUser, first: NodeId): void {
-  const { run, dice, ids } = user;
-  const changeMembers = (leader: NodeId, reach: number): void => {
-    const side = ids.filter((id) => id === leader || dice.chance(reach));
-    do {
-      user.doAndDeliver(
-        side,
-        pickMembershipChange(
-          user,
-          user.pickServer(({ id }) => id === leader),
-        ),
-      );
-      user.doAndDeliver(side, { do: 'beat', node: leader });
-      electServerWithoutCommittedEntry(run);
-    } while (dice.chance(0.3));
-  };
-  if (dice.chance(0.3)) changeMembers(first, 1);
-  changeMembers(first, dice.pick([0, 0.4]));
-  const { id: second } = user.pickServer(({ node }) => node.electionTimer !== null);
-  electServer(run, second, allExcept(user, first));
-  changeMembers(second, 0.4);
+  if (user.dice.chance(0.3)) changeMembers(user, first, 1);
+  changeMembers(user, first, user.dice.pick([0, 0.4]));
+  changeMembersUnderSuccessor(user, first);
 }
 
 /** The same race, but the first leader has not committed anything in its term either. */
@@ -135,6 +142,25 @@ function changeMembersUnderTwoNewLeaders(user: RandomUser, established: NodeId):
   const { id: first } = user.pickServer(({ id }) => id !== established);
   electServer(user.run, first, user.ids);
   changeMembersUnderTwoLeaders(user, first);
+}
+
+/** A new leader starts a change at once. Its followers learn of its first commit, but not of the change. */
+function announceCommitBeforeChange(user: RandomUser, established: NodeId): void {
+  const { run, ids } = user;
+  const { id: leader } = user.pickServer(({ id }) => id !== established);
+  electServer(run, leader, ids);
+  const withFirstEntry = run.messages;
+  user.doAndDeliver([leader], pickChangeBy(user, leader));
+  // The next heartbeats are empty only if the change is sent less than a whole interval before them.
+  run.wait(1);
+  // Deliver the requests, and then their replies.
+  for (const { id: exchange } of [...withFirstEntry, ...withFirstEntry])
+    run.do({ do: 'deliver', exchange });
+  const firstHeartbeatId = run.world.nextExchangeId;
+  run.do({ do: 'beat', node: leader });
+  for (const { id: exchange } of run.messages)
+    if (exchange >= firstHeartbeatId) run.do({ do: 'deliver', exchange });
+  changeMembersUnderSuccessor(user, leader);
 }
 
 /** A new leader is elected behind the old one's back, before it learns of the latest commit. */
