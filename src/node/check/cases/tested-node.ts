@@ -326,14 +326,13 @@ export class TestedNode {
     return sent;
   }
 
-  #explainMissingEntry(term: number): RetryableCaseError {
+  #explainMissingEntry(term: number): UndecidedCaseError {
     if (this.traits.refusesCommands) return new RetryableCaseError(NO_NEW_ENTRY);
     if (this.term > term) return new UnexpectedStepDownError();
-    const hasReply = this.sent.appends(term).some(({ reply }) => reply !== null);
-    return new RetryableCaseError(
-      hasReply
-        ? NO_NEW_ENTRY
-        : 'Your node sent no new entry while its followers had not replied yet. A leader may wait for them, but that hides this rule.',
+    if (this.sent.appends(term).some(({ reply }) => reply !== null))
+      return new RetryableCaseError(NO_NEW_ENTRY);
+    return new UndecidedCaseError(
+      'Your node sent no new entry while its followers had not replied yet. A leader may wait for them, but that hides this rule.',
     );
   }
 

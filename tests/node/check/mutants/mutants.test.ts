@@ -100,6 +100,7 @@ describe('raftarium check on mutants', () => {
     ['student', 'top: setInterval(sendHeartbeats, 50); → ;', 'heartbeats'],
     ['example', "becomeLeader: role = 'leader'; → ;", 'steps-down'],
     ['student', 'resetElectionTimer: clearTimeout(electionTimer); → ;', 'vote-resets-timer'],
+    ['student', 'onSubmit: log.push({ term: currentTerm, command }); → ;', 'reply-orders'],
     ['example', 'setTimer: clearTimeout(timer); → ;', 'vote-resets-timer'],
   ] as const)('takes at most twice the simulated time for %s %s', async (server, name, failure) => {
     const { source } = mutantsOf(server).find((one) => one.name === `${server} ${name}`)!;
