@@ -108,6 +108,15 @@ describe('a shared variable', { timeout: 60_000 }, () => {
     expect(runsWith(edits)).toEqual(runsWith(reference));
   });
 
+  it.each([
+    ['term = 2 and currentTerm = 1', 1],
+    ['term = currentTerm', 2],
+  ])('tells a pre-vote’s term from the receiver’s, in %s', (refusal, termAfterwards) => {
+    const run = new StillRun(['pre-vote'], { edits: { 'hears-leader': refusal } });
+    run.timeOut('S2');
+    expect(run.world.servers[1]!.node.currentTerm).toBe(termAfterwards);
+  });
+
   it('still applies to a server that also has a bug', () => {
     const run = new StillRun([], { edits: { vote: 'term = 1' } });
     run.do({ do: 'mistake', mistake: 'one-timer', node: null });

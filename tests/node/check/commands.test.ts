@@ -11,6 +11,8 @@ const encodedAs = (expression: string): Edit => [
   'currentTerm, command }',
   `currentTerm, command: ${expression} }`,
 ];
+const CHECKSUM = encodedAs('{ text: command, sum: command.charCodeAt(4) }');
+const IS_DAMAGED = '({ command }) => command.sum !== command.text.charCodeAt(4)';
 const MIX_UP: Edit = [
   'log.push({ term, command })',
   'log.push({ term, command: entries.at(-1).command })',
@@ -39,14 +41,12 @@ describe.concurrent('commands', () => {
   it.for<readonly [string, readonly Edit[]]>([
     ['parsed', [encodedAs("command.split(' ')")]],
     [
-      'protected by a checksum',
-      [
-        encodedAs('{ text: command, sum: command.charCodeAt(4) }'),
-        [
-          '|| !body',
-          '|| !body || body.entries?.some(({ command: c }) => c.sum !== c.text.charCodeAt(4))',
-        ],
-      ],
+      'refused with an error for a wrong checksum',
+      [CHECKSUM, ['|| !body', `|| !body || body.entries?.some(${IS_DAMAGED})`]],
+    ],
+    [
+      'rejected for a wrong checksum',
+      [CHECKSUM, ['!== prevLogTerm', `!== prevLogTerm || entries.some(${IS_DAMAGED})`]],
     ],
   ])('are left out, with a reason, if they are %s', async ([, edits], test) => {
     expect(await decide(test, 'repairs-follower', edits)).toEqual({ verdict: 'passed' });
@@ -63,11 +63,14 @@ describe.concurrent('commands', () => {
     });
   });
 
-  it('are not expected to commit if the server has no such route', async (test) => {
-    expect(await decide(test, 'reply-orders', [["'/submit'", "'/command'"]])).toMatchObject({
-      reason: expect.stringContaining('no new entry after a command'),
-    });
-  });
+  it.for(['reply-orders', 'match-index'])(
+    'leave %s undecided if the server has no such route',
+    async (name, test) => {
+      expect(await decide(test, name, [["'/submit'", "'/command'"]])).toMatchObject({
+        reason: expect.stringContaining('no new entry after a command'),
+      });
+    },
+  );
 
   it('are varied in a sample entry, which may have one of the checker’s own commands', async (test) => {
     const { program } = await agreeWith(test, [], { sampleEntry: { command: 'SET a = 1' } });
