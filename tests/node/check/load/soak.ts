@@ -15,7 +15,7 @@ import { printLine } from '../../../../src/node/terminal/terminal-output.js';
 import { buildCli } from '../../../support/real-processes.js';
 
 // Each check runs six servers, so the checks themselves overload the machine.
-const [checks = 30, atOnce = 5 * availableParallelism()] = argv.slice(2).map(Number);
+const [checks = 30, atOnce = 3 * availableParallelism()] = argv.slice(2).map(Number);
 
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-soak-'));
 deleteFolderOnExit(folder);
