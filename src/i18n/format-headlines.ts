@@ -29,7 +29,9 @@ import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
-import type { otherReadPhrase } from './describe/read-results.js';
+import type { endedMajorityPhrases, obstaclePhrases } from './describe/obstacles.js';
+import type * as spans from './describe/spans.js';
+import type { earlierReadPhrase, otherReadPhrase } from './describe/read-results.js';
 import {
   formatHeadline,
   type Phrase,
@@ -73,7 +75,7 @@ export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase =
   | PhrasesReturnedBy<typeof byOutcomeKind>
-  | ReturnType<typeof otherReadPhrase>;
+  | ReturnType<typeof otherReadPhrase | typeof earlierReadPhrase>;
 export type OpenQuestionPhrase = PhrasesReturnedBy<{
   opening: typeof openQuestionPhrases;
   reasons: typeof openQuestionReasons;
@@ -85,6 +87,9 @@ export type ActionPhrase = PhrasesReturnedBy<{
 }>;
 export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
 export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;
+export type SpanPhrase = PhrasesReturnedBy<
+  typeof spans & { obstacle: typeof obstaclePhrases; ended: typeof endedMajorityPhrases }
+>;
 export type ViolationPhrase = PhrasesReturnedBy<{
   violation: typeof violationHeadlinePhrases;
   lease: typeof brokenLeasePhrases;
@@ -93,6 +98,7 @@ export type ViolationPhrase = PhrasesReturnedBy<{
 /** Every phrase that a language's headline texts must define. */
 export type HeadlinePhrase =
   | FactPhrase
+  | SpanPhrase
   | SituationPhrase
   | OpenQuestionPhrase
   | ActionPhrase

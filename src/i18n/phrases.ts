@@ -96,6 +96,10 @@ export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly stri
     .map((text) => grammar.endSentence?.(text) ?? text)
     .join(grammar.gap);
 
+/** Joins sentences as one title. A Chinese title has no final full stop. */
+export const joinTitle = (table: PhraseTemplates, texts: readonly string[]): string =>
+  texts.length === 1 ? (texts[0] ?? '') : joinSentences(table, texts).replace(/。$/, '');
+
 /** Formats the first phrase as the headline's title, and the others as its reasons. */
 export function formatHeadline(
   table: PhraseTemplates,

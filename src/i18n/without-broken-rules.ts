@@ -38,6 +38,7 @@ const LINES_BY_RULE = {
   'is-majority': VOTE_COUNT,
   'deciding-vote': VOTE_COUNT,
   'count-rule': VOTE_COUNT,
+  'all-in-minority': [...VOTE_COUNT, ...COMMIT_LINES],
   'support-rule': VOTE_COUNT,
   'heartbeat-rule': ['append-resets-timer'],
   'majority-voted': VOTE_COUNT,

@@ -39,6 +39,7 @@ import type {
   OpenQuestionPhrase,
   OutcomePhrase,
   SituationPhrase,
+  SpanPhrase,
   ViolationPhrase,
 } from '../../src/i18n/format-headlines.js';
 import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
@@ -117,7 +118,9 @@ function patternOf(
   key: string,
   values: Readonly<Record<string, string | number>>,
 ): RegExp {
-  const all = new Proxy(values, { get: (known, name: string) => known[name] ?? ANY_VALUE });
+  // A clause is about one server, unless the test says otherwise.
+  const given: typeof values = { servers: 1, ...values };
+  const all = new Proxy(given, { get: (known, name: string) => known[name] ?? ANY_VALUE });
   return textPattern(formatPhrase(table, { text: key, values: all }));
 }
 
@@ -142,6 +145,10 @@ export function votePattern({
     ),
   );
 }
+
+/** A text about several events, or about an obstacle. */
+export const spanPattern = (key: SpanPhrase['text'], values = {}): RegExp =>
+  patternOf(en.facts, key, values);
 
 /** The text of a situation. */
 export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>

@@ -65,7 +65,7 @@ export const requestOutcomeClaims: readonly Claim[] = [
     const { node, command } = scene.history.changes.lastRead ?? {};
     return isLoggedRead(scene, read) || (node === read.node && command === `GET ${read.key}`);
   }),
-  ...(['read', 'other-read'] as const).flatMap((read) => [
+  ...(['read', 'other-read', 'earlier-read'] as const).flatMap((read) => [
     claim(`${read}-returned`, (scene, { key, value }) => wasReturned(scene, key, unquoted(value))),
     claim(`${read}-returned-nothing`, (scene, { key }) => wasReturned(scene, key, null)),
   ]),

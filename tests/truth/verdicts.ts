@@ -2,7 +2,7 @@ import type { Entry, Log } from '../../src/core/raft/log.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { highlightOf } from '../../src/teaching/annotations/highlight.js';
+import { highlightOfEvents } from '../../src/teaching/annotations/highlight.js';
 import { annotateEntry } from '../../src/teaching/annotations/annotate-entry.js';
 import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
 import type { AnnotatedEvent } from '../../src/teaching/annotations/annotation-types.js';
@@ -48,9 +48,7 @@ export function verdictsIn({ before, after, moment }: Scene): readonly (readonly
     server && annotateEntry(moment, server.id, server.node.log.length),
   ];
   return events
-    .flatMap((event) =>
-      event ? verdictsOf(highlightOf(withoutContradiction(event), [], after)) : [],
-    )
+    .flatMap((event) => (event ? verdictsOf(highlightOfEvents(withoutContradiction(event))) : []))
     .map(({ node, event, phrase, compared }) => {
       const reason = VOTES_WITH_REASON.has(phrase.text)
         ? (phrase.values as { reason: Phrase }).reason

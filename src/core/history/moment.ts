@@ -46,6 +46,8 @@ export interface Moment {
   readonly clientFacts: PersistentList<TimedFact>;
   /** The number of clients' requests so far. */
   readonly requestCount: number;
+  /** The numbers of the events in which the user delivered a message by hand. */
+  readonly deliveries: PersistentList<number>;
   /**
    * The ids of unfinished exchanges (a request and its reply) that were duplicated on purpose, and the ids of their
    * copies.
@@ -72,6 +74,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     answers: PersistentList.empty,
     clientFacts: PersistentList.empty,
     requestCount: 0,
+    deliveries: PersistentList.empty,
     duplicated: [],
     deviations: NO_DEVIATIONS,
   };
@@ -101,7 +104,7 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, answers, requestCount } = moment;
+  let { votes, timeline, feed, answers, requestCount, deliveries } = moment;
   if (startsNewCluster(world)) votes = PersistentList.empty;
   let clientFacts: Moment['clientFacts'] = startsNewCluster(world)
     ? PersistentList.empty
@@ -117,6 +120,8 @@ export function momentFromWorldAndSafety(
       votes = addFactToVoteHistory(votes, fact, world.time, world);
     const timedFact = toTimedFact(world, fact, isDuplicated);
     if (fact.kind === 'client-asked') requestCount++;
+    if (fact.kind === 'message-delivered' && fact.by === 'you')
+      deliveries = deliveries.append(world.events);
     if (fact.kind === 'client-asked' || fact.kind === 'client-answered')
       clientFacts = clientFacts.append(timedFact);
     if (priority > 0) feed = feed.append(timedFact);
@@ -145,6 +150,7 @@ export function momentFromWorldAndSafety(
     answers,
     clientFacts,
     requestCount,
+    deliveries,
     duplicated,
     deviations,
   };

@@ -9,6 +9,7 @@ import {
   type ExchangeFailure,
 } from '../simulation/exchange.js';
 import { rulesOf } from '../simulation/world.js';
+import { ageOf } from './event-age.js';
 import type { Moment, TimedFact } from './moment.js';
 import { isStaleRead } from './stale-reads.js';
 
@@ -34,9 +35,10 @@ export interface TrackedClientRequest {
   readonly end: TrackedClientResult | null;
 }
 
-/** The end of a call, with its time in ms. */
+/** The end of a call, with its time in ms and the number of its event. */
 export interface TrackedClientResult {
   readonly at: number;
+  readonly event: number;
   readonly answer: 'done' | ErrorReply | { readonly failure: ExchangeFailure };
   /** The state machine's result, after a success. */
   readonly result?: string | null;
@@ -81,7 +83,7 @@ export function visibleClientRequests(
   return clients.filter(
     (client) =>
       client.end === null ||
-      world.time - client.end.at < visibleMs ||
+      ageOf(client.end, moment) < visibleMs ||
       (client === clients.at(-1) && isUnanswered(client)),
   );
 }
@@ -133,7 +135,7 @@ function buildClientCalls(
       const lastFailed = lastFailedByCommand.get(command);
       const isRetry =
         lastFailed?.end &&
-        (at - lastFailed.end.at <= RETRY_WINDOW_MS ||
+        (ageOf(lastFailed.end, moment) - ageOf({ at, event }, moment) <= RETRY_WINDOW_MS ||
           (lastFailed.call === latestCall && isUnanswered(lastFailed)));
       const retried = isRetry ? lastFailed : undefined;
       const previous = key === null ? retried : bySession.get(key);
@@ -176,8 +178,8 @@ function buildClientCalls(
         client.skipsLog && 'index' in answer && isStaleRead(moment, { ...read, ...answer });
       const end: TrackedClientResult =
         'index' in answer
-          ? { at, answer: 'done', result: answer.result, ...(isStale && { isStale }) }
-          : { at, answer };
+          ? { at, event, answer: 'done', result: answer.result, ...(isStale && { isStale }) }
+          : { at, event, answer };
       clients.set(call, { ...client, end });
       if (end.answer !== 'done') lastFailedByCommand.set(client.command, { ...client, end });
     }
@@ -225,4 +227,4 @@ export function nextClientSequence(moment: Moment): ClientIdAndSequence {
 }
 
 const resultOf = ({ end, askedAt }: TrackedClientRequest): TrackedClientResult =>
-  end ?? { at: askedAt, answer: 'done' };
+  end ?? { at: askedAt, event: 0, answer: 'done' };

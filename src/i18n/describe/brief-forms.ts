@@ -1,6 +1,8 @@
+import { readResultOf } from '../../core/history/read-results.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { clientPhrases } from './clients.js';
 import { phrase, type Phrase } from '../phrases.js';
+import { latestReadPhrases } from './read-results.js';
 
 /**
  * Maps the key of a full sentence to the keys that replace it in the headline. Full sentences give the compared values
@@ -119,9 +121,19 @@ const isGeneralRule = ({ text }: Phrase): boolean => text.endsWith('-rule');
 /** Describes an event's replies to clients. Several successful replies are combined into one sentence. */
 export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {
   const endings = facts.filter((fact) => fact.kind === 'client-answered');
-  const replies = endings.filter(({ answer }) => !('failure' in answer));
-  const [first] = replies;
-  return first !== undefined && replies.length > 1
-    ? [phrase('replies-to-several', { node: first.node, count: replies.length })]
-    : endings.flatMap((fact) => briefPhrases(fact, clientPhrases[fact.kind](fact)).slice(0, 1));
+  const [first, ...others] = endings.filter(({ answer }) => 'index' in answer);
+  const describe = (fact: (typeof endings)[number]) =>
+    briefPhrases(fact, clientPhrases[fact.kind](fact)).slice(0, 1);
+  if (first === undefined || others.length === 0) return endings.flatMap(describe);
+  return [
+    phrase('replies-to-several', { node: first.node, count: others.length + 1 }),
+    ...endings.filter(({ answer }) => !('index' in answer)).flatMap(describe),
+  ];
+}
+
+/** Like `clientReplyPhrases`. A sentence about several replies has no values, so the results of reads follow it. */
+export function replyAndResultPhrases(facts: readonly Fact[]): readonly Phrase[] {
+  const replies = clientReplyPhrases(facts);
+  if (replies[0]?.text !== 'replies-to-several') return replies;
+  return [...replies, ...latestReadPhrases(facts.flatMap((fact) => readResultOf(fact) ?? []))];
 }

@@ -4,9 +4,11 @@ import { entryRangePhrase } from './phrase-parts.js';
 
 /**
  * Returns the clauses for what a fact changes or decides about a server's term, role, vote or log. The headline joins
- * the clauses of one event: "S3 sees term 2, steps down, and votes for S1."
+ * the clauses of one event: "S3 sees term 2, steps down, and votes for S1." `servers` is the number of
+ * servers that the clauses are about.
  */
-export function serverStateChangePhrases(fact: Fact) {
+export function serverStateChangePhrases(change: Fact & { readonly servers?: number }) {
+  const fact = { servers: 1, ...change };
   switch (fact.kind) {
     case 'term-adopted': {
       const seesTerm = phrase('clause-sees-term', fact);

@@ -136,8 +136,7 @@ export function withForcedTimer(
 export const eventPhrases = {
   /** Returns a title and reasons that replace those of the main fact, or null to keep them. */
   replacement(event: EventSummary) {
-    const { mainFact, droppedByUser: count } = event;
-    if (count > 1) return [phrase('repeated-message-dropped', { count })];
+    const { mainFact } = event;
     if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact.node, event);
     return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, event) : null;
   },

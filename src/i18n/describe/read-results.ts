@@ -1,4 +1,5 @@
 import type { ReadResult } from '../../core/history/read-results.js';
+import type { RecentRead } from '../../teaching/episodes/recent-reads.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { quotedIfChinese } from '../short-command-formats.js';
 
@@ -21,12 +22,20 @@ export function otherReadPhrase(read: ReadResult) {
     : phrase('other-read-returned-nothing', values);
 }
 
+/** Says what a read returned, below a sentence about a later write. */
+export function earlierReadPhrase(read: ReadResult) {
+  const { text, values } = readResultPhrase(read);
+  return text === 'read-returned'
+    ? phrase('earlier-read-returned', values)
+    : phrase('earlier-read-returned-nothing', values);
+}
+
 const isReadResult = ({ text }: Phrase): boolean =>
   text === 'read-returned' || text === 'read-returned-nothing';
 
 /** Says what the latest of several reads returned, for the line below `title`. Equal results are given once. */
 export const latestReadPhrases = (
-  reads: readonly ReadResult[],
+  reads: readonly RecentRead[],
   title: readonly Phrase[] = [],
 ): readonly Phrase[] =>
   reads
@@ -35,6 +44,7 @@ export const latestReadPhrases = (
         i === reads.findLastIndex(({ key, value }) => key === read.key && value === read.value),
     )
     .slice(-MAX_RESULTS_BELOW_TITLE)
-    .map((read, i) =>
-      i > 0 || title.some(isReadResult) ? otherReadPhrase(read) : readResultPhrase(read),
-    );
+    .map((read, i) => {
+      if (read.precedesWrite) return earlierReadPhrase(read);
+      return i > 0 || title.some(isReadResult) ? otherReadPhrase(read) : readResultPhrase(read);
+    });

@@ -17,6 +17,7 @@ import { enSideEffectHeadlines } from './headlines/side-effects.js';
 import { enEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
+import { enSpanHeadlines } from './headlines/spans.js';
 import { enSituationHeadlines } from './headlines/situations.js';
 
 /**
@@ -26,6 +27,7 @@ import { enSituationHeadlines } from './headlines/situations.js';
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enEventHeadlines,
+  ...enSpanHeadlines,
   ...enBriefHeadlines,
   ...enSituationHeadlines,
   ...enActionHeadlines,

@@ -17,12 +17,14 @@ import { zhSideEffectHeadlines } from './headlines/side-effects.js';
 import { zhEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
+import { zhSpanHeadlines } from './headlines/spans.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
   ...zhEventHeadlines,
+  ...zhSpanHeadlines,
   ...zhBriefHeadlines,
   ...zhSituationHeadlines,
   ...zhActionHeadlines,

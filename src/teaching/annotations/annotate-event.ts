@@ -20,7 +20,12 @@ import {
   countedCopiesAnnotations,
   deletionAnnotations,
 } from './log-annotations.js';
-import type { Annotation, AnnotatedEvent, WorldsAroundEvent } from './annotation-types.js';
+import type {
+  Annotation,
+  AnnotatedEvent,
+  RunEvent,
+  WorldsAroundEvent,
+} from './annotation-types.js';
 
 /** Durations of highlight animations, in real ms at the default speed. */
 export const HIGHLIGHT_ANIMATION_MS = {
@@ -35,7 +40,7 @@ const MIN_SPOT_PRIORITY = 6;
 const REPEAT_LOOKBACK = 20;
 
 /** Annotates the event that led to a moment. Returns null if the event has no facts. */
-export function annotateEvent(before: World, moment: Moment): AnnotatedEvent | null {
+export function annotateEvent(before: World, moment: Moment): RunEvent | null {
   const after = moment.world;
   const contradictions = contradictionAnnotations(before, moment);
   const isViolation = contradictions.length > 0;
@@ -63,6 +68,7 @@ export function annotateEvent(before: World, moment: Moment): AnnotatedEvent | n
   const durationMs = isMinor && !isViolation ? 0 : highlightMsOf(fact, annotations, after);
   return {
     ...change,
+    moment,
     fact,
     highlightedServers: deviations.current
       ? [deviations.current.node]

@@ -1,4 +1,5 @@
 import type { Deviations } from '../../core/history/deviations.js';
+import type { Moment } from '../../core/history/moment.js';
 import type { Entry, NodeId } from '../../core/raft/node.js';
 import type { OldVotersTallyField, QuorumTally, VoterSets } from '../../core/raft/quorum.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
@@ -199,6 +200,13 @@ export interface AnnotatedEvent extends WorldsAroundEvent {
   readonly isDecisive?: boolean;
   /** How long playback pauses for the animation, in real ms at the default speed. It is 0 for a minor event. */
   readonly durationMs: number;
+}
+
+/** An annotated event that happened in the run, as opposed to a highlight target chosen by an author. */
+export interface RunEvent extends AnnotatedEvent {
+  readonly fact: Fact;
+  /** The moment after the event. */
+  readonly moment: Moment;
 }
 
 /** Identifies the request or the reply of an exchange. */

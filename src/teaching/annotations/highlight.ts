@@ -5,6 +5,7 @@
  * close in time with the same topic, such as votes for one candidate, share a highlight. A highlight expires after a
  * short simulated time, or when a later event changes the highlighted servers.
  */
+import { ageOf } from '../../core/history/event-age.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
@@ -17,16 +18,22 @@ import type {
   AnnotatedEvent,
   MessageId,
   DeletionAnnotation,
+  RunEvent,
 } from './annotation-types.js';
 
-/** How long annotations and struck-out entries stay visible, in simulated ms. */
+/** How long annotations and struck-out entries stay visible, in ms as `ageOf` counts them. */
 export const ANNOTATION_LIFETIME_MS = { annotation: 40, strike: 200 } as const;
-/** The maximum gap between two events that share a highlight, in simulated ms. */
+/** The maximum gap between two events that share a highlight, in the same unit. */
 const JOIN_MS = 20;
 const MAX_SPOTS = 3;
 
 /** The recent annotated events, oldest first. They are kept for as long as a struck-out entry stays visible. */
-export type RecentEvents = readonly AnnotatedEvent[];
+export type RecentEvents = readonly RunEvent[];
+
+/** Returns an event's age at a later event, or at a time after that later event. */
+function ageAt({ after }: AnnotatedEvent, later: RunEvent, time?: number): number {
+  return ageOf({ at: after.time, event: after.events }, later.moment, time);
+}
 
 /** Adds the event that led to a moment, and drops expired events. Returns the same list if the event has no facts. */
 export function withAnnotatedEvent(
@@ -38,8 +45,7 @@ export function withAnnotatedEvent(
   if (event === null) return recent;
   if (startsNewCluster(moment.world)) return [event];
   const kept = recent.filter(
-    ({ after, isBackground }) =>
-      !isBackground && after.time > event.after.time - ANNOTATION_LIFETIME_MS.strike,
+    (earlier) => !earlier.isBackground && ageAt(earlier, event) < ANNOTATION_LIFETIME_MS.strike,
   );
   const isMinor =
     onlyCountsVote(event) || isOvertaken(event, kept) || wouldHideViolation(event, kept);
@@ -53,11 +59,9 @@ const onlyCountsVote = (event: AnnotatedEvent): boolean =>
 /**
  * True if an event follows a violation in the same ms. A scenario stop at that time must still highlight the violation.
  */
-const wouldHideViolation = (event: AnnotatedEvent, earlier: RecentEvents): boolean =>
+const wouldHideViolation = (event: RunEvent, earlier: RecentEvents): boolean =>
   contradictionOf(event) === undefined &&
-  earlier.some(
-    (other) => other.after.time === event.after.time && contradictionOf(other) !== undefined,
-  );
+  earlier.some((other) => ageAt(other, event) === 0 && contradictionOf(other) !== undefined);
 
 /** Returns a key that is equal for events with the same decision and result. */
 function decisionOf(event: AnnotatedEvent): string {
@@ -68,11 +72,11 @@ function decisionOf(event: AnnotatedEvent): string {
 }
 
 /** True if playback has just paused for the same decision. */
-const repeatsDecision = (event: AnnotatedEvent, earlier: RecentEvents): boolean =>
+const repeatsDecision = (event: RunEvent, earlier: RecentEvents): boolean =>
   earlier.some(
     (other) =>
       other.durationMs > 0 &&
-      event.after.time - other.after.time <= JOIN_MS &&
+      ageAt(other, event) <= JOIN_MS &&
       decisionOf(other) === decisionOf(event),
   );
 
@@ -80,11 +84,21 @@ const repeatsDecision = (event: AnnotatedEvent, earlier: RecentEvents): boolean 
  * True if an event repeats a recent decision (such as another vote), but a different topic has been highlighted since.
  * Such an event must not replace the newer highlight. Always false for a deletion of entries.
  */
-function isOvertaken(event: AnnotatedEvent, earlier: RecentEvents): boolean {
+function isOvertaken(event: RunEvent, earlier: RecentEvents): boolean {
   if (event.fact.kind === 'entries-deleted' || !repeatsDecision(event, earlier)) return false;
   const major = earlier.findLast(({ durationMs }) => durationMs > 0);
   return major !== undefined && topicOf(major) !== topicOf(event);
 }
+
+/** Returns whether the annotations of one of the recent events may still be shown at `time` (in ms). */
+export const isCurrent = (
+  event: RunEvent,
+  recent: RecentEvents,
+  world: World,
+  time: number,
+): boolean =>
+  ageAt(event, recent.at(-1) ?? event, time) < ANNOTATION_LIFETIME_MS.annotation &&
+  isStillShown(event, world);
 
 /** Returns the highlight of the last event that paused playback, or null if it has expired by `time` (in ms). */
 export function lastPausingHighlightAt(
@@ -93,11 +107,9 @@ export function lastPausingHighlightAt(
   time: number,
 ): Highlight | null {
   const major = recent.findLast(({ durationMs }) => durationMs > 0);
-  const isShown =
-    major !== undefined &&
-    time - major.after.time < ANNOTATION_LIFETIME_MS.annotation &&
-    isStillShown(major, world);
-  return isShown ? highlightOf(major, recent, world) : null;
+  return major !== undefined && isCurrent(major, recent, world, time)
+    ? highlightOf(major, recent, world)
+    : null;
 }
 
 /**
@@ -110,15 +122,9 @@ export function highlightAt(recent: RecentEvents, world: World, time: number): H
   const isAtLast = last?.after.events === world.events && last.after.time === time;
   if (!isAtLast || last.isBackground) return major;
   const prefersMajor =
-    major !== null && (major.latest.after.time === time || isHeartbeat(last.fact));
+    major !== null && (ageAt(major.latest, last) === 0 || isHeartbeat(last.fact));
   return prefersMajor ? major : highlightOf(last, recent, world);
 }
-
-/** Returns a highlight of a single event, for stepping. */
-export const highlightOfSingleEvent = (event: AnnotatedEvent, recent: RecentEvents): Highlight => ({
-  ...highlightOf(event, [], event.after),
-  struckOutEntries: struckOutEntriesAt(recent, event.after.time),
-});
 
 const rank = ({ after }: AnnotatedEvent) => Math.max(...after.event.facts.map(factPriority));
 
@@ -134,7 +140,7 @@ export function highlightOfEventAt(
 }
 
 /** Builds the highlight for an event, including recent events with the same topic. */
-export function highlightOf(latest: AnnotatedEvent, recent: RecentEvents, world: World): Highlight {
+export function highlightOf(latest: RunEvent, recent: RecentEvents, world: World): Highlight {
   let events = [latest];
   for (const event of recent.toReversed()) {
     const first = events[0] ?? latest;
@@ -144,18 +150,26 @@ export function highlightOf(latest: AnnotatedEvent, recent: RecentEvents, world:
     const isInterlude = event.durationMs === 0 || event.fact.kind.endsWith('vote-counted');
     if (!isSameTopic && isInterlude) continue;
     const isClose =
-      first.after.time - event.after.time <= JOIN_MS &&
-      latest.after.time - event.after.time < ANNOTATION_LIFETIME_MS.annotation;
+      ageAt(event, first) <= JOIN_MS && ageAt(event, latest) < ANNOTATION_LIFETIME_MS.annotation;
     if (!isClose || !isSameTopic || !isStillShown(event, world)) break;
     events = [event, ...events];
   }
+  return highlightOfEvents(latest, events, struckOutEntriesAt(recent, world.time));
+}
+
+/** Builds the highlight that shows exactly these events. `latest` is the last of them. */
+export function highlightOfEvents(
+  latest: AnnotatedEvent,
+  events: readonly AnnotatedEvent[] = [latest],
+  struckOutEntries: readonly DeletionAnnotation[] = [],
+): Highlight {
   const highlightedServers = [...new Set(events.flatMap(spottedServersOf))];
   return {
     latest,
     events,
     highlightedServers: highlightedServers.length > MAX_SPOTS ? [] : highlightedServers,
     messages: events.toReversed().flatMap(messagesOf),
-    struckOutEntries: struckOutEntriesAt(recent, world.time),
+    struckOutEntries,
   };
 }
 
@@ -225,14 +239,21 @@ function messagesOf({ fact, before, after }: AnnotatedEvent): readonly MessageId
   }));
 }
 
-/** Returns the struck-out entries still visible at a time in ms: at most the latest deletion for each server. */
+/**
+ * Returns the struck-out entries still visible at a time in ms: at most the latest deletion for each server. Deletions
+ * in the `explained` events are visible however old they are.
+ */
 export function struckOutEntriesAt(
   recent: RecentEvents,
   time: number,
+  explained: RecentEvents = [],
 ): readonly DeletionAnnotation[] {
-  const struckOutEntries = recent
-    .filter(({ after }) => time - after.time < ANNOTATION_LIFETIME_MS.strike)
-    .flatMap(({ annotations }) => annotations.filter((annotation) => annotation.kind === 'strike'));
+  const visible = recent.filter(
+    (event) => ageAt(event, recent.at(-1) ?? event, time) < ANNOTATION_LIFETIME_MS.strike,
+  );
+  const struckOutEntries = [...visible, ...explained].flatMap(({ annotations }) =>
+    annotations.filter((annotation) => annotation.kind === 'strike'),
+  );
   return [...new Map(struckOutEntries.map((strike) => [strike.node, strike])).values()];
 }
 

@@ -1,3 +1,4 @@
+import { ageOf } from '../../core/history/event-age.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { RETRY_WINDOW_MS } from '../../core/history/tracked-client-requests.js';
 import { keyReadBy } from '../../core/history/read-results.js';
@@ -26,7 +27,7 @@ interface WriteAttempt {
   readonly request: FactOfKind<'client-asked'>;
   readonly event: number;
   readonly retryOf: WriteAttempt | undefined;
-  end?: { readonly at: number; readonly answer: FactOfKind<'client-answered'>['answer'] };
+  end?: { readonly ageMs: number; readonly answer: FactOfKind<'client-answered'>['answer'] };
   committedIndex?: number;
 }
 
@@ -79,18 +80,20 @@ const countCommitted = (attempt: WriteAttempt | undefined): number =>
     : Number(attempt.committedIndex !== undefined) + countCommitted(attempt.retryOf);
 
 /** Lists the latest writes, oldest first. Automatic requests are left out. */
-function recentAttempts({ clientFacts, world }: Moment): readonly WriteAttempt[] {
+function recentAttempts(moment: Moment): readonly WriteAttempt[] {
+  const { clientFacts, world } = moment;
   const attempts: WriteAttempt[] = [];
   const facts: readonly TimedFact[] = clientFacts.slice(
     Math.max(1, clientFacts.length - MAX_CLIENT_FACTS),
   );
   for (const { fact, at, event, isAutomatic } of facts) {
     if (event > world.events) break;
+    const ageMs = ageOf({ at, event }, moment);
     if (fact.kind === 'client-asked' && !isAutomatic && keyReadBy(fact.command) === null)
-      attempts.push({ request: fact, event, retryOf: findRetried(attempts, fact, at) });
+      attempts.push({ request: fact, event, retryOf: findRetried(attempts, fact, ageMs) });
     if (fact.kind !== 'client-answered') continue;
     const attempt = attempts.find(({ request }) => request.call === fact.call);
-    if (attempt !== undefined) attempt.end ??= { at, answer: fact.answer };
+    if (attempt !== undefined) attempt.end ??= { ageMs, answer: fact.answer };
   }
   return attempts;
 }
@@ -103,13 +106,13 @@ function recentAttempts({ clientFacts, world }: Moment): readonly WriteAttempt[]
 function findRetried(
   attempts: readonly WriteAttempt[],
   { command, client }: FactOfKind<'client-asked'>,
-  at: number,
+  ageMs: number,
 ): WriteAttempt | undefined {
   const same = attempts.findLast(
     ({ request }) => request.command === command && request.client === client,
   );
   if (same?.end === undefined || !hasFailed(same)) return undefined;
-  return same === attempts.at(-1) || at - same.end.at <= RETRY_WINDOW_MS ? same : undefined;
+  return same === attempts.at(-1) || same.end.ageMs - ageMs <= RETRY_WINDOW_MS ? same : undefined;
 }
 
 /**

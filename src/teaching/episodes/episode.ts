@@ -5,7 +5,6 @@
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
 import type { Moment } from '../../core/history/moment.js';
-import type { ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
@@ -29,7 +28,7 @@ import { findOutcome, type Outcome } from './outcome.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
-import { findRecentReads } from './recent-reads.js';
+import { findRecentReads, type RecentRead } from './recent-reads.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
@@ -53,7 +52,7 @@ export interface EpisodeReport {
    */
   readonly sideEffects: readonly SideEffect[];
   /** The results of recent reads that the title does not give, oldest first. */
-  readonly reads: readonly ReadResult[];
+  readonly reads: readonly RecentRead[];
   /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
   readonly noOpCommitter: NodeId | null;
   readonly settingsCause: SettingCausingElections | null;
@@ -104,7 +103,7 @@ export function findUnstatedReads(
   moment: Moment,
   action: LatestAction | null,
   episode: Episode,
-): readonly ReadResult[] {
+): readonly RecentRead[] {
   const outcome = episode.phase === 'decided' ? episode.outcome : null;
   const stated = outcome?.kind === 'read' ? outcome.result : null;
   return findRecentReads(moment, action).filter(

@@ -1,3 +1,4 @@
+import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
@@ -134,7 +135,8 @@ function repeatsOf(moment: Moment, action: TimedFact): readonly TimedFact[] {
   const maxGapMs = isRequest ? Infinity : QUICK_REPEAT_MS;
   for (const timed of recentFacts(moment)) {
     if (repeats.length === 0 && timed !== action) continue;
-    if (timed.at < (repeats[0] ?? action).at - maxGapMs || endsEpisode(moment, timed)) break;
+    const gapMs = ageOf(timed, moment) - ageOf(repeats[0] ?? action, moment);
+    if (gapMs > maxGapMs || endsEpisode(moment, timed)) break;
     if (!isAction(timed)) continue;
     if (repeatKeyOf(timed) !== repeatKeyOf(action)) break;
     repeats.unshift(timed);

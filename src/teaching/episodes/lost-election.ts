@@ -1,3 +1,4 @@
+import { ageOf } from '../../core/history/event-age.js';
 import { nextMoment, type Moment, type TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
@@ -115,9 +116,9 @@ const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
 function findSingleTimeout(moment: Moment): TimedFact | null {
   let timeout: TimedFact | null = null;
   for (const timed of recentFacts(moment)) {
-    const { fact, at } = timed;
+    const { fact } = timed;
     if (timeout !== null) {
-      if (at < timeout.at) break;
+      if (ageOf(timed, moment) > ageOf(timeout, moment)) break;
       if (fact.kind === 'timed-out-by-hand') return null;
     } else if (fact.kind === 'timed-out-by-hand' && fact.by === 'you') timeout = timed;
     // Any later action rules out the timeout, except an action on a message, such as a drop or delay. That counts as

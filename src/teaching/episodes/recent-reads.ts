@@ -1,24 +1,37 @@
-import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
+import { ageOf } from '../../core/history/event-age.js';
+import type { Moment } from '../../core/history/moment.js';
+import { keyReadBy, readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { LatestAction } from './latest-action.js';
-import { recentFacts, type WorldWithFacts } from './recent-facts.js';
+import { recentFacts } from './recent-facts.js';
+
+export interface RecentRead extends ReadResult {
+  /** True if a client sent a write after this read, and before its result. The result need not include that write. */
+  readonly precedesWrite?: boolean;
+}
 
 /** The time that a viewer needs to take in a result, in simulated ms. It is two seconds at the default speed. */
 const READING_MS = 40;
 
 /**
- * Returns what reads have returned since the latest action, oldest first. Requests and random faults can follow each
- * other quickly, so the results from shortly before such an action are included.
+ * Returns what reads have returned since the latest action, oldest first. Random faults can follow each other quickly,
+ * so the results from shortly before such a fault are included. A result from before the latest request never is,
+ * because it would look like a stale read.
  */
 export function findRecentReads(
-  run: WorldWithFacts,
+  moment: Moment,
   action: LatestAction | null,
-): readonly ReadResult[] {
+): readonly RecentRead[] {
   if (action === null) return [];
   const [start = action] = action.repeats;
-  const keepsEarlier = action.request !== null || action.isAutomatic;
   const reads: ReadResult[] = [];
-  for (const { fact, at, event } of recentFacts(run)) {
-    if (keepsEarlier ? at < start.at - READING_MS : event < start.event) break;
+  for (const timed of recentFacts(moment)) {
+    const { fact, event, isAutomatic } = timed;
+    const isOld = action.isAutomatic
+      ? ageOf(timed, moment) - ageOf(start, moment) > READING_MS
+      : event < start.event;
+    if (isOld || timed.refusedRequest !== undefined) break;
+    if (fact.kind === 'client-asked' && !isAutomatic)
+      return reads.map((read) => ({ ...read, precedesWrite: keyReadBy(fact.command) === null }));
     const read = readResultOf(fact);
     if (read !== null) reads.unshift(read);
   }

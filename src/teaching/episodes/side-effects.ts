@@ -1,5 +1,6 @@
+import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
-import { crashedNodeOf } from '../../core/history/fault-facts.js';
+import { crashedNodeOf, restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
@@ -44,14 +45,13 @@ const MAX_FACTS = 200;
 
 /**
  * Yields the side effects of `action`, newest first. If `action` is null, yields all recent side effects. If the user
- * acted while an event was being animated, that event's side effects are included.
+ * acted while an event was being animated, that event's side effects are included, unless the action is a request.
  */
 export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
   const crashedSince = new Set<NodeId | null>();
   for (const timed of recentFacts(moment)) {
-    const isEarlier = action !== null && timed.event < action.event;
-    if ((isEarlier && (timed.at < action.at || isAction(timed))) || ++count > MAX_FACTS) return;
+    if ((action !== null && isBefore(moment, timed, action)) || ++count > MAX_FACTS) return;
     const server = 'rule' in timed.fact ? findServer(moment.world, timed.fact.node) : undefined;
     crashedSince.add(crashedNodeOf(timed.fact));
     if (server?.status === 'up' && !crashedSince.has(server.id))
@@ -63,6 +63,12 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
     if (fact.kind === 'committed') yield* commitOf(moment, fact, timed.event);
   }
 }
+
+const isBefore = (moment: Moment, timed: TimedFact, action: TimedFact): boolean =>
+  timed.event < action.event &&
+  (action.fact.kind === 'client-asked' ||
+    isAction(timed) ||
+    ageOf(timed, moment) > ageOf(action, moment));
 
 function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readonly SideEffect[] {
   const { fact } = timed;
@@ -184,9 +190,11 @@ function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: Ra
   // that the follower caught up.
   if (leader.log.last()?.configuration !== undefined) return false;
   // A recent entry does not count as missed, because it may just have waited for the reply to the previous entry.
+  // By hand, every entry is recent, so the search also ends where the follower came back.
   const onTimeFrom = at - 3 * moment.world.settings.latency[1];
   for (const { fact: other, ...when } of recentFacts(moment)) {
     if (when.at < onTimeFrom || fact.kind !== 'append-accepted') break;
+    if (when.event < event && restoresContactWith(other, fact.node)) break;
     if (other.kind === 'entry-stored' && other.index === fact.from) return false;
     if (other.kind === 'entries-deleted' && when.event === event) return false;
   }

@@ -3,7 +3,6 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import { findLatestAction } from '../episodes/latest-action.js';
 import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
@@ -18,8 +17,6 @@ export interface EventSummary extends EventDetails {
   readonly leftovers: LeftoverEntries | null;
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
-  /** The number of messages that the user has just dropped. One click can drop several, each in a separate event. */
-  readonly droppedByUser: number;
   /** True if the event is a forced timer that moves its server's own clock forward. */
   readonly skipsClock: boolean;
 }
@@ -41,19 +38,12 @@ export function summarizeEvent(
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     leftovers: isLatest && mainFact.kind === 'append-accepted' ? findLeftoverEntries(moment) : null,
     withoutLeader: knowsNoLeader ? refusal.node : null,
-    droppedByUser: countUserDrops(mainFact, moment),
     skipsClock:
       isLatest &&
       event.kind === 'command' &&
       isForcedTimer(event.command) &&
       !event.command.keepsClock,
   };
-}
-
-function countUserDrops(fact: Fact, moment: Moment): number {
-  if (fact.kind !== 'message-dropped' || fact.by !== 'you') return 0;
-  const action = findLatestAction(moment);
-  return action?.event === moment.world.events ? action.repeats.length : 1;
 }
 
 function isWithheldCommitted(fact: Fact, moment: Moment): boolean {

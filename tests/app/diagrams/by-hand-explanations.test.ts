@@ -16,7 +16,7 @@ import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
-import { highlightOfSingleEvent } from '../../../src/teaching/annotations/highlight.js';
+import { highlightOfEvents } from '../../../src/teaching/annotations/highlight.js';
 import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
 import { predictionQuestionFor } from '../../../src/teaching/explain/predictions/prediction-question.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
@@ -68,7 +68,7 @@ function explanationOf(moments: readonly Moment[], event: number): object {
   const [{ world: before }, moment] = [moments[event - 1]!, moments[event]!];
   const annotated = annotateEvent(before, moment);
   const { facts } = moment.world.event;
-  const highlight = annotated && highlightOfSingleEvent(annotated, []);
+  const highlight = annotated && highlightOfEvents(annotated);
   return {
     headline: headlineForMoment(moment, en, facts),
     playing: episodeHeadline(reportEpisode(moment), en, false, true),

@@ -112,10 +112,3 @@ describe('The headline', () => {
     expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
   });
 });
-
-it('The paused headline counts all messages that were dropped together', () => {
-  let moment = nextMoment(createFirstMoment({ seed: 1 }));
-  for (const { id } of moment.world.exchanges)
-    moment = applyUserCommand(moment, { do: 'drop', exchange: id });
-  expect(headlineForMoment(moment, en).title).toBe('You dropped 2 messages.');
-});

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { deliverMessages } from '../../../src/app/features/faults/deliver-messages.js';
 import {
   startManualMode,
@@ -11,7 +10,6 @@ import { startAddServerDraft } from '../../../src/app/features/members/draft-act
 import { toggleNodeView } from '../../../src/app/features/node-knowledge/toggle-node-view.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import { en } from '../../../src/i18n/en/words.js';
 import { arbitraryMixedScript, playMixedScript } from '../../support/mixed-runs.js';
 import { sampleSize } from '../../support/sample.js';
 
@@ -30,19 +28,6 @@ it('Deliver all elects a candidate in two actions, and Undo takes back one of th
   expect(findLeader(worldOf(page))?.id).toBe('S1');
   page.undo();
   expect(routesOf(page)).toEqual(['reply S2', 'reply S3', 'reply S4', 'reply S5']);
-});
-
-it('After Deliver all, the headline gives the result instead of the last message', () => {
-  const page = startElection();
-  startManualMode(page);
-  function titleAfterRoundTrip() {
-    deliverAll(page);
-    deliverAll(page);
-    return currentHeadline(page.store.getState(), en).title;
-  }
-  expect(titleAfterRoundTrip()).toMatch(/S1 leads term 1/);
-  page.sendClientRequest('SET balance = 250');
-  expect(titleAfterRoundTrip()).toMatch(/committed balance = 250/);
 });
 
 it('A request to a crashed server leaves nothing to deliver', () => {

@@ -5,7 +5,10 @@ import {
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { highlightOfEventAt } from '../../../src/teaching/annotations/highlight.js';
+import {
+  highlightOfEventAt,
+  type RecentEvents,
+} from '../../../src/teaching/annotations/highlight.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleOf } from '../../support/sample.js';
@@ -167,7 +170,7 @@ it.each([
 
 it('A stop that refers to a time without an event highlights nothing', () => {
   const { world } = scenarioAt('leader-crash', 470).playhead().moment;
-  const recent = highlightAt('leader-crash', 470)?.events ?? [];
+  const recent = (highlightAt('leader-crash', 470)?.events ?? []) as RecentEvents;
   expect(highlightOfEventAt(recent, 460, world)?.latest.fact.kind).toBe('killed');
   expect(highlightOfEventAt(recent, 461, world)).toBeNull();
 });

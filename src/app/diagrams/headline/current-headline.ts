@@ -2,13 +2,12 @@
  * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
  * of these sources that applies is used:
  * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
- * 2. The facts of one event, while paused or while animating a step that an edited rule changed.
- * 3. A line that says what to watch for (`nextStopHint`).
- * 4. The current episode, such as a write or an election.
+ * 2. While paused, the summary of the span of events that led there.
+ * 3. An event that an edited rule changed, while it is animated.
+ * 4. A line that says what to watch for (`nextStopHint`).
+ * 5. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
-import { isTargetReferencedByText } from '../../../teaching/annotations/annotation-types.js';
-import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -25,57 +24,35 @@ import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.
 import { nextStopHint } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
-import { headlineForMoment, notableFactsOf } from './headline-content.js';
+import { headlineForMoment } from './headline-content.js';
 import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
+import { spanHeadline } from './span-headline.js';
 
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
- * When paused, it explains one event, except after Deliver all.
+ * When paused, it explains the span of events that led there.
  */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
-  if (
-    (!state.playing && !followsDeliverAll(state)) ||
-    (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
-  )
-    return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
+  const { moment, span, cellsShowCommands } = state;
+  if (!state.playing)
+    return span === null
+      ? headlineForMoment(moment, words, [], cellsShowCommands)
+      : spanHeadline(span, words, cellsShowCommands);
+  if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
+    return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
   const title = nextStopHint(state, words);
   return title === null
     ? episodeHeadline(
         currentEpisode(state),
-        withoutBrokenRules(words, state.moment.deviations.lines),
+        withoutBrokenRules(words, moment.deviations.lines),
         !pausesForAnimations(state),
-        state.cellsShowCommands,
+        cellsShowCommands,
       )
     : { title };
-}
-
-/**
- * Returns whether the user has just delivered several messages at once. The last of them, such as a vote that was no
- * longer needed, says little about the result.
- */
-function followsDeliverAll({ undoHistory, moment, tool }: AppState): boolean {
-  const { event } = moment.world;
-  const commands = undoHistory.done.at(-1)?.name;
-  if (tool?.name !== 'by-hand' || typeof commands !== 'object' || moment.deviations.current)
-    return false;
-  const delivered = commands.flatMap((command) =>
-    command.do === 'deliver' ? command.exchange : [],
-  );
-  return (
-    new Set(delivered).size > 1 && event.kind === 'command' && event.command === commands.at(-1)
-  );
-}
-
-function headlineFactsOf(state: AppState): readonly Fact[] {
-  const world = worldAfterHeadlineEvent(state);
-  const annotated = state.highlight?.latest;
-  const deviation =
-    annotated?.after.events === world?.events ? annotated?.deviations?.current : null;
-  return [...(world?.event.facts ?? []), ...(deviation ? [deviation] : [])];
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {
@@ -88,19 +65,9 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
   };
 }
 
-/**
- * Returns the world after the event that a paused headline describes. If the latest event is notable or shows an edited
- * rule at work, the headline describes that event. Otherwise it describes the highlighted event. Returns null if no
- * event is highlighted either.
- */
-export function worldAfterHeadlineEvent({ moment, highlight }: AppState): World | null {
-  if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
-  if (highlight === null || isTargetReferencedByText(highlight.latest.fact)) return null;
-  // After a seek, the highlight holds a replayed copy of the playhead's world, so compare event numbers.
-  return highlight.latest.after.events === moment.world.events
-    ? moment.world
-    : highlight.latest.after;
-}
+/** Returns the world after the main event of a paused headline, or null if the headline describes no event. */
+export const worldAfterHeadlineEvent = ({ span }: AppState): World | null =>
+  span?.mainEvents.at(-1)?.after ?? null;
 
 const HEADLINE_FIELDS = [
   'speed',

@@ -14,8 +14,9 @@ export function CurrentEventHeadline() {
   const showsValues = useAppState((state) => state.logView === 'values');
   const isRecorded = useIsRecorded();
   // Right after a crash, a note that the server's messages are still in flight replaces the usual reason.
+  // By hand has no button to drop them, but its headline is the same.
   const sender = useAppState((state) =>
-    senderOfDroppableMessages(state, isRecorded) === null
+    senderOfDroppableMessages({ ...state, tool: null }, isRecorded) === null
       ? null
       : justCrashedSender(state.moment.world),
   );

@@ -52,7 +52,7 @@ export function HeadlineText({
           <TextWithStyledNames text={title} />
         </span>
       </h1>
-      <p>
+      <p className={why === '' ? 'without-reason' : undefined}>
         {withNonBreakingPhrases(why)} {cite !== undefined && <span className="cite">{cite}</span>}{' '}
         {children}
       </p>

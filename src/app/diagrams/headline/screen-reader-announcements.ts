@@ -19,7 +19,7 @@ import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/messages/message-descriptions.js';
-import { currentHeadline, hasSameHeadline, worldAfterHeadlineEvent } from './current-headline.js';
+import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 
@@ -194,6 +194,6 @@ export function describeNewClientReply(
 
 /** Returns true if a text about the current moment already reports the replies that clients got in its event. */
 export function reportsClientReplies(text: string, state: AppState, words: Words): boolean {
-  const facts = worldAfterHeadlineEvent(state)?.event.facts ?? [];
+  const facts = state.span?.events.flatMap(({ after }) => after.event.facts) ?? [];
   return clientReplyPhrases(facts).some((reply) => text.includes(formatPhrase(words.facts, reply)));
 }

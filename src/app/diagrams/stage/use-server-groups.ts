@@ -1,3 +1,4 @@
+import { ageOf } from '../../../core/history/event-age.js';
 import type { World } from '../../../core/simulation/world.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
@@ -28,7 +29,7 @@ export function useServerGroups(
   const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   const proof = useDeepEqualSlice(({ moment }) => {
     const violation = moment.safety.violations.find(
-      ({ at, property }) => at === moment.world.time && property === 'election-safety',
+      (one) => one.property === 'election-safety' && ageOf(one, moment) === 0,
     );
     return violation ? buildViolationProof(moment, violation) : null;
   });

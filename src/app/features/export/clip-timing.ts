@@ -7,6 +7,7 @@ import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
 import {
   advancePlayhead,
   playheadPositionOn,
+  type BranchHistory,
   type PlayedEvent,
   type Playhead,
 } from '../../store/state/playhead.js';
@@ -87,7 +88,12 @@ function* playFrames(
   const [run, { id }] = [raftarium.run(), raftarium.branch()];
   const peek = (moment: Moment) => run.peek(id, moment);
   const nextAt = (moment: Moment) => run.nextAt(id, moment);
-  const past = { first: () => run.at(id, 0), atTime: (ms: number) => run.atTime(id, ms), peek };
+  const past: BranchHistory = {
+    first: () => run.at(id, 0),
+    at: (events) => run.at(id, events),
+    atTime: (ms) => run.atTime(id, ms),
+    peek,
+  };
   const highlightFinder = new HighlightFinder(past);
   const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop);
   const stateAt = (at: Playhead): AppState => ({

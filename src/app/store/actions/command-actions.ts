@@ -75,9 +75,15 @@ export function createCommandActions(
 
   /**
    * Carries out a command at the playhead. If the playhead is in the past, the command starts a new branch. A scripted
-   * run always branches, so that the script can continue unchanged afterwards.
+   * run always branches, so that the script can continue unchanged afterwards. `spanLength` is the number of commands
+   * that the user's action has had so far.
    */
-  function carryOut(command: SimulationCommand, publishes = true, options?: DispatchOptions): void {
+  function carryOut(
+    command: SimulationCommand,
+    publishes = true,
+    options?: DispatchOptions,
+    spanLength = 1,
+  ): void {
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
@@ -105,7 +111,12 @@ export function createCommandActions(
       set(withDetourStart(get(), captureDetourStart(state, playhead)));
     controller.branch = nextBranch;
     const startsHighlight = get().playing && pausesForAnimations(get());
-    controller.playhead = { moment, time, ...(startsHighlight && { highlightProgress: 0 }) };
+    controller.playhead = {
+      moment,
+      time,
+      spanLength,
+      ...(startsHighlight && { highlightProgress: 0 }),
+    };
     set({ showsGreeting: false });
     const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
     if (requestFact !== undefined) {
@@ -129,7 +140,7 @@ export function createCommandActions(
     const travels = !get().playing && commands.some((command) => command.do === 'deliver');
     recorder.asOneAction(commands, () => {
       const attempt = cancelMakeLeaderAttempt(controller);
-      for (const command of commands) carryOut(command, !travels, options);
+      for (const [i, command] of commands.entries()) carryOut(command, !travels, options, i + 1);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled

@@ -49,13 +49,15 @@ export function createSeekActions(controller: PlayheadController) {
 
     /** Goes to a time in ms that lies between an event and the next one. */
     seekAfterEvent(events: number, time: number): void {
-      controller.goToEvent(events);
-      controller.moveTo({ ...controller.playhead, time });
+      controller.moveTo({ moment: controller.source.at(controller.branch.id, events), time });
     },
 
     seekStart: () => controller.goToEvent(0),
 
-    seekEnd: () => controller.goToEvent(controller.latestBranch.tip.world.events),
+    seekEnd(): void {
+      const moment = controller.latestBranch.tip;
+      controller.moveTo({ moment, time: moment.world.time });
+    },
 
     /** Goes to the next or previous landmark. Returns false if there is none. */
     jumpToLandmark(landmark: LandmarkEventKind, direction: 1 | -1): boolean {

@@ -69,10 +69,10 @@ export function createStepActions(
   }
 
   /** Advances event by event, unless a question or a safety violation comes before the target. */
-  function advanceTo({ moment, time }: Playhead): void {
-    while (controller.playhead.moment.world.events < moment.world.events)
+  function advanceTo(target: Playhead): void {
+    while (controller.playhead.moment.world.events < target.moment.world.events)
       if (!advanceOneEvent()) return;
-    controller.playhead = { moment: controller.playhead.moment, time };
+    controller.playhead = { ...target, moment: controller.playhead.moment };
   }
 
   /**
@@ -93,7 +93,7 @@ export function createStepActions(
     }
     const moment = controller.moments.next(before);
     const isSafe = controller.recordMoment(moment, before);
-    controller.playhead = { moment, time: Math.max(time, moment.world.time) };
+    controller.playhead = { moment, time: Math.max(time, moment.world.time), spanLength: 1 };
     return isSafe && stop === null && moment !== before;
   }
 

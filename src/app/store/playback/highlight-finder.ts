@@ -8,7 +8,7 @@ import {
   highlightDurationMs,
   highlightOf,
   highlightOfEventAt,
-  highlightOfSingleEvent,
+  highlightOfEvents,
   lastPausingHighlightAt,
   ANNOTATION_LIFETIME_MS,
   struckOutEntriesAt,
@@ -18,7 +18,17 @@ import { addEventWithDeviationTiming } from '../../../teaching/annotations/devia
 import { annotateEntry } from '../../../teaching/annotations/annotate-entry.js';
 import { HIGHLIGHT_ANIMATION_MS, isByUser } from '../../../teaching/annotations/annotate-event.js';
 import { highlightOfServers } from '../../../teaching/annotations/highlight-servers.js';
-import type { Highlight, AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
+import {
+  findLatestRound,
+  findRecentSpan,
+  replaySpan,
+} from '../../../teaching/spans/span-events.js';
+import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
+import type {
+  Highlight,
+  AnnotatedEvent,
+  DeletionAnnotation,
+} from '../../../teaching/annotations/annotation-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
@@ -29,7 +39,7 @@ import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
-type HighlightState = Pick<AppState, 'highlight' | 'struckOutEntries'>;
+type HighlightState = Pick<AppState, 'span' | 'highlight' | 'struckOutEntries'>;
 
 /**
  * The shortest pause, in real ms, for reading a new verdict (a server's decision in a few words, shown beside its log).
@@ -54,28 +64,19 @@ function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   return verdictTextsOf(highlightOf(latest, recent, world)).some((text) => !shown.includes(text));
 }
 
-/** Chooses what to highlight. After a step, that is exactly the step's event. */
-function chooseHighlight(
-  recent: RecentEvents,
-  { moment, time }: Playhead,
-  { playing, isAtStop, preferences }: PlaybackState,
+function highlightOfSpan(
+  { mainEvents }: SpanSummary,
+  struckOutEntries: readonly DeletionAnnotation[],
 ): Highlight | null {
-  const { world } = moment;
-  if (isAtStop) return highlightAt(recent, world, time);
-  const last = recent.at(-1);
-  const isPausedAtEvent = !playing && time === world.time && last?.after.events === world.events;
-  return isPausedAtEvent && (preferences.everyEvent || canSteppingStopAt(last.before, moment))
-    ? highlightOfSingleEvent(last, recent)
-    : lastPausingHighlightAt(recent, world, time);
+  const latest = mainEvents.at(-1);
+  return latest === undefined ? null : highlightOfEvents(latest, mainEvents, struckOutEntries);
 }
 
-/**
- * Finds the annotations to show at a playhead. The result does not depend on how the playhead got there; the cache only
- * avoids replaying events.
- */
+/** Finds the span of events to explain at a playhead, and the annotations to show. The caches only avoid replays. */
 export class HighlightFinder {
   readonly #past: BranchHistory;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
+  readonly #spanCache = new WeakMap<Playhead, RecentEvents>();
   /** Caches each moment's animation duration, which is needed on every frame. */
   readonly #highlightMsCache = new WeakMap<Moment, number>();
 
@@ -115,8 +116,8 @@ export class HighlightFinder {
   }
 
   /**
-   * Returns the highlight and the struck-out entries at a playhead. `about` is the highlight target of the current stop
-   * or lesson step. Unchanged values are reused from `shown`, so they keep their identity.
+   * Returns the span's summary, the highlight and the struck-out entries at a playhead. `about` is the highlight target
+   * of the current stop or lesson step. Unchanged values are reused from `shown`, so they keep their identity.
    */
   highlightStateAt(
     playhead: Playhead,
@@ -125,16 +126,55 @@ export class HighlightFinder {
   ): HighlightState {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
-    const highlight = about
-      ? this.#highlightAbout(about, moment)
-      : chooseHighlight(recent, playhead, shown);
-    const struckOutEntries = about && 'servers' in about ? [] : struckOutEntriesAt(recent, time);
+    const events = shown.playing ? [] : this.#spanAt(playhead, shown);
+    const known = shallow(events, shown.span?.events) ? shown.span : null;
+    const span = events.length === 0 ? null : (known ?? summarizeSpan(events));
+    const struckOutEntries =
+      about && 'servers' in about ? [] : struckOutEntriesAt(recent, time, events);
+    const chooseHighlight = (): Highlight | null => {
+      if (about) return this.#highlightAbout(about, moment);
+      if (shown.isAtStop) return highlightAt(recent, moment.world, time);
+      if (shown.playing) return lastPausingHighlightAt(recent, moment.world, time);
+      return span && highlightOfSpan(span, struckOutEntries);
+    };
+    const highlight = chooseHighlight();
     return {
+      span,
       highlight: shallow(highlight?.events, shown.highlight?.events) ? shown.highlight : highlight,
       struckOutEntries: shallow(struckOutEntries, shown.struckOutEntries)
         ? shown.struckOutEntries
         : struckOutEntries,
     };
+  }
+
+  /**
+   * Returns the events to explain at a paused playhead. At an event, those are the events of the user's move. Between
+   * events, they are the latest ones that matter.
+   */
+  #spanAt(playhead: Playhead, { preferences }: PlaybackState): RecentEvents {
+    const { moment, time } = playhead;
+    const { world } = moment;
+    const recent = this.#recentEvents(moment);
+    const last = recent.at(-1);
+    // The playhead keeps its fraction of a ms when the user acts.
+    const isAtEvent =
+      last?.after.events === world.events &&
+      (isByUser(world.event)
+        ? Math.floor(time) === world.time
+        : time === world.time &&
+          (preferences.everyEvent || canSteppingStopAt(last.before, moment)));
+    if (isAtEvent) {
+      const events = this.#spanCache.get(playhead) ?? this.#replayMove(playhead);
+      this.#spanCache.set(playhead, events);
+      return events.length > 1 ? events : [last];
+    }
+    return findRecentSpan(recent, world, time);
+  }
+
+  /** Replays the move that led to a playhead, unless it is known to be one event. */
+  #replayMove({ moment, spanLength }: Playhead): RecentEvents {
+    if (spanLength === undefined) return findLatestRound(this.#past, moment);
+    return spanLength > 1 ? replaySpan(this.#past, moment.world.events - spanLength, moment) : [];
   }
 
   #highlightAbout(about: HighlightTarget, moment: Moment): Highlight | null {
@@ -150,7 +190,7 @@ export class HighlightFinder {
         moment.world,
       );
     const entry = annotateEntry(moment, about.on, about.entry);
-    return entry && highlightOf(entry, [], moment.world);
+    return entry && highlightOfEvents(entry);
   }
 
   #recentEvents(moment: Moment): RecentEvents {

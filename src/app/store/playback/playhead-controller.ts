@@ -57,6 +57,7 @@ export class PlayheadController {
   readonly past: BranchHistory = {
     atTime: (time) => this.source.atTime(this.branch.id, time),
     first: () => this.source.at(this.branch.id, 0),
+    at: (events) => this.source.at(this.branch.id, events),
     peek: (moment) => this.peek(moment),
   };
   readonly #highlightFinder = new HighlightFinder(this.past);
@@ -186,7 +187,12 @@ export class PlayheadController {
   }
 
   /** Everything in the state that depends on the playhead's time. */
-  #position(runDescription = this.store.getState().runDescription) {
+  #position(
+    {
+      runDescription,
+      playing,
+    }: Pick<AppState, 'runDescription' | 'playing'> = this.store.getState(),
+  ) {
     const position = this.#stopPosition(runDescription);
     const about = position.isAtStop
       ? position.lastStop?.about
@@ -194,6 +200,7 @@ export class PlayheadController {
     const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
+      playing,
     });
     const state = {
       ...this.store.getState(),
@@ -244,10 +251,10 @@ export class PlayheadController {
     this.publish();
   }
 
-  /** Pauses right after an event of this branch. Throws a RangeError if it does not exist. */
+  /** Pauses right after an event of this branch, and explains that event. Throws a RangeError if it does not exist. */
   goToEvent(events: number): void {
     const moment = this.source.at(this.branch.id, events);
-    this.moveTo({ moment, time: moment.world.time });
+    this.moveTo({ moment, time: moment.world.time, spanLength: 1 });
   }
 
   pause(): void {
@@ -270,7 +277,10 @@ export class PlayheadController {
     this.store.setState({
       ...createRunState(),
       ...state,
-      ...this.#position(state.runDescription ?? null),
+      ...this.#position({
+        runDescription: state.runDescription ?? null,
+        playing: state.playing ?? this.store.getState().playing,
+      }),
       moment: playhead.moment,
       branch: this.branch,
       branches: source.branches,

@@ -129,7 +129,12 @@ const isStep = (event: LinkedEvent, branch: BranchHistoryWithStops): boolean =>
   sendsSignificantMessage(event) ||
   (isHeartbeatRound(event.moment.world) && isIdleAfter(event, branch));
 
-const playheadAt = (moment: Moment): Playhead => ({ moment, time: moment.world.time });
+/** A step is explained by its last event alone, because the events that it passes are not significant. */
+const playheadAt = (moment: Moment): Playhead => ({
+  moment,
+  time: moment.world.time,
+  spanLength: 1,
+});
 
 export const isEarlier = (a: Playhead, b: Playhead): boolean =>
   a.time < b.time || (a.time === b.time && a.moment.world.events < b.moment.world.events);
@@ -160,7 +165,7 @@ export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Pl
     if (isStep(event, branch)) break;
     event = event.next();
   }
-  return { moment, time: Math.max(from.time, moment.world.time) };
+  return { ...playheadAt(moment), time: Math.max(from.time, moment.world.time) };
 }
 
 /** Returns the last step before a playhead. If there is none, it returns the start of the run. */

@@ -19,6 +19,7 @@ import type {
   Highlight,
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
+import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
@@ -311,6 +312,8 @@ export interface RunState {
 export interface AppState extends RunState {
   /** The moment that the panels show. The playhead can be a few events ahead. */
   readonly moment: Moment;
+  /** What matters in the events that led to a paused playhead. It is null while playing, or if nothing is recent. */
+  readonly span: SpanSummary | null;
   /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
   readonly highlight: Highlight | null;
   /** True while playback pauses for the highlight animation. */

@@ -9,6 +9,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
   return {
     ...createRunState(),
     moment: branch.tip,
+    span: null,
     highlight: null,
     isAnimatingHighlight: false,
     isAnimatingStep: false,

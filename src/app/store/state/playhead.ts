@@ -1,4 +1,5 @@
 import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
+import type { PastMoments } from '../../../teaching/spans/span-events.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
@@ -18,6 +19,8 @@ export interface Playhead {
   readonly readingMs?: number;
   /** If the next event was chosen by hand, how far the playhead has moved through that event's slot, from 0 to 1. */
   readonly slotProgress?: number;
+  /** The number of events that the user's move to this playhead covered. If it is absent, it is derived from the run. */
+  readonly spanLength?: number;
 }
 
 export const playheadPositionOn = (
@@ -39,11 +42,10 @@ export interface MomentSource {
 }
 
 /** The past of the current branch. */
-export interface BranchHistory {
+export interface BranchHistory extends PastMoments {
   /** The oldest moment that is still available. */
   readonly first: () => Moment;
   readonly atTime: (time: number) => Moment;
-  readonly peek: (moment: Moment) => Moment;
 }
 
 /** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */

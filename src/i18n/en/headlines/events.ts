@@ -1,22 +1,23 @@
 /** Texts about a whole event, as opposed to one of its facts. */
 export const enEventHeadlines = {
-  // Clauses, which follow the name of a server
-  'clause-sees-term': 'sees term {to}',
-  'clause-steps-down': 'steps down',
-  'clause-concedes': 'gives up its candidacy',
-  'clause-starts-election': 'starts an election in term {term}',
+  // Clauses, which follow the names of one or more servers
+  'clause-sees-term': '{servers|sees|see} term {to}',
+  'clause-steps-down': '{servers|steps|step} down',
+  'clause-concedes': '{servers|gives up its|give up their} candidacy',
+  'clause-starts-election': '{servers|starts|each start} an election in term {term}',
   'clause-becomes-leader': 'becomes the leader of term {term}',
-  'clause-votes': 'votes for {candidate}',
-  'clause-refuses-vote': 'refuses to vote for {candidate}',
-  'clause-rejects': 'rejects {leader}’s message',
+  'clause-votes': '{servers|votes|vote} for {candidate}',
+  'clause-refuses-vote': '{servers|refuses|refuse} to vote for {candidate}',
+  'clause-rejects': '{servers|rejects|reject} {leader}’s message',
   'clause-appends': 'appends entry {index}',
   'clause-appends-no-op': 'appends a no-op as entry {index}',
-  'clause-deletes': 'deletes its {range}',
-  'clause-stores': 'stores {range} from {leader}',
-  'clause-commits': 'commits {range}',
-  'clause-learns-commit': 'learns that {range} {count|is|are} committed',
-  'clause-takes-snapshot': 'takes a snapshot up to entry {lastIncludedIndex}',
-  'clause-installs-snapshot': 'installs a snapshot up to entry {lastIncludedIndex}',
+  'clause-deletes': '{servers|deletes its|delete their} {range}',
+  'clause-stores': '{servers|stores|store} {range} from {leader}',
+  'clause-commits': '{servers|commits|commit} {range}',
+  'clause-learns-commit': '{servers|learns|learn} that {range} {count|is|are} committed',
+  'clause-takes-snapshot': '{servers|takes|each take} a snapshot up to entry {lastIncludedIndex}',
+  'clause-installs-snapshot':
+    '{servers|installs|install} a snapshot up to entry {lastIncludedIndex}',
 
   // Elections
   'own-term-ended': 'Its own term {from} is over, so it becomes a follower.',

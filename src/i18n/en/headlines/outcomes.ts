@@ -48,6 +48,8 @@ export const enOutcomeHeadlines = {
   'read-answered': '{node} has answered the read of {key}.',
   'read-returned': 'A read of {key} returned {value}.',
   'read-returned-nothing': 'A read of {key} found no value.',
+  'earlier-read-returned': 'An earlier read of {key} returned {value}.',
+  'earlier-read-returned-nothing': 'An earlier read of {key} found no value.',
   'other-read-returned': 'Another read returned {value} for {key}.',
   'other-read-returned-nothing': 'Another read found no value for {key}.',
   'read-was-logged': 'The read went through the log, like a write.',

@@ -44,6 +44,8 @@ export const zhOutcomeHeadlines = {
   'read-answered': '{node} 已应答对 {key} 的读取',
   'read-returned': '读取 {key} 的结果是 {value}。',
   'read-returned-nothing': '读取 {key} 时，该键没有值。',
+  'earlier-read-returned': '更早发出的一次读取读到 {key} 是 {value}。',
+  'earlier-read-returned-nothing': '更早发出的一次读取读到 {key} 没有值。',
   'other-read-returned': '另一次读到 {key} 是 {value}。',
   'other-read-returned-nothing': '另一次读到 {key} 没有值。',
   'read-was-logged': '这次读取和写入一样，经过了日志。',

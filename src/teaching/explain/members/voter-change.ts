@@ -1,3 +1,4 @@
+import { ageOf } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
 import {
   isVoter,
@@ -92,12 +93,9 @@ function findRivalVoterSets(nodes: readonly RaftNode[]): VoterChange | null {
 }
 
 /** The change that led to a node's voters within the last `ms` ms. */
-function recentChange(
-  reference: RaftNode,
-  { feed, world }: Moment,
-  ms: number,
-): VoterChange | null {
-  for (let i = feed.length; i > 0 && feed.at(i).at > world.time - ms; i--) {
+function recentChange(reference: RaftNode, moment: Moment, ms: number): VoterChange | null {
+  const { feed } = moment;
+  for (let i = feed.length; i > 0 && ageOf(feed.at(i), moment) < ms; i--) {
     const { fact } = feed.at(i);
     if (fact.kind === 'cluster-begun') break;
     if (fact.kind !== 'configured' || fact.how === 'fell-back') continue;

@@ -70,9 +70,9 @@ describe.each([
   ])('ends when the user %s', (_action, act) => {
     const page = startWaiting();
     act(page);
-    const { moment, time } = page.playhead();
+    const { moment, time, spanLength } = page.playhead();
     expect(page.visiblePlayhead()).toBe(page.playhead());
-    expect(page.playhead()).toEqual({ moment, time });
+    expect(page.playhead()).toEqual({ moment, time, spanLength });
     expect(page.store.getState().moment).toBe(moment);
     expect(page.isLingering()).toBe(false);
   });

@@ -1,0 +1,75 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import type { Obstacle } from '../../teaching/spans/obstacle.js';
+import { phrase, type Phrase } from '../phrases.js';
+
+const causeIfAny = <const Key extends string>(key: Key, nodes: readonly NodeId[]) =>
+  nodes.length === 0 ? [] : [phrase(key, { nodes, count: nodes.length })];
+
+/** Joins up to three clauses. The format for lists of names does not suit clauses in every language. */
+function joinCauses<Cause extends Phrase>([first, second, third]: readonly Cause[]) {
+  if (first === undefined || second === undefined) return first ?? '';
+  return third === undefined
+    ? phrase('two-causes', { first, second })
+    : phrase('three-causes', { first, second, third });
+}
+
+/** Says why an election or a request cannot succeed. */
+export function obstaclePhrases(obstacle: Obstacle | null) {
+  if (obstacle === null) return [];
+  if (obstacle.kind === 'frozen') return [phrase('request-at-frozen', obstacle)];
+  const stopped = [
+    ...causeIfAny('cause-down', obstacle.down),
+    ...causeIfAny('cause-frozen', obstacle.frozen),
+  ];
+  if (obstacle.kind === 'minority') {
+    const causes = joinCauses([...stopped, ...causeIfAny('cause-cut-off', obstacle.cutOff)]);
+    return [phrase('in-minority', { node: obstacle.node, causes })];
+  }
+  const causes = joinCauses([...stopped, ...(obstacle.hasCuts ? [phrase('cause-links')] : [])]);
+  return [phrase('all-in-minority', { causes })];
+}
+
+/** Returns the sentence that extends the title of a fault which leaves no majority. */
+export const endedMajorityPhrases = (obstacle: Obstacle | null) =>
+  obstacle?.kind === 'no-majority' && obstacle.isNew ? [phrase('majority-ends')] : [];
+
+/** Reasons that describe the normal course of an event. An obstacle matters more, so it replaces them. */
+const ROUTINE_REASONS: ReadonlySet<string> = new Set([
+  'is-silent',
+  'keeps-entries',
+  'keeps-snapshot',
+  'log-is-empty',
+  'stands-still',
+  'lost-between-groups',
+  'appends',
+  'appends-and-sends',
+  'waits-for-all',
+  'waits-for-some',
+  'waits-for-majority',
+  'heartbeat-due',
+  'resends-until-confirmed',
+  'retry-due',
+  'no-answer-yet',
+  'no-answer-in-time',
+]);
+
+/**
+ * Adds an obstacle to the title and reasons of a fact. It comes first if it is about the fact's server or about a
+ * client. Otherwise it comes last, so that "it" in a reason still means the server in the title.
+ */
+export function withObstacle(
+  phrases: readonly Phrase[],
+  fact: Fact,
+  obstacle: Obstacle | null,
+): readonly Phrase[] {
+  const [title, ...all] = phrases;
+  if (obstacle === null || title === undefined) return phrases;
+  const reasons = all.filter(({ text }) => !ROUTINE_REASONS.has(text));
+  const isFirst =
+    fact.kind === 'client-answered' ||
+    ('node' in fact && 'node' in obstacle && fact.node === obstacle.node);
+  return isFirst
+    ? [title, ...obstaclePhrases(obstacle), ...reasons]
+    : [title, ...reasons, ...obstaclePhrases(obstacle)];
+}

@@ -1,0 +1,94 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { findServer } from '../../core/simulation/world.js';
+import type { RunEvent } from '../../teaching/annotations/annotation-types.js';
+import type { SpanChange } from '../../teaching/spans/span-changes.js';
+import { phrase } from '../phrases.js';
+import { serverStateChangePhrases } from './event-changes.js';
+
+/** The servers whose replies a leader or a candidate has handled. */
+function repliersIn(facts: readonly Fact[]) {
+  const ids = facts.flatMap((fact) => {
+    if ('voter' in fact) return fact.voter;
+    return 'follower' in fact ? fact.follower : [];
+  });
+  const repliers = [...new Set(ids)].toSorted();
+  return { repliers, count: repliers.length };
+}
+
+/**
+ * Returns the clauses that follow the names of a change's servers, as in "S2 and S3 vote for S1". Returns none if the
+ * change needs a sentence of its own.
+ */
+export function changeClausePhrases({ fact, facts, nodes }: SpanChange) {
+  const servers = nodes.length;
+  switch (fact.kind) {
+    case 'pre-vote-granted':
+      return [phrase('clause-would-vote', fact)];
+    case 'pre-vote-refused':
+      return [phrase('clause-would-not-vote', fact)];
+    case 'leader-recognised':
+      return [
+        ...serverStateChangePhrases({ ...fact, servers }),
+        phrase('clause-follows', { ...fact, servers }),
+      ];
+    case 'vote-counted':
+      return fact.old === undefined
+        ? [phrase('clause-counts-votes', { ...fact, ...repliersIn(facts) })]
+        : [];
+    case 'append-acknowledged':
+      return [phrase('clause-records-copies', { ...fact, ...repliersIn(facts) })];
+    case 'next-index-lowered':
+      return [phrase('clause-goes-back', { ...fact, ...repliersIn(facts) })];
+    default:
+      return serverStateChangePhrases({ ...fact, servers });
+  }
+}
+
+function rejectionPhrase(fact: Fact) {
+  if (fact.kind !== 'vote-refused' && fact.kind !== 'append-refused') return null;
+  switch (fact.reason) {
+    case 'stale-term':
+      return phrase('all-in-later-term', fact);
+    case 'already-voted':
+      return phrase('all-have-voted', fact);
+    case 'log-behind':
+      return fact.despite === undefined ? phrase('all-have-newer-logs', fact) : null;
+    case 'no-entry':
+    case 'other-term':
+      return phrase('all-logs-differ', fact);
+    default:
+      return null;
+  }
+}
+
+/** Says why several servers rejected a request, if they all had the same reason. */
+export function sharedRejectionPhrases({ facts, nodes }: SpanChange) {
+  const [first, ...others] = facts.map(rejectionPhrase);
+  const isShared = first != null && others.every((other) => other?.text === first.text);
+  return isShared && nodes.length > 1 ? [first] : [];
+}
+
+/** Describes messages that changed nothing: a title, and then what became of them. */
+export function noNewsPhrases(events: readonly RunEvent[]) {
+  const timerOf = (world: RunEvent['after'], id: NodeId) =>
+    findServer(world, id)?.node.electionTimer;
+  const nodes = events
+    .flatMap(({ fact, before, after }) =>
+      fact.kind === 'append-accepted' && timerOf(before, fact.node) !== timerOf(after, fact.node)
+        ? fact.node
+        : [],
+    )
+    .filter((id, i, all) => all.indexOf(id) === i)
+    .toSorted();
+  const count = events.filter(({ fact }) =>
+    ['message-lost', 'message-held', 'call-refused'].includes(fact.kind),
+  ).length;
+  return [
+    phrase('no-news'),
+    nodes.length > 0
+      ? phrase('only-timers-reset', { nodes, count: nodes.length })
+      : phrase('nothing-changes'),
+    ...(count > 0 ? [phrase('some-undelivered', { count })] : []),
+  ];
+}

@@ -1,0 +1,36 @@
+/** Texts about several events together, and about what keeps the cluster from making progress. */
+export const enSpanHeadlines = {
+  // Clauses, which follow the names of one or more servers
+  'clause-would-vote': 'would vote for {candidate}',
+  'clause-would-not-vote': 'would not vote for {candidate}',
+  'clause-follows': '{servers|follows|follow} {leader} in term {term}',
+  'clause-counts-votes':
+    'hears from {repliers}, and has {votes} of the {needed} votes that it needs',
+  'clause-records-copies': 'records that {repliers} {count|has|have} entry {matchIndex}',
+  'clause-goes-back': 'tries again with {repliers}, starting at entry {nextIndex}',
+
+  // Why several servers rejected a request
+  'all-in-later-term': 'They are already in a later term.',
+  'all-have-voted': 'They have already voted in this term.',
+  'all-have-newer-logs': 'Their logs are more up to date than {candidate}’s.',
+  'all-logs-differ': 'Their logs do not have the entry that the message continues from.',
+
+  // Messages without news
+  'no-news': 'These messages bring no news.',
+  'nothing-changes': 'No server changes its term, vote or log.',
+  'only-timers-reset':
+    '{nodes} only {count|resets its election timer|reset their election timers}.',
+  'some-undelivered': '{count} of the messages {count|does|do} not reach a running server.',
+
+  // Obstacles
+  'majority-ends': 'No majority is left.',
+  'all-in-minority': 'Elections and writes require a majority, but {causes}.',
+  'in-minority': '{node} cannot reach a majority, because {causes}.',
+  'request-at-frozen': '{node} is frozen, so it cannot handle the request.',
+  'two-causes': '{first}, and {second}',
+  'three-causes': '{first}, {second}, and {third}',
+  'cause-down': '{nodes} {count|is|are} down',
+  'cause-frozen': '{nodes} {count|is|are} frozen',
+  'cause-cut-off': '{nodes} {count|is|are} cut off from it',
+  'cause-links': 'links between running servers are cut',
+} as const;

@@ -1,0 +1,34 @@
+/** Texts about several events together, and about what keeps the cluster from making progress. */
+export const zhSpanHeadlines = {
+  // Clauses, which follow the names of one or more servers
+  'clause-would-vote': '表示愿意投票给 {candidate}',
+  'clause-would-not-vote': '表示不愿投票给 {candidate}',
+  'clause-follows': '在任期 {term} 跟随 {leader}',
+  'clause-counts-votes': '收到 {repliers} 的应答：已有 {votes} 票，当选需要 {needed} 票',
+  'clause-records-copies': '确认 {repliers} 存有条目 {matchIndex}',
+  'clause-goes-back': '从条目 {nextIndex} 开始向 {repliers} 重发',
+
+  // Why several servers rejected a request
+  'all-in-later-term': '它们已经进入更高的任期。',
+  'all-have-voted': '它们在这个任期已经投过票。',
+  'all-have-newer-logs': '它们的日志比 {candidate} 的更新。',
+  'all-logs-differ': '消息要接在某个条目之后，而它们的日志里没有那个条目。',
+
+  // Messages without news
+  'no-news': '这些消息没有带来新变化',
+  'nothing-changes': '各服务器的任期、投票和日志都没有改变。',
+  'only-timers-reset': '{nodes} 只是重置了选举计时器。',
+  'some-undelivered': '其中 {count} 条消息没有到达运行中的服务器。',
+
+  // Obstacles
+  'majority-ends': '多数派已无法形成',
+  'all-in-minority': '选举和写入都离不开多数派，但 {causes}。',
+  'in-minority': '{node} 联系不上多数派，因为 {causes}。',
+  'request-at-frozen': '{node} 已冻结，无法处理这个请求。',
+  'two-causes': '{first}，而且 {second}',
+  'three-causes': '{first}，{second}，而且 {third}',
+  'cause-down': '{nodes} 已宕机',
+  'cause-frozen': '{nodes} 已冻结',
+  'cause-cut-off': '它与 {nodes} 的链路已断开',
+  'cause-links': '运行中的服务器之间有链路断开',
+} as const;

@@ -1,0 +1,126 @@
+import { isFaultOrRepair } from '../../core/history/fault-facts.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import { canLead, voterSetsOf, votersExcept } from '../../core/raft/quorum.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
+import { findAllLeaders, findServer, rulesOf, type World } from '../../core/simulation/world.js';
+import type { RunEvent } from '../annotations/annotation-types.js';
+import { canAnyServerLead } from '../episodes/open-question.js';
+import { findLastFact } from '../episodes/recent-facts.js';
+import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+
+interface StoppedServers {
+  readonly down: readonly NodeId[];
+  readonly frozen: readonly NodeId[];
+}
+
+/** The reason why an election or a request cannot succeed for now. */
+export type Obstacle =
+  /** A client's request waits at a frozen server. */
+  | { readonly kind: 'frozen'; readonly node: NodeId }
+  /** One server cannot exchange messages with a majority. */
+  | (StoppedServers & {
+      readonly kind: 'minority';
+      readonly node: NodeId;
+      readonly cutOff: readonly NodeId[];
+    })
+  /** No server can. `isNew` is true if the span's events caused this. */
+  | (StoppedServers & {
+      readonly kind: 'no-majority';
+      readonly hasCuts: boolean;
+      readonly isNew: boolean;
+    });
+
+/** Finds what keeps an event's election or request from succeeding, or the majority that a fault has just ended. */
+export function findObstacle(event: RunEvent): Obstacle | null {
+  const { before, after } = event;
+  if (!canCountMajorities(after)) return null;
+  const { facts } = after.event;
+  if (facts.some(isFaultOrRepair)) return findEndedMajority(before, after);
+  for (const fact of facts) {
+    if (fact.kind === 'command-refused' && fact.reason === 'no-leader') return noMajority(after);
+    if (
+      fact.kind === 'client-asked' ||
+      (fact.kind === 'client-answered' && !('index' in fact.answer))
+    )
+      return obstacleOfRequest(event, fact);
+  }
+  const sender = findExchangeOfEvent(before, after)?.from;
+  const actor = 'node' in event.fact ? event.fact.node : null;
+  const waiting = [actor, sender].find((id) => id != null && needsMajority(after, id));
+  return waiting == null ? null : minority(after, waiting);
+}
+
+/** False if the page cannot see every server, or if an edit has changed the size of a majority. */
+function canCountMajorities(world: World): boolean {
+  const sizes = world.servers.flatMap(({ node }) => voterSetsOf(node).map(({ length }) => length));
+  return (
+    world.servers.every(({ status }) => status !== 'unreachable') &&
+    sizes.every((size) => rulesOf(world).majority(size) === FIGURE_2_RULES.majority(size))
+  );
+}
+
+/** True for a candidate, and for a leader with an uncommitted entry or an unanswered read. */
+function needsMajority(world: World, id: NodeId): boolean {
+  const node = findServer(world, id)?.node;
+  if (node?.leadership == null) return node?.candidacy != null;
+  return node.commitIndex < node.log.length || (node.leadership.beyond?.reads.length ?? 0) > 0;
+}
+
+function findEndedMajority(before: World, after: World): Obstacle | null {
+  if (!canAnyServerLead(after)) return noMajority(after, canAnyServerLead(before));
+  const leader = findAllLeaders(after).find(
+    ({ id }) => isConnectedToMajority(before, id) && !isConnectedToMajority(after, id),
+  );
+  return leader === undefined ? null : minority(after, leader.id);
+}
+
+/** Looks at the server that has the request: the one that the client contacted, or the leader that it forwarded to. */
+function obstacleOfRequest(
+  { moment, after }: RunEvent,
+  { call, node }: FactOfKind<'client-asked' | 'client-answered'>,
+): Obstacle | null {
+  const last = findLastFact(
+    moment,
+    (fact) =>
+      (fact.kind === 'client-forwarded' || fact.kind === 'client-asked') && fact.call === call,
+  )?.fact;
+  const holders = last?.kind === 'client-forwarded' ? [last.leader, node] : [node];
+  const frozen = holders.find((id) => findServer(after, id)?.status === 'paused');
+  if (frozen !== undefined) return { kind: 'frozen', node: frozen };
+  return holders.flatMap((id) => minority(after, id) ?? [])[0] ?? noMajority(after);
+}
+
+const withStatus = (world: World, ids: readonly NodeId[], status: string): readonly NodeId[] =>
+  world.servers
+    .filter((server) => ids.includes(server.id) && server.status === status)
+    .map(({ id }) => id);
+
+const stoppedAmong = (world: World, ids: readonly NodeId[]): StoppedServers => ({
+  down: withStatus(world, ids, 'down'),
+  frozen: withStatus(world, ids, 'paused'),
+});
+
+const missingVotersOf = (world: World, node: RaftNode): readonly NodeId[] =>
+  votersExcept(node, nodesConnectedTo(world, node.id));
+
+function minority(world: World, id: NodeId): Obstacle | null {
+  const server = findServer(world, id);
+  if (server?.status !== 'up' || !canLead(server.node) || isConnectedToMajority(world, id))
+    return null;
+  const missing = missingVotersOf(world, server.node);
+  const cutOff = withStatus(world, missing, 'up');
+  return { kind: 'minority', node: id, ...stoppedAmong(world, missing), cutOff };
+}
+
+function noMajority(world: World, isNew = false): Obstacle | null {
+  if (canAnyServerLead(world)) return null;
+  const contenders = world.servers.filter(({ node }) => canLead(node));
+  const missing = contenders.flatMap(({ node }) => missingVotersOf(world, node));
+  const hasCuts = contenders.some(
+    ({ status, node }) =>
+      status === 'up' && withStatus(world, missingVotersOf(world, node), 'up').length > 0,
+  );
+  return { kind: 'no-majority', ...stoppedAmong(world, missing), hasCuts, isNew };
+}

@@ -1,0 +1,117 @@
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
+import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
+import type { World } from '../../../src/core/simulation/world.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { splitSentences } from '../claims.js';
+import type { Move } from './random-moves.js';
+import {
+  CHANGES,
+  changesIn,
+  hasMajority,
+  mostImportant,
+  type StateChange,
+} from './state-changes.js';
+
+/** A change in playback must still be named if the run is paused this soon after it, in simulated ms. */
+const RECENT_MS = 10;
+
+/** True if a sentence names the server before the words for its change. A fault's sentence names it last. */
+const names = (text: string, { name, server }: StateChange): boolean =>
+  splitSentences(text).some((sentence) => {
+    const at = sentence.search(CHANGES[name].words);
+    return (
+      at >= 0 && (name === 'changes its status' ? sentence : sentence.slice(0, at)).includes(server)
+    );
+  });
+
+const timersAside = ({ servers }: World): string =>
+  JSON.stringify(
+    servers.map(
+      ({ node: { currentTerm, votedFor, leaderId, commitIndex, log, candidacy, leadership } }) => [
+        [currentTerm, votedFor, leaderId, commitIndex, log.length, log.last()],
+        [candidacy?.granted, candidacy?.refused, leadership?.matchIndex, leadership?.nextIndex],
+      ],
+    ),
+  );
+
+/**
+ * Playback has shown every change in turn, so after a pause only the latest one must be named. If the title names
+ * another recent change that matters as much, that change is accepted instead. A rejection changes no state, so it may
+ * be replaced by any other decision.
+ */
+function latestChanges(
+  worlds: readonly World[],
+  time: number,
+  title: string,
+): readonly StateChange[] {
+  const all = changesIn(worlds);
+  const latest = all.filter(
+    ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
+  );
+  if (latest.every(({ name }) => name === 'rejects')) return [];
+  const named = all.findLast((one) => time - one.after.time < 4 * RECENT_MS && names(title, one));
+  return named && mostImportant([...latest, named]).includes(named) ? [named] : latest;
+}
+
+/** Lists the ways in which the page fails to explain a move. A true sentence about something unimportant is a failure. */
+export function findFailures({ kind, page, worlds }: Move): readonly string[] {
+  const state = page.store.getState();
+  const { title, why = '' } = currentHeadline(state, en);
+  const text = `${title} ${why}`;
+  const [first, last] = [worlds[0]!, worlds.at(-1)!];
+  const changes =
+    kind === 'playback' ? latestChanges(worlds, page.playhead().time, title) : changesIn(worlds);
+  const highlighted = visibleHighlight(state)?.latest;
+  const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
+  const failures: string[] = [];
+  const expect = (holds: boolean, failure: string) => holds || failures.push(`${failure}: ${text}`);
+
+  if (changes.length > 0) {
+    const main = mostImportant(changes);
+    const named = main.filter((change) => names(title, change));
+    expect(named.length > 0, `The title does not say that ${main[0]!.server} ${main[0]!.name}`);
+    expect(
+      shown.some((one) =>
+        main.some(({ name, server }) => one.name === name && one.server === server),
+      ),
+      'The highlight is not on the main event',
+    );
+  }
+  for (const change of changes)
+    expect(names(text, change), `Nothing says that ${change.server} ${change.name}`);
+  if (shown.length > 0)
+    expect(
+      shown.some((change) => names(text, change)),
+      'The headline is not about the highlighted event',
+    );
+  for (const { node } of visibleVerdicts(state))
+    expect(title.includes(node), `The note is about ${node}, but the title is not`);
+
+  const messages = first.exchanges.filter(
+    ({ phase, lost, held }) => /request|reply/.test(phase) && !lost && !held,
+  );
+  const onlyHeartbeats = messages.every(
+    ({ path, reply, to, request }) =>
+      path === '/append_entries' &&
+      reply?.failure == null &&
+      last.servers.some(
+        ({ id, node }) =>
+          id === to &&
+          node.currentTerm === request.term &&
+          node.log.length === request.prevLogIndex,
+      ),
+  );
+  if (
+    kind === 'batch' &&
+    messages.length > 1 &&
+    onlyHeartbeats &&
+    timersAside(first) === timersAside(last)
+  )
+    expect(/no news/.test(title), 'The batch brought no news, but the title does not say so');
+  if (kind === 'action' && hasMajority(first) && !hasMajority(last))
+    expect(/majority/.test(title), 'The title does not say that the majority has ended');
+  if (kind !== 'playback' && !hasMajority(last) && /gives up on|starts? an election/.test(title))
+    expect(/majority, (because|but)/.test(why), 'The missing majority is not given as the reason');
+  return failures;
+}

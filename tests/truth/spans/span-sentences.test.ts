@@ -1,0 +1,237 @@
+import { beforeAll, expect, it } from 'vitest';
+import type { RaftNode } from '../../../src/core/raft/node.js';
+import type { Exchange } from '../../../src/core/simulation/exchange.js';
+import type { World } from '../../../src/core/simulation/world.js';
+import { endedMajorityPhrases, obstaclePhrases } from '../../../src/i18n/describe/obstacles.js';
+import {
+  changeClausePhrases,
+  noNewsPhrases,
+  sharedRejectionPhrases,
+} from '../../../src/i18n/describe/spans.js';
+import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
+import type { Phrase } from '../../../src/i18n/phrases.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
+import { isLogBehind, termIn } from '../paper-rules.js';
+import { playRandomMoves } from './random-moves.js';
+import {
+  changesIn,
+  hasMajority,
+  reachedBy,
+  reachesMajority,
+  type ChangeName,
+} from './state-changes.js';
+
+type Names = Record<'node' | 'candidate' | 'leader', string>;
+type Numbers = Record<
+  'term' | 'to' | 'votes' | 'needed' | 'matchIndex' | 'nextIndex' | 'count',
+  number
+>;
+type Values = Names &
+  Numbers &
+  Record<'nodes' | 'repliers', string[]> & {
+    range: Phrase<string, { first: number; last: number }>;
+  };
+
+/** The worlds of a move, and one server that a sentence is about. */
+class Subject {
+  readonly worlds: readonly World[];
+  readonly id: string;
+
+  constructor(worlds: readonly World[], id: string) {
+    this.worlds = worlds;
+    this.id = id;
+  }
+
+  get last(): World {
+    return this.worlds.at(-1)!;
+  }
+
+  states = (id = this.id): RaftNode[] =>
+    this.worlds.map(({ servers }) => servers.find((one) => one.id === id)!.node);
+  status = (id: string) => this.last.servers.find((one) => one.id === id)!.status;
+  did = (name: ChangeName) =>
+    changesIn(this.worlds).some((one) => one.name === name && one.server === this.id);
+
+  /**
+   * True if the server handled a request in this move, and the condition holds for the server before that. If the caller
+   * has stopped waiting, there is no reply to read, and an unchanged vote and log count as a rejection.
+   */
+  answered = (
+    holds: (exchange: Exchange, body: Record<string, unknown>, was: RaftNode) => boolean,
+  ) =>
+    this.worlds.slice(1).some((after, i) =>
+      this.worlds[i]!.exchanges.some((exchange) => {
+        const reply = after.exchanges.find(({ id }) => id === exchange.id)?.reply;
+        if (exchange.to !== this.id || exchange.reply !== null || reply === null) return false;
+        const [was, is] = this.states().slice(i) as [RaftNode, RaftNode];
+        const assumed = { voteGranted: is.votedFor === exchange.from, success: is.log !== was.log };
+        return holds(exchange, Object(reply?.body ?? assumed) as Record<string, unknown>, was);
+      }),
+    );
+}
+
+const raisesCommit = (server: Subject, { range: { values } }: Values) =>
+  server.states().some(({ commitIndex }) => commitIndex === values.first - 1) &&
+  server.states().some(({ commitIndex }) => commitIndex === values.last);
+
+const preVotes =
+  (answer: boolean) =>
+  (server: Subject, { candidate }: Values) =>
+    server.answered(
+      ({ path, from }, body) =>
+        path === '/pre_vote' && from === candidate && body['voteGranted'] === answer,
+    );
+
+const durableState = (world: World) =>
+  JSON.stringify(
+    world.servers.map(({ node }) => [
+      node.currentTerm,
+      node.votedFor,
+      node.commitIndex,
+      node.log.length,
+      node.log.last(),
+    ]),
+  );
+
+const changesNothing = ({ worlds, last }: Subject) =>
+  durableState(worlds[0]!) === durableState(last);
+
+const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
+  'clause-sees-term': (server, { to }) =>
+    server.states()[0]!.currentTerm < to &&
+    server.states().some(({ currentTerm }) => currentTerm === to),
+  'clause-steps-down': (server) => server.did('steps down'),
+  'clause-concedes': (server) => server.did('concedes'),
+  'clause-starts-election': (server, { term }) =>
+    server.states().some(({ candidacy }) => candidacy?.term === term),
+  'clause-becomes-leader': (server) => server.did('is elected'),
+  'clause-votes': (server, { candidate }) =>
+    server.states().some(({ votedFor }) => votedFor === candidate),
+  'clause-refuses-vote': (server, { candidate }) =>
+    server.answered(({ from }, body) => from === candidate && body['voteGranted'] === false),
+  'clause-rejects': (server, { leader }) =>
+    server.answered(({ from }, body) => from === leader && body['success'] === false),
+  'clause-appends': (server) => server.did('stores'),
+  'clause-appends-no-op': (server) => server.did('stores'),
+  'clause-deletes': (server, { range: { values } }) =>
+    server.did('deletes') && server.states().some(({ log }) => log.length === values.last),
+  'clause-stores': (server, { range: { values } }) =>
+    server.states().some(({ log }) => log.length === values.last) &&
+    server
+      .states()
+      .some(
+        ({ log }, i, all) =>
+          i > 0 && termIn(log, values.first) !== termIn(all[i - 1]!.log, values.first),
+      ),
+  'clause-commits': raisesCommit,
+  'clause-learns-commit': raisesCommit,
+  'clause-would-vote': preVotes(true),
+  'clause-would-not-vote': preVotes(false),
+  'clause-follows': (server, { leader, term }) =>
+    server
+      .states()
+      .some(({ leaderId, currentTerm }) => leaderId === leader && currentTerm === term),
+  'clause-counts-votes'(server, { repliers, votes, needed }) {
+    const { granted, refused } = server.states().at(-1)!.candidacy!;
+    return (
+      repliers.every((id) => [...granted, ...refused].includes(id)) &&
+      granted.length === votes &&
+      needed === (server.last.servers.length + 1) / 2
+    );
+  },
+  'clause-records-copies': (server, { repliers, matchIndex }) =>
+    repliers.every((id) =>
+      server.states().some(({ leadership }) => leadership?.matchIndex[id] === matchIndex),
+    ),
+  'clause-goes-back': (server, { repliers, nextIndex }) =>
+    repliers.every((id) =>
+      server.states().some(({ leadership }) => leadership?.nextIndex[id] === nextIndex),
+    ),
+
+  'all-in-later-term': (server) =>
+    server.answered(({ request }, _, was) => 'term' in request && request.term < was.currentTerm),
+  'all-have-voted': (server) =>
+    server.answered(({ from }, _, was) => was.votedFor !== null && was.votedFor !== from),
+  'all-have-newer-logs': (server) =>
+    server.answered(
+      ({ request }, _, was) => 'lastLogTerm' in request && isLogBehind(request, was.log),
+    ),
+  'all-logs-differ': (server) =>
+    server.answered(
+      ({ request }, _, was) =>
+        'prevLogTerm' in request && termIn(was.log, request.prevLogIndex) !== request.prevLogTerm,
+    ),
+
+  'no-news': changesNothing,
+  'nothing-changes': changesNothing,
+  'only-timers-reset': (server, { nodes }) =>
+    changesNothing(server) &&
+    nodes.every(
+      (id) => server.states(id)[0]!.electionTimer !== server.states(id).at(-1)!.electionTimer,
+    ),
+  'some-undelivered': ({ worlds, last }, { count }) =>
+    count < worlds.length &&
+    (last.cuts.length > 0 || last.servers.some(({ status }) => status !== 'up')),
+
+  'majority-ends': ({ worlds, last }) => hasMajority(worlds[0]!) && !hasMajority(last),
+  'all-in-minority': ({ last }) => !hasMajority(last),
+  'in-minority': ({ last, status }, { node }) =>
+    status(node) === 'up' && !reachesMajority(last, node),
+  'request-at-frozen': ({ status }, { node }) => status(node) === 'paused',
+  'cause-down': ({ status }, { nodes }) => nodes.every((id) => status(id) === 'down'),
+  'cause-frozen': ({ status }, { nodes }) => nodes.every((id) => status(id) === 'paused'),
+  'cause-cut-off': ({ last, id, status }, { nodes }) =>
+    nodes.every((other) => status(other) === 'up' && !reachedBy(last, id).includes(other)),
+  'cause-links': ({ last, status }) =>
+    last.cuts.some((cut) => cut.split('>').every((id) => status(id) === 'up')),
+};
+
+/** Lists a phrase and the causes in it. A phrase that only joins causes has no claim of its own. */
+const withCauses = (item: Phrase): readonly Phrase[] => [
+  item,
+  ...Object.values(item.values as object)
+    .filter((value): value is Phrase => /cause/.test((value as Phrase | null)?.text ?? ''))
+    .flatMap(withCauses),
+];
+
+const used = new Set<string>();
+const failures: string[] = [];
+
+beforeAll(() => {
+  for (let seed = 0; seed < sampleSize(60); seed++) {
+    const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];
+    for (const { page, worlds } of playRandomMoves(
+      seed,
+      ['batch', 'batch', 'delivery', 'step'],
+      capabilities,
+    )) {
+      const { events, mainEvents, changes, obstacle } = page.store.getState().span!;
+      const check = (phrases: readonly Phrase[], id: string) => {
+        for (const { text, values } of phrases.flatMap(withCauses)) {
+          used.add(text);
+          if (
+            !text.endsWith('-causes') &&
+            CLAIMS[text]?.(new Subject(worlds, id), values as Values) !== true
+          )
+            failures.push(`Seed ${seed}, event ${worlds.at(-1)?.events}: ${text} about ${id}`);
+        }
+      };
+      for (const change of changes)
+        for (const id of change.nodes)
+          check([...changeClausePhrases(change), ...sharedRejectionPhrases(change)], id);
+      if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
+      check(
+        [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
+        obstacle && 'node' in obstacle ? obstacle.node : 'S1',
+      );
+    }
+  }
+}, 0);
+
+it('Every sentence about a span is true of the servers’ states', () => {
+  expect(failures).toEqual([]);
+});
+
+it.runIf(IS_FULL_SIZE)('Each sentence about a span is used in at least one run', () => {
+  expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual([]);
+});
