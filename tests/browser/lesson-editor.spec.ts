@@ -40,10 +40,13 @@ test('A question takes at most six clicks, and a phone shows its outcome and fee
   await expect(leader).toHaveCount(0);
   await student.getByRole('button', { name: 'Nothing' }).click();
   await expect(student.locator('.answer-feedback .wrong')).toBeVisible();
+  await expect(student.getByRole('heading', { level: 1 })).toContainText(/S\d/);
+  await expect(student.locator('.lesson-card .ask')).toBeHidden();
   // While a step plays, this key skips to its end.
   await student.keyboard.press('PageDown');
   for (const answer of ['.right', '.wrong'])
     await expect(student.locator(`.answer-feedback ${answer}`)).toBeInViewport({ ratio: 0.95 });
+  await expect(student.getByRole('heading', { level: 1 })).toHaveText('What now?');
   await expect(leader).toBeInViewport();
   await expect(student.locator('.log-row').last()).toBeInViewport();
 });

@@ -1,8 +1,11 @@
 import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
-import { isOnDetour } from '../../store/modes/detour.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleSenderNote } from '../../store/actions/view-actions.js';
-import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
+import {
+  followsLessonStep,
+  hidesRunHeadlines,
+  isTeachersStepPlaying,
+} from '../../store/modes/lesson-view.js';
 import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
@@ -16,9 +19,8 @@ export function chooseHeadlineKind(state: AppState) {
   if (visibleSenderNote(state) !== null) return 'sender-note';
   const slide = state.lecture?.slideAt(state);
   if (slide === 'end') return 'lecture-slide';
-  const isLessonTool = tool?.name === 'lesson';
   const isInvestigating = viewpoint !== null || causalChain !== null;
-  if (isLessonTool && isNarratedByLesson(state) && !isInvestigating) return 'lesson';
+  if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating) return 'lesson';
   const stop = currentStop(state);
   // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
   if (stop?.title !== undefined && !isInvestigating) return 'stop';
@@ -31,8 +33,8 @@ export function chooseHeadlineKind(state: AppState) {
   if (moment.safety.violations.length > 0) return 'broken';
   if (tool?.name === 'members') return 'members';
   if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
-  const showsLessonStep = isLessonTool && state.tab === 'story' && !isOnDetour(state);
-  if (showsLessonStep && !isInvestigating) return 'lesson';
+  if (followsLessonStep(state) && !isInvestigating)
+    return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
   if (slide === 'title') return 'description';
   if (stop !== null && stop.place !== 'start') return 'stop';
   const isAtDescription = state.describedMoment === moment && state.lastStop === null;

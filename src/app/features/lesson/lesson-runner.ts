@@ -35,7 +35,7 @@ import {
   type LessonStepPhase,
   type LocatedLessonStep,
 } from './step-lookup.js';
-import { saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
+import { customLessonOf, saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 
@@ -186,10 +186,12 @@ function revealLesson(raftarium: Raftarium): void {
 
 function playIfStepNeedsIt(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (current === null || raftarium.store.getState().playing) return;
-  const hasEventsAhead = current.phase === 'running' || current.phase === 'awaiting-action';
-  if (hasEventsAhead && !isActionNext(current)) raftarium.play();
+  if (hasEventsToPlay(current) && !raftarium.store.getState().playing) raftarium.play();
 }
+
+/** Returns whether the step has events to play before it needs the learner again. */
+const hasEventsToPlay = (current: ActiveLessonStep | null): boolean =>
+  current?.phase === 'running' || (current?.phase === 'awaiting-action' && !isActionNext(current));
 
 const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
   phase === 'awaiting-action' && events + 1 === range.acts;
@@ -249,12 +251,17 @@ function setLessonTool(raftarium: Raftarium, progress: LessonProgress): void {
 }
 
 function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool {
-  const { lesson } = raftarium.store.getState().runDescription ?? {};
+  const { runDescription: description } = raftarium.store.getState();
+  const lesson = description?.lesson;
+  const isByTeacher = description !== null && customLessonOf(description)?.test === false;
   const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
   const getCurrent = () => activeStepAtPlayhead(raftarium);
   return {
     name: 'lesson',
     lessonProgress: progress,
+    ...(isByTeacher && {
+      isStepPlaying: (state: AppState) => hasEventsToPlay(activeLessonStep(state)),
+    }),
     actionForDigit(digit) {
       const current = getCurrent();
       if (current === null || current.phase === 'other-branch') return null;

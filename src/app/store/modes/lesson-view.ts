@@ -56,12 +56,27 @@ export function partsHiddenByLesson({
 }
 
 /**
- * Returns whether a lesson's text replaces the normal event headlines. While the learner experiments on another branch,
- * the normal headlines are shown, provided that the lesson has introduced terms or presenter mode is on.
+ * Returns whether a lesson hides the run's headlines, because they use words that it has not introduced yet. While the
+ * learner experiments on another branch, they are shown if the lesson has introduced terms or presenter mode is on.
  */
-export function isNarratedByLesson(state: AppState): boolean {
+export function hidesRunHeadlines(state: AppState): boolean {
   const hidden = partsHiddenByLesson(state);
   return isOnDetour(state)
     ? hidden.includes('terms') && !state.presenting
     : hidden.includes('details');
 }
+
+/** Returns whether the learner follows a lesson's step, rather than another tab, another tool or a detour. */
+export const followsLessonStep = (state: AppState): boolean =>
+  state.tool?.name === 'lesson' && state.tab === 'story' && !isOnDetour(state);
+
+/** Returns whether the step of a teacher's lesson is playing. Returns undefined outside such a lesson. */
+export const isTeachersStepPlaying = (state: AppState): boolean | undefined =>
+  state.tool?.name === 'lesson' ? state.tool.isStepPlaying?.(state) : undefined;
+
+/**
+ * Returns whether screen readers get only the lesson's text, and not the run's headlines. This includes a teacher's
+ * lesson that waits for the learner, because the run's headline could give away the answer to the question.
+ */
+export const isNarratedByLesson = (state: AppState): boolean =>
+  hidesRunHeadlines(state) || (followsLessonStep(state) && isTeachersStepPlaying(state) === false);

@@ -63,6 +63,11 @@ interface SuspendedTools {
 export interface LessonTool extends ToolHandlers {
   readonly name: 'lesson';
   readonly lessonProgress: LessonProgress;
+  /**
+   * Returns whether the step is playing, rather than waiting for the learner. Only a teacher's lesson has this
+   * function, because a built-in lesson's own text describes what its steps play.
+   */
+  readonly isStepPlaying?: (state: AppState) => boolean;
 }
 
 type ToolData =
