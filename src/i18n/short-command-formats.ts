@@ -15,12 +15,14 @@ export function shortCommand(command: string): string {
 }
 
 /**
- * Formats a command for use in a sentence, with spaces around `=`: `x = 5`. A command in plain words, such as etcd's
- * “S2 leaves”, gets quotation marks. So does a command with Chinese characters, which would otherwise run into the
- * words around it.
+ * Formats a command so that it stands out from the words of a plain sentence: `x = 5`, `x += 1`, `GET x` or `DEL x`.
+ * A command in plain words, such as etcd's “S2 leaves”, gets quotation marks. So do Chinese keys and values, which
+ * would otherwise run into the words around them.
  */
 export function commandInSentence(command: string): string {
   if (isNaturalLanguageCommand(command)) return `“${command}”`;
+  const [, verb, key] = /^(GET|DEL) (\S+)$/.exec(command) ?? [];
+  if (key !== undefined) return `${verb} ${quotedIfChinese(key)}`;
   const spaced = command
     .replace(/^SET (\S+ = \S+)$/, '$1')
     .replace(/^ADD (\S+) (\S+)$/, '$1 += $2');

@@ -91,7 +91,7 @@ test.describe('The page attached to a real cluster', () => {
     await expect(app.clients.last()).toContainText(`GET x: ${words.clients.done}`);
     await app.filterStory();
     await expect(
-      app.feed.getByRole('button', { name: storyPattern('passes-on', { command: 'get x' }) }),
+      app.feed.getByRole('button', { name: storyPattern('passes-on', { command: 'GET x' }) }),
     ).toHaveCount(1);
     await expect(app.log).toContainText(words.page.safety.hold);
 

@@ -89,8 +89,10 @@ describe('A command in a log cell', () => {
   it.each([
     ['SET x = 5', 'x=5', 'x = 5'],
     ['ADD x 1', 'x+=1', 'x += 1'],
-    ['GET x', 'get x', 'get x'],
-    ['DEL x', 'del x', 'del x'],
+    ['GET x', 'get x', 'GET x'],
+    ['DEL x', 'del x', 'DEL x'],
+    ['GET 城市', 'get 城市', 'GET “城市”'],
+    ['SET 城市 = 北京', '城市=北京', '“城市 = 北京”'],
   ])('%s is drawn as %s, and is %s in a sentence', (command, cell, inSentence) => {
     expect(shortCommand(command)).toBe(cell);
     expect(commandInSentence(command)).toBe(inSentence);

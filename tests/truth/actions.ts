@@ -106,7 +106,6 @@ export const actionClaims: readonly Claim[] = [
   claim('repeated-link-healed', (scene, { count }) => endsWith(scene, 'heal', count)),
   claim('repeated-message-dropped', (scene, { count }) => endsWith(scene, 'drop', count)),
   claim('client-wrote', (scene, { command }) => isShortFormOf(lastRequest(scene), command)),
-  claim('client-read', (scene, { key }) => lastRequest(scene) === `GET ${key}`),
   claim('requests-came', (scene, { count }) => endsWith(scene, 'request', count)),
   claim('too-few-run', (scene) => {
     const up = idsIn(scene).filter((id) => scene.processIs(id).status === 'up');

@@ -95,10 +95,10 @@ export const openingClaims: readonly Claim[] = [
   ...(['can-answer', 'can-answer-read'] as const).map((text) =>
     claim(
       text,
-      (scene, { leader, key }) =>
+      (scene, { leader, command: short }) =>
         canCommit(scene, leader) &&
         [...uncommitted(scene, leader), ...(scene.is(leader).leadership?.beyond?.reads ?? [])].some(
-          ({ command }) => command === `GET ${key}`,
+          ({ command }) => command.startsWith('GET ') && isShortFormOf(command, short),
         ),
     ),
   ),

@@ -28,6 +28,12 @@ const wasReturned = ({ history }: Scene, key: string, value: string | null): boo
       command === `GET ${unquoted(key)}` && 'result' in answer && answer.result === value,
   );
 
+/** True if a server holds a read with this command, in its log or among the reads that wait for ReadIndex. */
+const isHeldRead = ({ is }: Scene, id: NodeId, short: string): boolean =>
+  [...is(id).log, ...(is(id).leadership?.beyond?.reads ?? [])].some(
+    ({ command }) => command.startsWith('GET ') && isShortFormOf(command, short),
+  );
+
 const wasServed =
   (kind: string) =>
   ({ history }: Scene, { node }: { readonly node: NodeId }): boolean =>
@@ -59,11 +65,16 @@ export const requestOutcomeClaims: readonly Claim[] = [
       !hasCommittedAll(scene, leader) &&
       isShortFormOf(lastEntryOf(scene, leader)?.command ?? '', command),
   ),
-  claim('read-blocked', isCutOff),
+  claim(
+    'read-blocked',
+    (scene, read) => isCutOff(scene, read) && isHeldRead(scene, read.leader, read.command),
+  ),
   claim('majority-out-of-reach', isCutOff),
   claim('read-answered', (scene, read) => {
     const { node, command } = scene.history.changes.lastRead ?? {};
-    return isLoggedRead(scene, read) || (node === read.node && command === `GET ${read.key}`);
+    const isServed =
+      isLoggedRead(scene, read) || (node === read.node && command === `GET ${read.key}`);
+    return isServed && isShortFormOf(`GET ${read.key}`, read.command);
   }),
   ...(['read', 'other-read', 'earlier-read'] as const).flatMap((read) => [
     claim(`${read}-returned`, (scene, { key, value }) => wasReturned(scene, key, unquoted(value))),

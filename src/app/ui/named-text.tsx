@@ -12,7 +12,7 @@ const OPENING_PUNCTUATION = /[\p{Ps}\p{Pi}]*$/u;
 const CLOSING_PUNCTUATION = /^(?:['’]s\b)?[\p{Pe}\p{Pf}\p{Po}]*/u;
 
 /**
- * Renders a sentence with the names of servers, entries and terms styled as in the diagrams. Hovering over a name
+ * Renders a sentence with the names of servers, commands and terms styled as in the diagrams. Hovering over a name
  * highlights that object in the diagrams.
  */
 export function TextWithStyledNames({ text }: { readonly text: string }): Markup {
@@ -54,7 +54,7 @@ function Name({
 }): Markup {
   return (
     <span
-      className={`object-name ${CLASS_BY_KIND[name.kind]} ${termColorClass(term)} ${state ?? ''}`}
+      className={`object-name ${CLASS_BY_KIND[name.kind]} ${term === null ? 'without-entry' : termColorClass(term)} ${state ?? ''}`}
       translate={name.kind === 'term' ? undefined : 'no'}
       tabIndex={-1}
       {...useHighlightOnHoverProps(name)}

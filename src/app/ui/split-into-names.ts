@@ -1,15 +1,15 @@
 import type { Moment } from '../../core/history/moment.js';
-import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { roleOrStatusOf, type RoleOrStatus } from '../../core/server/raft-server.js';
 import { findServer } from '../../core/simulation/world.js';
 import { shortCommand } from '../../i18n/short-command-formats.js';
+import { commandsBySpelling, entryOfCommand } from './commands-in-text.js';
 import type { ObjectName } from './use-pointed-name.js';
 
-/** A server, entry or term that a sentence names, with the data that determines its style. */
+/** A server, command or term that a sentence names, with the data that determines its style. */
 export interface NamedObject {
   readonly name: ObjectName;
-  /** The term that determines the colour of the name. */
-  readonly term: number;
+  /** The term that determines the colour of the name; null for a command that does not name one log entry. */
+  readonly term: number | null;
   readonly state: RoleOrStatus | 'stored' | 'committed' | null;
 }
 
@@ -19,41 +19,50 @@ export interface TextPiece {
   readonly object: NamedObject | null;
 }
 
-/** A key or a value. It includes inner punctuation, so that `x = 2.5` does not match `x = 2`. */
-const WORD = String.raw`(?:-?\w+(?:[.,:-]\w+)*|\p{sc=Han}+)`;
-const POSSIBLE_NAME = new RegExp(
-  [
-    String.raw`(?:\b[Tt]erm |任期 ?)(?<term>\d+)(?![.,]?\w)`,
-    String.raw`(?:\bSET )?(?<key>${WORD}) ?(?<operator>\+?=) ?(?<value>${WORD})`,
-    String.raw`\b(?<server>S\d+)\b`,
-  ].join('|'),
-  'gu',
-);
+const TERM = String.raw`(?:\b[Tt]erm |任期 ?)(?<term>\d+)(?![.,]?\w)`;
+const SERVER = String.raw`\b(?<server>S\d+)\b`;
 
-/** Only the end of each log is searched, so that a headline's cost does not grow with the run. */
-const MAX_ENTRIES_SEARCHED = 200;
+/** Matches the longest of a command's spellings, unless its key or value goes on: `x = 2.5` does not match `x = 2`. */
+function commandPattern(spellings: readonly string[]): string {
+  const alternatives = spellings
+    .toSorted((a, b) => b.length - a.length)
+    .map((spelling) => spelling.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
+    .join('|');
+  return String.raw`(?<!\w[.,:-]?)(?:${alternatives})(?![.,:-]?\w)`;
+}
 
-/** Splits a text into plain pieces and the names of servers, entries and terms. Joined, the pieces are the text. */
+/**
+ * Splits a text into plain pieces and the names of servers, commands and terms. Joined, the pieces are the text without
+ * the quotation marks of commands, because a command's box already sets it apart.
+ */
 export function splitTextAtObjectNames(text: string, moment: Moment): readonly TextPiece[] {
+  const commands = commandsBySpelling(text, moment);
+  const patterns = commands.size === 0 ? [] : [commandPattern([...commands.keys()])];
+  const possibleName = new RegExp([...patterns, TERM, SERVER].join('|'), 'gu');
   const pieces: TextPiece[] = [];
   let end = 0;
-  for (const { 0: name, index, groups = {} } of text.matchAll(POSSIBLE_NAME)) {
-    const object = findObject(groups, moment);
+  for (const { 0: name, index, groups = {} } of text.matchAll(possibleName)) {
+    const command = commands.get(name);
+    const object = findObject({ ...groups, command }, moment);
     if (object === null) continue;
-    pieces.push({ text: text.slice(end, index), object: null }, { text: name, object });
+    const shown = command === undefined ? name : withoutAddedQuotes(name, command);
+    pieces.push({ text: text.slice(end, index), object: null }, { text: shown, object });
     end = index + name.length;
   }
   pieces.push({ text: text.slice(end), object: null });
   return pieces.filter((piece) => piece.text !== '');
 }
 
+const withoutAddedQuotes = (spelling: string, command: string): string =>
+  spelling === command ? spelling : spelling.replace(/^(GET |DEL )?“(.*)”$/u, '$1$2');
+
 function findObject(
-  { server, term, key, operator, value }: Partial<Record<string, string>>,
+  { command, server, term }: Partial<Record<string, string>>,
   moment: Moment,
 ): NamedObject | null {
+  if (command !== undefined) return findNamedCommand(command, moment);
   if (server !== undefined) return findNamedServer(server, moment);
-  if (term !== undefined) return findNamedTerm(Number(term), moment);
-  return findNamedEntry(operator === '=' ? `SET ${key} = ${value}` : `ADD ${key} ${value}`, moment);
+  return findNamedTerm(Number(term), moment);
 }
 
 function findNamedServer(id: string, { world }: Moment): NamedObject | null {
@@ -68,24 +77,7 @@ function findNamedTerm(term: number, { world }: Moment): NamedObject | null {
   return hasBegun ? { name: { kind: 'term', term }, term, state: null } : null;
 }
 
-/**
- * Finds the log entry that contains `command`. Returns null if no entry does, or if entries from several terms do. If
- * the command is at several indexes, it counts as committed only if every copy is committed.
- */
-function findNamedEntry(command: string, { world, safety }: Moment): NamedObject | null {
-  const copies = world.servers.flatMap(({ node: { log, commitIndex } }) => {
-    const from = Math.max(log.start, log.length - MAX_ENTRIES_SEARCHED) + 1;
-    return log.slice(from).flatMap((entry, i) => {
-      if (entry.command !== command) return [];
-      const index = from + i;
-      // Check both sources, because the safety check does not track recordings, and a restart resets commitIndex.
-      const isCommitted = index <= commitIndex || wasEverCommitted(safety, index, entry);
-      return { index, term: entry.term, isCommitted };
-    });
-  });
-  const term = copies[0]?.term;
-  if (term === undefined || copies.some((copy) => copy.term !== term)) return null;
-  const committed = new Set(copies.filter((copy) => copy.isCommitted).map(({ index }) => index));
-  const state = copies.every(({ index }) => committed.has(index)) ? 'committed' : 'stored';
+function findNamedCommand(command: string, moment: Moment): NamedObject {
+  const { term = null, state = null } = entryOfCommand(command, moment) ?? {};
   return { name: { kind: 'entry', command: shortCommand(command) }, term, state };
 }

@@ -52,9 +52,8 @@ function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: stri
   return phrase(leader === null ? 'user-cut-off' : 'user-cut-off-leader', { nodes });
 }
 
-function requestPhrase({ command, key }: NonNullable<LatestAction['request']>, count: number) {
-  if (count > 1) return phrase('requests-came', { count });
-  return key === null
-    ? phrase('client-wrote', { command: commandInSentence(command) })
-    : phrase('client-read', { key });
+function requestPhrase({ command }: NonNullable<LatestAction['request']>, count: number) {
+  return count > 1
+    ? phrase('requests-came', { count })
+    : phrase('client-wrote', { command: commandInSentence(command) });
 }

@@ -1,7 +1,7 @@
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import type { OpenQuestion } from '../../teaching/episodes/open-question.js';
 import { phrase } from '../phrases.js';
-import { withShortCommand } from './phrase-parts.js';
+import { withReadCommand, withShortCommand } from './phrase-parts.js';
 
 /**
  * Returns the question that the headline asks while an outcome is pending, such as "Who takes over?". The question uses
@@ -29,7 +29,9 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
         ? [phrase('can-commit-it', { ...opening, count })]
         : [phrase('can-commit-write', withShortCommand(opening))];
     case 'read':
-      return [phrase(takenBy === null ? 'can-answer-read' : 'can-answer', opening)];
+      return [
+        phrase(takenBy === null ? 'can-answer-read' : 'can-answer', withReadCommand(opening)),
+      ];
     case 'no-op':
       return action === null
         ? [phrase('was-elected', opening), phrase('can-commit-no-op', opening)]

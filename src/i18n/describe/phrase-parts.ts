@@ -12,6 +12,12 @@ export const withShortCommand = <F extends { readonly command: string }>(fact: F
   command: commandInSentence(fact.command),
 });
 
+/** Adds the command of a read that is known by its key. */
+export const withReadCommand = <R extends { readonly key: string }>(read: R) => ({
+  ...read,
+  command: commandInSentence(`GET ${read.key}`),
+});
+
 /**
  * Formats a count as `2 of 3 servers` or `2 of 3 voters`. In joint consensus, it gives the counts of both the old and
  * the new voters.

@@ -2,6 +2,7 @@ import type { RequestOutcome } from '../../teaching/episodes/request-outcome.js'
 import { readResultPhrase } from './read-results.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
+import { withReadCommand } from './phrase-parts.js';
 
 type OutcomeOf<Kind extends RequestOutcome['kind']> = Extract<RequestOutcome, { kind: Kind }>;
 
@@ -24,7 +25,9 @@ export const requestOutcomePhrases = {
     ];
   },
   read: (outcome: OutcomeOf<'read'>) => [
-    outcome.result === null ? phrase('read-answered', outcome) : readResultPhrase(outcome.result),
+    outcome.result === null
+      ? phrase('read-answered', withReadCommand(outcome))
+      : readResultPhrase(outcome.result),
     ...(outcome.by === null ? [] : [phrase(READ_REASONS[outcome.by], outcome)]),
   ],
   reconfigured: (outcome: OutcomeOf<'reconfigured'>) => {
@@ -40,7 +43,7 @@ export const requestOutcomePhrases = {
   blocked: ({ leader, command, index, key }: OutcomeOf<'blocked'>) => [
     key === null
       ? phrase('write-blocked', { leader, index, command: commandInSentence(command) })
-      : phrase('read-blocked', { leader, key }),
+      : phrase('read-blocked', withReadCommand({ leader, key })),
     phrase('majority-out-of-reach', { leader }),
   ],
 };

@@ -67,11 +67,11 @@ const DIALOGUES: Record<Question, readonly (readonly [() => Raftarium, RegExp])[
   read: [
     [
       () => start(EPISODE_RUNS['read through the log']),
-      /for x\. Can S\d answer\?.*\nA read of x (returned|found)/,
+      /GET x\. Can S\d answer\?.*\nGET x (returned|found)/,
     ],
     [
       () => start(EPISODE_RUNS['read with ReadIndex']),
-      /for x\. Can S\d answer\?.*\nA read of x (returned|found)/,
+      /GET x\. Can S\d answer\?.*\nGET x (returned|found)/,
     ],
   ],
   'no-op': [

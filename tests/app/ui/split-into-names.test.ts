@@ -41,7 +41,8 @@ describe('A sentence', () => {
     ['S2’s log, unlike S3’s', '[S2|3 follower]’s log, unlike [S3|1 down]’s'],
     ['x = 1, then x = 2.', '[x = 1|1 committed], then [x = 2|2 stored].'],
     ['SET x = 2 or x=2', '[SET x = 2|2 stored] or [x=2|2 stored]'],
-    ['n += 1', '[n += 1|2 stored]'],
+    ['n += 1 or ADD n 1', '[n += 1|2 stored] or [ADD n 1|2 stored]'],
+    ['y = 3 is in two terms', '[y = 3|null null] is in two terms'],
     ['Term 2 = term 2.', '[Term 2|2 null] = [term 2|2 null].'],
     ['S1在任期3存储x = 2了', '[S1|2 follower]在[任期3|3 null]存储[x = 2|2 stored]了'],
   ])('names objects of the run: %s', (text, expected) => {
@@ -49,8 +50,7 @@ describe('A sentence', () => {
   });
 
   it.each([
-    ['a command from two terms', 'y = 3'],
-    ['a command that no log has', 'x = 7'],
+    ['a command that is in no log and that no client sent', 'x = 7, GET x'],
     ['a longer key or value', 'max = 1, x = 12, x = 2.5'],
     ['a server that does not exist', 'S4, S12, AWS1'],
     ['a term that has not begun', 'term 4, term 12, 任期 4'],

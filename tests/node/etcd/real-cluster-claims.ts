@@ -153,10 +153,6 @@ export function realClusterClaims(
     actionClaim('client-wrote', (scene, { command }) =>
       isShortFormOf(requestsUpTo(scene).at(-1)?.command ?? '', command),
     ),
-    actionClaim(
-      'client-read',
-      (scene, { key }) => requestsUpTo(scene).at(-1)?.command === `GET ${key}`,
-    ),
     actionClaim('requests-came', (scene, { count }) => requestsUpTo(scene).length >= count),
     claim(
       'starts-election',

@@ -20,8 +20,7 @@ export const isShortFormOf = (command: string, short: string) =>
     command,
     command.replace(/^ADD (\S+) /, '$1 += '),
     command.replace(/^SET /, ''),
-    command.replace(/^GET /, 'get '),
-    command.replace(/^DEL /, 'del '),
+    command.replace(/^(GET|DEL) (.+)/, '$1 “$2”'),
   ].some((form) => short === form || short === `“${form}”`);
 
 /** The AppendEntries that a follower receives. */

@@ -25,7 +25,6 @@ export const enActionHeadlines = {
   'handover-began': '{node} began a handover.',
   'change-began': 'A membership change began.',
   'client-wrote': 'A client sent {command}.',
-  'client-read': 'A client asked for {key}.',
   'requests-came': 'A client sent {count} requests.',
 
   'too-few-run': 'Too few servers are running.',

@@ -83,7 +83,7 @@ export const enLeadershipHeadlines = {
   'answers-transferring': '{node} replies to the client: 503, a handover is in progress.',
 
   // Reads
-  'notes-read-index': '{node} notes its commitIndex, {readIndex}, for the read “{command}”.',
+  'notes-read-index': '{node} notes its commitIndex, {readIndex}, for the read {command}.',
   'no-lease-has-yielded':
     'It cannot trust a lease for the rest of this term, because it sent a TimeoutNow that may still start an election.',
   'no-lease-expired': 'It has no lease, because no majority has confirmed it recently enough.',

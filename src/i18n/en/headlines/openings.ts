@@ -14,7 +14,7 @@ export const enOpeningHeadlines = {
   'can-commit-write': 'Can {leader} commit {command}?',
   'can-survive': 'Can {count|it|they} survive the election?',
   'can-answer': 'Can {leader} answer?',
-  'can-answer-read': 'Can {leader} answer the read of {key}?',
+  'can-answer-read': 'Can {leader} answer {command}?',
   'was-elected': '{leader} won.',
   'can-commit-no-op': 'Can it commit its no-op?',
   'can-leader-commit-no-op': 'Can {leader} commit its no-op?',

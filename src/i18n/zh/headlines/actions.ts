@@ -25,7 +25,6 @@ export const zhActionHeadlines = {
   'handover-began': '{node} 开始交接。',
   'change-began': '成员变更开始了。',
   'client-wrote': '发来 {command}。',
-  'client-read': '客户端要读 {key}。',
   'requests-came': '发来 {count} 个请求。',
 
   'too-few-run': '运行的服务器不够。',

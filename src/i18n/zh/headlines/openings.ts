@@ -14,7 +14,7 @@ export const zhOpeningHeadlines = {
   'can-commit-write': '{leader} 能提交 {command} 吗？',
   'can-survive': '选举后还在吗？',
   'can-answer': '{leader} 能应答吗？',
-  'can-answer-read': '{leader} 能应答对 {key} 的读取吗？',
+  'can-answer-read': '{leader} 能应答 {command} 吗？',
   'was-elected': '{leader} 当选。',
   'can-commit-no-op': '空操作能提交吗？',
   'can-leader-commit-no-op': '{leader} 能提交空操作吗？',

@@ -1,0 +1,68 @@
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { wasEverCommitted } from '../../core/safety/safety-state.js';
+import { commandInSentence, shortCommand } from '../../i18n/short-command-formats.js';
+
+/** Only the latest entries and facts are searched, so that a headline's cost does not grow with the run. */
+const MAX_ITEMS_SEARCHED = 200;
+
+/** What sets a command apart from ordinary words. It leaves out the entries that no client sends, such as a no-op. */
+const COMMAND_SIGN = /[=“]|\b(?:ADD|GET|DEL) /;
+
+/**
+ * Finds the commands of the run that occur in a text, and maps each spelling to its command. It looks for the commands
+ * that are in a log or that a client has sent, because no pattern can tell where a key or a value ends in a sentence.
+ */
+export function commandsBySpelling(text: string, moment: Moment): ReadonlyMap<string, string> {
+  if (!COMMAND_SIGN.test(text)) return new Map();
+  const logged = recentEntries(moment).map(({ entry }) => entry.command);
+  return new Map(
+    [...new Set([...logged, ...recentRequests(moment)])]
+      .filter((command) => text.includes(command.slice(command.lastIndexOf(' ') + 1)))
+      .flatMap((command) =>
+        [commandInSentence(command), command, shortCommand(command)]
+          .filter((spelling) => COMMAND_SIGN.test(spelling) && text.includes(spelling))
+          .map((spelling) => [spelling, command] as const),
+      ),
+  );
+}
+
+/**
+ * Returns the term and the state of the log entry that contains `command`. If the command is at several indexes, it
+ * counts as committed only if every copy is committed. Returns null if no entry contains it, or if the sentence may be
+ * about something else: an entry from another term, or a read that has no entry.
+ */
+export function entryOfCommand(
+  command: string,
+  moment: Moment,
+): { readonly term: number; readonly state: 'stored' | 'committed' } | null {
+  const copies = recentEntries(moment).filter(({ entry }) => entry.command === command);
+  const term = copies[0]?.entry.term;
+  if (term === undefined || copies.some(({ entry }) => entry.term !== term)) return null;
+  const indexes = new Set(copies.map(({ index }) => index));
+  const requests = recentRequests(moment).filter((sent) => sent === command);
+  if (command.startsWith('GET ') && requests.length > indexes.size) return null;
+  // Check both sources, because the safety check does not track recordings, and a restart resets commitIndex.
+  const committed = copies.filter(
+    ({ index, entry, commitIndex }) =>
+      index <= commitIndex || wasEverCommitted(moment.safety, index, entry),
+  );
+  const isCommitted = new Set(committed.map(({ index }) => index)).size === indexes.size;
+  return { term, state: isCommitted ? 'committed' : 'stored' };
+}
+
+const recentEntries = ({ world }: Moment) =>
+  world.servers.flatMap(({ node: { log, commitIndex } }) => {
+    const from = Math.max(log.start, log.length - MAX_ITEMS_SEARCHED) + 1;
+    return log.slice(from).map((entry, i) => ({ entry, index: from + i, commitIndex }));
+  });
+
+/** Lists the command of each recent request. A request that found no leader is only in the feed. */
+const recentRequests = ({ clientFacts, feed }: Moment): readonly string[] => [
+  ...latestOf(clientFacts).flatMap(({ fact }) =>
+    fact.kind === 'client-asked' ? fact.command : [],
+  ),
+  ...latestOf(feed).flatMap(({ refusedRequest }) => refusedRequest ?? []),
+];
+
+const latestOf = (facts: Moment['feed']): readonly TimedFact[] =>
+  facts.slice(Math.max(0, facts.length - MAX_ITEMS_SEARCHED));
