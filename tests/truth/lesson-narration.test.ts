@@ -24,7 +24,7 @@ beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: (
 
 const answers = [{ say: 'Yes', right: true }, { say: 'No' }];
 
-function teachersLesson(firstStep: object = {}): RunDescription {
+function teachersLesson(firstStep: object = {}, fields: object = {}): RunDescription {
   const read = parseScenario({
     raftarium: 2,
     seed: 1,
@@ -39,6 +39,7 @@ function teachersLesson(firstStep: object = {}): RunDescription {
       { ask: 'Will S1 win?', answers, until: { at: 60 }, ...firstStep },
       { ask: 'Will the write be committed?', answers, until: { at: 140 } },
     ],
+    ...fields,
   });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value.runDescription!;
@@ -86,6 +87,16 @@ describe('A teacher’s lesson', () => {
     answer(1);
     next();
     expect(heard.playing).toContainEqual(expect.stringContaining('S1'));
+    expect(heard.paused).toEqual([]);
+  });
+
+  it('does not announce the teacher’s last action if a question follows it', () => {
+    const actions = [{ at: 1, after: 1, do: 'kill', node: 'S5' }];
+    const lesson = teachersLesson({}, { branches: [{ events: 2, actions }] });
+    const { page, heard } = takeLesson(lesson);
+    page.seekEvent(1);
+    page.seekEvent(2);
+    expect(page.store.getState().moment.world.event).toMatchObject({ command: { do: 'kill' } });
     expect(heard.paused).toEqual([]);
   });
 

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 /** Maps a kind of fact to the decisions that replace it as the main fact when they occur in the same event. */
 const DECISIONS_BY_KIND: Partial<Record<Fact['kind'], readonly Fact['kind'][]>> = {
   'term-adopted': ['vote-granted', 'vote-refused', 'entries-deleted'],
-  'client-answered': ['entries-deleted'],
+  'client-answered': ['entries-deleted', 'commit-learned'],
 };
 
 /** Returns the fact of an event that the headline explains and the diagrams highlight. */

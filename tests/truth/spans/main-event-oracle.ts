@@ -36,22 +36,23 @@ const timersAside = ({ servers }: World): string =>
   );
 
 /**
- * Playback has shown every change in turn, so after a pause only the latest one must be named. If the title names
- * another recent change that matters as much, that change is accepted instead. A rejection changes no state, so it may
- * be replaced by any other decision.
+ * Playback has shown every change in turn, so after a pause only the latest one must be named. A recent change that is
+ * still `shown` is accepted instead, if it matters as much. A rejection changes no state, so it need not stay.
  */
 function latestChanges(
   worlds: readonly World[],
   time: number,
-  title: string,
+  shown: readonly StateChange[],
 ): readonly StateChange[] {
   const all = changesIn(worlds);
   const latest = all.filter(
     ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
   );
   if (latest.every(({ name }) => name === 'rejects')) return [];
-  const named = all.findLast((one) => time - one.after.time < 4 * RECENT_MS && names(title, one));
-  return named && mostImportant([...latest, named]).includes(named) ? [named] : latest;
+  const recent = shown.filter(({ after }) => time - after.time < 4 * RECENT_MS);
+  return mostImportant([...latest, ...recent]).some((one) => recent.includes(one))
+    ? recent
+    : latest;
 }
 
 /** Lists the ways in which the page fails to explain a move. A true sentence about something unimportant is a failure. */
@@ -60,14 +61,17 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const { title, why = '' } = currentHeadline(state, en);
   const text = `${title} ${why}`;
   const [first, last] = [worlds[0]!, worlds.at(-1)!];
-  const changes =
-    kind === 'playback' ? latestChanges(worlds, page.playhead().time, title) : changesIn(worlds);
   const highlighted = visibleHighlight(state)?.latest;
   const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
+  const changes =
+    kind === 'playback' ? latestChanges(worlds, page.playhead().time, shown) : changesIn(worlds);
   const failures: string[] = [];
   const expect = (holds: boolean, failure: string) => holds || failures.push(`${failure}: ${text}`);
 
-  if (changes.length > 0) {
+  // A leader's decision not to commit matters as much as a rejection, but no state shows it.
+  const isTie =
+    /does not mark/.test(title) && changes.every(({ name }) => CHANGES[name].tier === 5);
+  if (changes.length > 0 && !isTie) {
     const main = mostImportant(changes);
     const named = main.filter((change) => names(title, change));
     expect(named.length > 0, `The title does not say that ${main[0]!.server} ${main[0]!.name}`);

@@ -19,6 +19,8 @@ export interface Move {
 }
 
 const MOVES_PER_RUN = 60;
+/** Like a real frame, this is no whole number of simulated ms, so a pause rarely falls exactly on an event. */
+const FRAME_MS = 47.3;
 const KEYS = ['seat', 'owner', 'stock'];
 
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;
@@ -63,7 +65,7 @@ export function* playRandomMoves(
     batch: () => deliverMessages(page, choicesOf(page).messages),
     playback() {
       page.play();
-      for (let frames = 5 + below(60); frames > 0; frames--) page.tick(50, (now += 50));
+      for (let frames = 5 + below(60); frames > 0; frames--) page.tick(FRAME_MS, (now += FRAME_MS));
       page.pause();
     },
   };

@@ -15,6 +15,7 @@ import {
   type UndoableAction,
 } from '../../store/state/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
@@ -33,7 +34,9 @@ type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
 export function describeMomentChange(now: AppState, before: AppState, words: Words): string | null {
   const { moment, playing } = now;
   const hasMoved = moment !== before.moment;
-  const isUserAction = hasMoved && isAtUserAction(now);
+  // On a lesson's own branch, the latest action may be the teacher's.
+  const isUserAction =
+    hasMoved && isAtUserAction(now) && (isOnDetour(now) || !isNarratedByLesson(now));
   // Stay silent while a lesson narrates. When the narration begins, cancel any pending announcement, because a lesson
   // step's run opens shortly before the step itself.
   if (isNarratedByLesson(now) && !isUserAction) return isNarratedByLesson(before) ? null : '';

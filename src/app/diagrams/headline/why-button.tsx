@@ -8,7 +8,9 @@ export function WhyButton() {
   const { raftarium } = useApp();
   const { loadCauses } = useDiagramLayers();
   const isAvailable = useAppState(
-    ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
+    // Messages that bring no news have no event to explain.
+    ({ playing, moment, span }) =>
+      !playing && moment.world.event.facts.length > 0 && span?.mainEvents.length !== 0,
   );
   // A click in a diagram only highlights causes, so the button stays until the Inspect tab lists them.
   const showsCauses = useAppState(

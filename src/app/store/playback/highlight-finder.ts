@@ -156,13 +156,12 @@ export class HighlightFinder {
     const { world } = moment;
     const recent = this.#recentEvents(moment);
     const last = recent.at(-1);
-    // The playhead keeps its fraction of a ms when the user acts.
+    // A step or an action within one ms keeps the playhead's fraction of that ms.
+    const isKnownMove = playhead.spanLength !== undefined || isByUser(world.event);
     const isAtEvent =
       last?.after.events === world.events &&
-      (isByUser(world.event)
-        ? Math.floor(time) === world.time
-        : time === world.time &&
-          (preferences.everyEvent || canSteppingStopAt(last.before, moment)));
+      (isKnownMove ? Math.floor(time) : time) === world.time &&
+      (isByUser(world.event) || preferences.everyEvent || canSteppingStopAt(last.before, moment));
     if (isAtEvent) {
       const events = this.#spanCache.get(playhead) ?? this.#replayMove(playhead);
       this.#spanCache.set(playhead, events);
