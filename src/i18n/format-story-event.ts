@@ -31,7 +31,12 @@ export function formatStoryEvent(
   }
   if (item.read !== undefined) {
     const text = withoutFullStop(formatPhrase(facts, readResultPhrase(item.read)));
-    return { text, detail: words.lines.answeredBy(item.nodes[0] ?? '') };
+    const [contacted = ''] = item.nodes;
+    const detail =
+      item.forwardedTo === undefined
+        ? words.lines.answeredBy(contacted)
+        : words.lines.forwardedAndAnswered(contacted, item.forwardedTo);
+    return { text, detail };
   }
   return (
     entriesLine(item, words, mayMiscountCopies(editedLines)) ??

@@ -230,7 +230,7 @@ export class RpcMatcher {
     const end = outcome?.answered === false ? outcome.at : this.#expectedArrival(arrives);
     if (clientCall !== undefined && path === '/request') {
       const { command } = body;
-      const forwarded = { call: call.id, node: from, leader: to, command };
+      const forwarded = { call: clientCall.id, node: from, leader: to, command };
       this.#facts.push({ kind: 'client-forwarded', ...forwarded });
     }
     if (arrival !== null) return [{ call, arrivesAt: arrival, lost: null, isUnseen: false }];

@@ -32,6 +32,8 @@ export const enStory = {
     requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
     answeredBy: (id: string) => `answered by ${id}`,
+    forwardedAndAnswered: (forwarder: string, id: string) =>
+      `forwarded by ${forwarder}, answered by ${id}`,
     snapshots: (count: number) => `${count} snapshots are taken`,
     by: (ids: readonly string[]) => `by ${ids.join(', ')}`,
     elections: (count: number) => `${count} ${count === 1 ? 'election starts' : 'elections start'}`,

@@ -27,6 +27,7 @@ export const zhStory: StoryWords = {
     requests: (count) => `客户端发出 ${count} 个请求`,
     sentTo: (ids) => `发往 ${ids.join('、')}`,
     answeredBy: (id) => `由 ${id} 应答`,
+    forwardedAndAnswered: (forwarder, id) => `经 ${forwarder} 转发，由 ${id} 应答`,
     snapshots: (count) => `生成了 ${count} 个快照`,
     by: (ids) => `由 ${ids.join('、')} 完成`,
     elections: (count) => `先后发起 ${count} 次选举`,

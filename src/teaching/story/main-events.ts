@@ -95,6 +95,10 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   const { fact } = event;
   if (fact.kind === 'committed')
     return { ...event, entries: entriesOf(feed, position, fact.node, fact.from + 1, fact.to) };
+  if (fact.kind === 'client-answered') {
+    const forwardedTo = findForwardingTarget(feed, position, fact.call);
+    return forwardedTo === null ? event : { ...event, forwardedTo };
+  }
   if (fact.kind !== 'append-accepted') return event;
   const { node, leader, term, from, stored } = fact;
   const to = from + stored - 1;
@@ -105,6 +109,16 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   const isCatchUp =
     storedAt(feed, position)?.isCatchUp === true && !hasKeptUp(feed, position, node, runStartEvent);
   return { ...event, entries, ...(isCatchUp && { kind: 'catch-up' }) };
+}
+
+/** Returns the server to which a client's call was forwarded before a feed position, or null if it was not forwarded. */
+function findForwardingTarget(feed: Feed, position: number, call: number): NodeId | null {
+  for (let i = position - 1; i > 0; i--) {
+    const { fact } = feed.at(i);
+    if (fact.kind === 'client-forwarded' && fact.call === call) return fact.leader;
+    if (fact.kind === 'client-asked' && fact.call === call) break;
+  }
+  return null;
 }
 
 /**

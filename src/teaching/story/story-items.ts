@@ -26,6 +26,8 @@ export interface StoryEvent extends TimedFact {
   readonly entries?: StoryEntries;
   /** For the reply to a read: what the client got. */
   readonly read?: ReadResult;
+  /** For the reply to a forwarded read: the server that answered it. `nodes` has the server that forwarded it. */
+  readonly forwardedTo?: NodeId;
   /** For requests: how many of them a leader has appended, and the index of the last. */
   readonly appended?: {
     readonly leader: NodeId;
