@@ -15,7 +15,12 @@ import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
 import { exchangeIdOfEvent } from './event-exchange-id.js';
 import { mostImportantFact } from './fact-priority.js';
 import { factTrait } from './fact-traits.js';
-import { addFactToVoteHistory, initialVoteHistory, type VoteHistory } from './vote-history.js';
+import {
+  addFactToVoteHistory,
+  initialVoteHistory,
+  updateElectionReach,
+  type VoteHistory,
+} from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 
 /** A fact with its time in ms and the number of its event. */
@@ -127,6 +132,7 @@ export function momentFromWorldAndSafety(
     if (priority > 0) feed = feed.append(timedFact);
     else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
   }
+  if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
   const lastFact = event.facts.at(-1);
   const isUnlistedDuplicate = isDuplicated && mostImportantFact(event.facts) === null;
   if (isUnlistedDuplicate && lastFact !== undefined && lastFact !== feed.last()?.fact)
@@ -154,6 +160,11 @@ export function momentFromWorldAndSafety(
     duplicated,
     deviations,
   };
+}
+
+function mayChangeElectionReach(fact: Fact): boolean {
+  const topic = factTrait(fact, 'topic');
+  return topic === 'elections' || topic === 'faults';
 }
 
 /**

@@ -3,10 +3,26 @@ import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './vote-history.js';
 
 /**
- * True if no candidate can win the term without the absent nodes. `nodes` is the cluster size and `needed` is its
- * majority. A candidate with an entry in `voters` is checked against those voters instead.
+ * True if a candidate could reach a majority, but the votes are divided so that nobody can win the term. `nodes` is the
+ * cluster size and `needed` is its majority.
  */
-export function isSplitVote(
+export function isSplitVote(votes: TermVotes, nodes: number, needed: number): boolean {
+  return couldReachMajority(votes) && areVotesDivided(votes, nodes, needed);
+}
+
+/** True if crashes, frozen servers or cut links kept every candidate of a term from reaching a majority. */
+export function lacksReachableMajority(votes: TermVotes): boolean {
+  return !couldReachMajority(votes) && Object.values(votes.reach ?? {}).includes('too-few');
+}
+
+const couldReachMajority = ({ reach = {} }: TermVotes): boolean =>
+  Object.values(reach).some((one) => one === 'answered' || one === 'connected');
+
+/**
+ * True if no candidate can win the term without the absent nodes. A candidate with an entry in `voters` is checked
+ * against those voters instead of the whole cluster.
+ */
+export function areVotesDivided(
   { ballots, leader, voters, absent = [] }: TermVotes,
   nodes: number,
   needed: number,

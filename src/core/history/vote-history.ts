@@ -2,8 +2,13 @@ import { hasFixedMembers, type NodeId } from '../raft/node.js';
 import { hasQuorum, voterSetsOf, type VoterSets } from '../raft/quorum.js';
 import { PersistentList } from '../util/persistent-list.js';
 import type { Fact } from '../simulation/facts.js';
-import { findServer, initialLeaderOf, linkName, type World } from '../simulation/world.js';
+import { findServer, initialLeaderOf, type World } from '../simulation/world.js';
 import { hasVotedFor } from '../simulation/initial-leader.js';
+import {
+  nodesAbsentFromElection,
+  nextCandidateReach,
+  type CandidateReach,
+} from './election-reach.js';
 
 /** A voter's reply to a candidate. `granted` means given but not counted yet; it can still get lost. */
 export interface Ballot {
@@ -19,11 +24,10 @@ export interface TermVotes {
   readonly leader: NodeId | null;
   /** The nodes that were down at the last vote. Left out if there never were any. */
   readonly down?: readonly NodeId[];
-  /**
-   * The nodes that no candidate could reach. The list is updated until the term has a leader or a later election
-   * begins.
-   */
+  /** The nodes that no candidate could reach. The list is updated while the term has a candidate and no leader. */
   readonly absent?: readonly NodeId[];
+  /** Whether each candidate could reach a majority. It is updated for as long as that server is a candidate. */
+  readonly reach?: Readonly<Record<NodeId, CandidateReach>>;
   /** The voter sets that each candidate used. A candidate is omitted if all nodes are its voters. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
 }
@@ -46,17 +50,14 @@ export function initialVoteHistory(world: World): VoteHistory {
   return withVoters(votes, { term, node: candidate }, world);
 }
 
-/**
- * Updates the vote history with a fact. A fact about an election can add a vote or a winner. Other facts can only
- * change which nodes are absent from the election.
- */
+/** Updates the vote history with a fact about an election, which can add a vote or a winner. */
 export function addFactToVoteHistory(
   votes: VoteHistory,
   fact: Fact,
   at: number,
   world?: World,
 ): VoteHistory {
-  const added = withAbsentNodes(addVote(votes, fact, at, world), world);
+  const added = addVote(votes, fact, at, world);
   const isVote = fact.kind === 'election-started' || fact.kind === 'vote-granted';
   if (world === undefined || !isVote) return added;
   const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
@@ -65,28 +66,32 @@ export function addFactToVoteHistory(
   );
 }
 
-/** The nodes that are down, or cut off from every candidate. */
-export function nodesAbsentFromElection(
-  { servers, cuts }: World,
-  candidates: readonly NodeId[],
-): readonly NodeId[] {
-  const isCut = (a: NodeId, b: NodeId): boolean =>
-    cuts.includes(linkName(a, b)) || cuts.includes(linkName(b, a));
-  return servers
-    .filter(({ id, status }) => status === 'down' || candidates.every((other) => isCut(id, other)))
-    .map(({ id }) => id);
+/**
+ * Records which servers the candidates of each undecided term can reach. Several terms can be undecided at once,
+ * because servers that are cut off from each other count their terms separately.
+ */
+export function updateElectionReach(votes: VoteHistory, world: World): VoteHistory {
+  const terms = new Set(world.servers.map(({ node }) => node.currentTerm));
+  return [...terms].reduce((history, term) => {
+    const before = findTermVotes(history, term);
+    if (before?.leader !== null) return history;
+    const after = withCurrentReach(before, world);
+    return after === before ? history : updateTermVotes(history, term, () => after);
+  }, votes);
 }
 
-function withAbsentNodes(votes: VoteHistory, world?: World): VoteHistory {
-  const last = votes.last();
-  if (world === undefined || last?.leader !== null) return votes;
-  const absent = nodesAbsentFromElection(
-    world,
-    last.ballots.map(({ candidate }) => candidate),
-  );
-  return absent.join() === (last.absent ?? []).join()
-    ? votes
-    : updateTermVotes(votes, last.term, () => ({ ...last, absent }));
+function withCurrentReach(termVotes: TermVotes, world: World): TermVotes {
+  let updated = termVotes;
+  const inTerm = world.servers.filter(({ node }) => node.currentTerm === termVotes.term);
+  for (const server of inTerm) {
+    const before = termVotes.reach?.[server.id];
+    const after = nextCandidateReach(world, server, before);
+    if (after !== undefined && after !== before)
+      updated = { ...updated, reach: { ...updated.reach, [server.id]: after } };
+  }
+  if (!inTerm.some(({ node }) => node.candidacy?.term === termVotes.term)) return updated;
+  const absent = nodesAbsentFromElection(world, Object.keys(updated.reach ?? {}));
+  return absent.join() === (termVotes.absent ?? []).join() ? updated : { ...updated, absent };
 }
 
 function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {
@@ -164,13 +169,25 @@ function addBallot(votes: VoteHistory, term: number, ballot: Ballot): VoteHistor
   });
 }
 
+/** Returns the position of the latest term that is not after `term`, or 0 if there is none. */
+function positionAtOrBefore(votes: VoteHistory, term: number): number {
+  let position = votes.length;
+  while (position > 0 && votes.at(position).term > term) position--;
+  return position;
+}
+
+/** Returns the votes of a term, or null if the term has had no candidate. */
+export function findTermVotes(votes: VoteHistory, term: number): TermVotes | null {
+  const position = positionAtOrBefore(votes, term);
+  return position > 0 && votes.at(position).term === term ? votes.at(position) : null;
+}
+
 function updateTermVotes(
   votes: VoteHistory,
   term: number,
   change: (termVotes: TermVotes) => TermVotes,
 ): VoteHistory {
-  let position = votes.length;
-  while (position > 0 && votes.at(position).term > term) position--;
+  const position = positionAtOrBefore(votes, term);
   if (position > 0 && votes.at(position).term === term) {
     return votes.with(position, change(votes.at(position)));
   }

@@ -25,6 +25,7 @@ export const enVotesAndLogAnnotations = {
     tally: (counts: ReadonlyMap<string, number>) =>
       Array.from(counts, ([candidate, votes]) => `${candidate}: ${votes}`).join(', '),
     split: 'split vote',
+    unreachable: 'no majority reachable',
     over: 'no winner',
     cell: (voter: string, candidate: string, state: string) => `${voter} ${state} ${candidate}`,
     states: {

@@ -1,6 +1,7 @@
 import { Fragment, useEffect, useRef } from 'react';
-import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
+import { countBallotsByCandidate } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
+import { formatUnwonTerm } from '../../../i18n/format-unwon-term.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
@@ -210,10 +211,9 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
       </>
     );
   }
-  const undecided = isOpen ? words.votes.open : words.votes.over;
   return (
     <>
-      <b>{isSplitVote(votes, nodes, needed) ? words.votes.split : undecided}</b>
+      <b>{formatUnwonTerm(votes, { nodes, needed, isOpen }, words)}</b>
       <span>
         {votes.voters === undefined &&
           counted.size <= MAX_NAMED_CANDIDATES &&

@@ -1,4 +1,4 @@
-import { nodesAbsentFromElection } from '../../../core/history/vote-history.js';
+import { nodesAbsentFromElection } from '../../../core/history/election-reach.js';
 import { numberOfVoters, termAt, type Entry, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../../core/raft/rules.js';
@@ -123,6 +123,7 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     .filter(({ id, node }) => node.currentTerm === term && node.votedFor === id)
     .map(({ id }) => id);
   const split = { kind: 'split', ...election, selfVoters } as const;
+  const canReachMajority = candidates.some(({ id }) => isConnectedToMajority(world, id));
   if (bestResult >= needed) {
     const absent = nodesAbsentFromElection(world, election.candidates);
     const without = world.servers
@@ -131,7 +132,7 @@ function electionSituation(world: World, needed: number): ClusterSituation {
           absent.includes(id) && (node.currentTerm < term || node.votedFor === null),
       )
       .map(({ id }) => id);
-    return candidates.length > 1 && bestResult - without.length < needed
+    return candidates.length > 1 && canReachMajority && bestResult - without.length < needed
       ? { ...split, without }
       : { kind: 'campaign', ...election };
   }

@@ -1,0 +1,49 @@
+import type { NodeId } from '../raft/node.js';
+import { hasQuorum, voterSetsOf } from '../raft/quorum.js';
+import type { RaftServer } from '../server/raft-server.js';
+import { linkName, rulesOf, type World } from '../simulation/world.js';
+
+/**
+ * Says whether a candidate could reach a majority:
+ * - `answered`: a majority has replied, so later faults make no difference.
+ * - `connected`: the servers that have replied or still can reply are a majority.
+ * - `too-few`: crashes, frozen servers or cut links leave it without a majority.
+ * - `stopped`: it was connected, but crashed or froze before a majority had replied.
+ */
+export type CandidateReach = 'answered' | 'connected' | 'too-few' | 'stopped';
+
+/** Updates a server's reach in the election of its current term. Returns `before` if the server is not a candidate. */
+export function nextCandidateReach(
+  world: World,
+  server: RaftServer,
+  before: CandidateReach | undefined,
+): CandidateReach | undefined {
+  const { id, node } = server;
+  if (before === 'answered') return before;
+  if (isStopped(server)) return before === 'connected' ? 'stopped' : before;
+  if (node.candidacy?.term !== node.currentTerm) return before;
+  const isMajority = (ids: readonly NodeId[]): boolean =>
+    hasQuorum(voterSetsOf(node), [...new Set(ids)], rulesOf(world));
+  const replied = [...node.candidacy.granted, ...node.candidacy.refused];
+  if (isMajority(replied)) return 'answered';
+  const connected = world.servers.filter((other) => canReplyTo(world, other, id));
+  return isMajority([...replied, ...connected.map((other) => other.id)]) ? 'connected' : 'too-few';
+}
+
+/** The nodes that are down, frozen, or cut off from every candidate. */
+export function nodesAbsentFromElection(
+  world: World,
+  candidates: readonly NodeId[],
+): readonly NodeId[] {
+  return world.servers
+    .filter((server) => !candidates.some((candidate) => canReplyTo(world, server, candidate)))
+    .map(({ id }) => id);
+}
+
+/** A real server that the page cannot reach may still be running, so it does not count as stopped. */
+const isStopped = ({ status }: RaftServer): boolean => status === 'down' || status === 'paused';
+
+const canReplyTo = ({ cuts }: World, voter: RaftServer, candidate: NodeId): boolean =>
+  !isStopped(voter) &&
+  !cuts.includes(linkName(voter.id, candidate)) &&
+  !cuts.includes(linkName(candidate, voter.id));

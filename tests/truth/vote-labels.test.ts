@@ -1,0 +1,183 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import {
+  createFirstMoment,
+  momentAfterCommand,
+  nextMoment,
+  type Moment,
+} from '../../src/core/history/moment.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
+import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
+import { formatUnwonTerm } from '../../src/i18n/format-unwon-term.js';
+import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
+import { sampleSize } from '../support/sample.js';
+import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
+import { runsOfEveryKind } from './runs.js';
+import { scenesOf } from './scene.js';
+
+const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+
+/** The label of each term without a leader. */
+function labelsAt({ votes, world: { servers } }: Moment): ReadonlyMap<number, string> {
+  const cluster = { nodes: servers.length, needed: majorityOf(servers.length), isOpen: false };
+  const unwon = votes.slice(1).filter(({ leader }) => leader === null);
+  return new Map(unwon.map((one) => [one.term, formatUnwonTerm(one, cluster, words)]));
+}
+
+/** What the servers' states show about one server's candidacy in one term. */
+interface Candidacy {
+  readonly term: number;
+  /** The running servers that it could send to, and hear from, at any time. */
+  readonly sentTo: Set<string>;
+  readonly heardFrom: Set<string>;
+  mayHaveReached: boolean;
+  hasAlwaysReached: boolean;
+}
+
+function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts }: World): void {
+  const running = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const isOpen = (from: string, to: string) => !cuts.includes(`${from}>${to}`);
+  for (const { id, node } of servers) {
+    if (node.candidacy?.term !== node.currentTerm) continue;
+    const key = `${id} ${node.currentTerm}`;
+    const one = candidacies.get(key) ?? {
+      term: node.currentTerm,
+      sentTo: new Set(),
+      heardFrom: new Set(),
+      mayHaveReached: false,
+      hasAlwaysReached: true,
+    };
+    candidacies.set(key, one);
+    for (const other of running) {
+      if (isOpen(id, other)) one.sentTo.add(other);
+      if (isOpen(other, id)) one.heardFrom.add(other);
+    }
+    const hasQuorum = (ids: readonly string[]) => isQuorum(configurationIn(node), ids);
+    one.mayHaveReached ||= hasQuorum([...one.sentTo].filter((other) => one.heardFrom.has(other)));
+    one.hasAlwaysReached &&=
+      running.includes(id) &&
+      hasQuorum(running.filter((other) => isOpen(id, other) && isOpen(other, id)));
+  }
+  for (const { id, status, node } of servers) {
+    const one = candidacies.get(`${id} ${node.currentTerm}`);
+    if (one !== undefined && status !== 'up') one.hasAlwaysReached = false;
+  }
+}
+
+describe('In random runs, the label of a term without a leader', () => {
+  const terms: { place: string; label: string; candidacies: readonly Candidacy[] }[] = [];
+
+  // The duration depends on `RUNS`, so there is no time limit.
+  beforeAll(() => {
+    for (const { name, worlds } of runsOfEveryKind(RUNS)) {
+      const candidacies = new Map<string, Candidacy>();
+      for (const { after, moment } of scenesOf(worlds)) {
+        // A bug can change what counts as a majority.
+        if (Object.keys({ ...after.edits, ...after.oddities.mistakes }).length > 0) break;
+        if (startsNewCluster(after)) candidacies.clear();
+        recordCandidacies(candidacies, after);
+        for (const [term, label] of labelsAt(moment as Moment)) {
+          const inTerm = [...candidacies.values()]
+            .filter((one) => one.term === term)
+            .map((one) => ({ ...one }));
+          terms.push({
+            place: `${name}, event ${after.events}, term ${term}`,
+            label,
+            candidacies: inTerm,
+          });
+        }
+      }
+    }
+  }, 0);
+
+  const placesWhere = (isWrong: (term: (typeof terms)[number]) => boolean) =>
+    terms
+      .filter(isWrong)
+      .slice(0, 5)
+      .map(({ place }) => place);
+
+  it('names the missing majority whenever no candidate could ever reach one', () => {
+    const hopeless = ({ candidacies }: (typeof terms)[number]) =>
+      candidacies.length > 0 && !candidacies.some((one) => one.mayHaveReached);
+    expect(placesWhere(hopeless)).not.toEqual([]);
+    expect(placesWhere((term) => hopeless(term) && term.label !== words.votes.unreachable)).toEqual(
+      [],
+    );
+  });
+
+  it('does not blame a missing majority if a candidate always had one', () => {
+    expect(
+      placesWhere(
+        ({ label, candidacies }) =>
+          label === words.votes.unreachable && candidacies.some((one) => one.hasAlwaysReached),
+      ),
+    ).toEqual([]);
+  });
+});
+
+describe('Equal situations get equal labels', () => {
+  const after = (nodes: number, commands: readonly SimulationCommand[]): Moment =>
+    commands.reduce(
+      (moment, command) => momentAfterCommand(moment, { at: 0, command }),
+      createFirstMoment({ seed: 1, nodes }),
+    );
+  const timeOut = (...ids: string[]) => ids.map((node) => ({ do: 'time-out', node }) as const);
+  const cutOff = (node: string) => ({ do: 'partition', groups: [[node]] }) as const;
+  const FAULTS = [
+    ['crashed', (node: string) => ({ do: 'kill', node }) as const],
+    ['frozen', (node: string) => ({ do: 'freeze', node }) as const],
+    ['cut off', cutOff],
+  ] as const;
+
+  it.each(FAULTS)(
+    'in every term, when one server is %s and the other two are apart',
+    (_, fault) => {
+      let moment = after(3, [fault('S1'), { do: 'cut', from: 'S2', to: 'S3', both: true }]);
+      while (moment.votes.length < 8) moment = nextMoment(moment);
+      expect(new Set(labelsAt(moment).values())).toEqual(new Set([words.votes.unreachable]));
+    },
+  );
+
+  it.each(FAULTS)(
+    'when two candidates share the votes of two servers and the third is %s',
+    (_, fault) => {
+      const orders = [
+        [fault('S3'), ...timeOut('S1', 'S2')],
+        [...timeOut('S1', 'S2'), fault('S3')],
+      ];
+      expect(orders.map((commands) => labelsAt(after(3, commands)).get(1))).toEqual([
+        words.votes.split,
+        words.votes.split,
+      ]);
+    },
+  );
+
+  it('when a server that is cut off has moved on to a later term', () => {
+    const moment = after(5, [
+      cutOff('S5'),
+      ...timeOut('S5', 'S5', 'S5', 'S1', 'S2', 'S3', 'S4', 'S1', 'S2'),
+    ]);
+    expect([...labelsAt(moment).values()]).toEqual([
+      words.votes.split,
+      words.votes.over,
+      words.votes.unreachable,
+    ]);
+  });
+
+  it('when servers crash only after the vote was split', () => {
+    let moment = after(3, timeOut('S1', 'S2', 'S3'));
+    while (moment.world.exchanges.length > 0) moment = nextMoment(moment);
+    for (const node of ['S1', 'S2'])
+      moment = momentAfterCommand(moment, { at: moment.world.time, command: { do: 'kill', node } });
+    expect(labelsAt(moment).get(1)).toBe(words.votes.split);
+  });
+
+  it('in the headline, when the only candidates are cut off from a connected majority', () => {
+    const moment = after(5, [
+      { do: 'partition', groups: [['S1'], ['S2']] },
+      ...timeOut('S1', 'S2'),
+    ]);
+    expect(labelsAt(moment).get(1)).toBe(words.votes.unreachable);
+    expect(classifySituation(moment.world).kind).not.toBe('split');
+  });
+});
