@@ -35,6 +35,57 @@ function causeSteps(app: RaftariumPage): Locator {
   return app.panel.getByRole('list', { name: words.causes.list }).getByRole('listitem');
 }
 
+/** The labels of the cluster diagram that touch a cause's number, or anything but a background in its highlight. */
+function labelsUnderCauses({ page }: RaftariumPage): Promise<readonly string[]> {
+  return page.locator('.stage-box').evaluate((stage) => {
+    const marks = [
+      ...stage.querySelectorAll('.lit-number, .lit-stage > :not(.lit-node, .lit-way)'),
+    ];
+    const labels = [...stage.querySelectorAll<SVGTextElement>('text')].filter(
+      (text) => text.closest('.lit-number, .lit-stage') === null && text.closest('marker') === null,
+    );
+    const boxes = labels.map((text) => {
+      const { left, right, top, height } = text.getBoundingClientRect();
+      // The box of a text includes the space above and below its letters.
+      return {
+        name: text.textContent,
+        left,
+        right,
+        top: top + 0.28 * height,
+        bottom: top + 0.75 * height,
+      };
+    });
+    // A message's label is the marker of an anchor, so it has no box of its own.
+    for (const label of stage.querySelectorAll('.message-label')) {
+      const [text, anchor] = [label.querySelector('text')!, label.querySelector('polyline')!];
+      if (anchor.points.length === 0 || !label.checkVisibility()) continue;
+      const { x, y } = new DOMPoint(
+        anchor.points.getItem(0).x,
+        anchor.points.getItem(0).y,
+      ).matrixTransform(anchor.getScreenCTM()!);
+      const reach = text.getComputedTextLength() / 2;
+      boxes.push({
+        name: text.textContent,
+        left: x - reach,
+        right: x + reach,
+        top: y - 5,
+        bottom: y + 5,
+      });
+    }
+    return marks.flatMap((mark) => {
+      const { left, right, top, bottom } = mark.getBoundingClientRect();
+      const radius = (bottom - top) / 2;
+      const y = top + radius;
+      return boxes
+        .filter((box) => {
+          const dx = Math.max(0, box.left - (right - radius), left + radius - box.right);
+          return Math.hypot(dx, Math.max(0, box.top - y, y - box.bottom)) < radius - 1;
+        })
+        .map(({ name }) => `${mark.textContent} on “${name}”`);
+    });
+  });
+}
+
 const backButton = (app: RaftariumPage) =>
   app.panel.getByRole('button', { name: words.causes.previous });
 
@@ -87,7 +138,6 @@ test.describe('Causes', () => {
     await page.keyboard.press('w');
     await expect(page.locator('.lit-way')).toHaveCount(2);
     await expect(page.locator('.lit-node')).toHaveCount(2);
-    await expect(page.locator('.lit-stage .message')).toHaveCount(2);
     await expect(app.logRow(leader).locator('.lit-cells')).toHaveCount(1);
     const copies = followers.map((id) => app.logRow(id).locator('.lit-cells').count());
     expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
@@ -132,6 +182,60 @@ test.describe('Causes', () => {
     await app.step();
     await expect(page.locator('.lit-way')).toHaveCount(0);
   });
+
+  test('of an election say first why that server won, and can be closed after scrolling', async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1366, height: 625 });
+    await app.openEmptyRun();
+    const { leader, followers } = await app.stepUntilLeader();
+    await page.getByRole('button', { name: words.page.headline.ask }).click();
+    const reason = app.panel.getByText(words.causes.win.timedOutFirst(leader, followers));
+    await expect(reason).toBeInViewport({ ratio: 1 });
+    await causeSteps(app).last().getByRole('button').click();
+    await expect(reason).not.toBeInViewport({ ratio: 1 });
+    await expect(app.panel.getByRole('button', { name: words.causes.close })).toBeInViewport({
+      ratio: 1,
+    });
+  });
+
+  for (const [width, height, servers] of [
+    [1366, 625, 3],
+    [1366, 625, 5],
+    [390, 664, 3],
+    [390, 664, 5],
+  ] as const) {
+    test(`cover no label of ${servers} servers in a window that is ${width} wide`, async ({
+      app,
+      page,
+    }) => {
+      await app.openEmptyRun();
+      if (servers !== 3) await app.changeSetting(words.settings.servers, String(servers));
+      await app.stepUntilLeader();
+      const covered: string[] = [];
+      for (const reachEvent of [async () => {}, () => commitFirstEntry(app)]) {
+        await reachEvent();
+        const size = page.viewportSize()!;
+        await page.setViewportSize({ width, height });
+        await page.keyboard.press('w');
+        const count = await causeSteps(app)
+          .last()
+          .waitFor()
+          .then(() => causeSteps(app).count());
+        for (let i = count; i > 0; i--) {
+          await expect(app.panel).toContainText(words.causes.place(i, count));
+          await app.waitForFrame();
+          covered.push(...(await labelsUnderCauses(app)));
+          await page.keyboard.press('w');
+        }
+        await causeSteps(app).first().getByRole('button').click();
+        await closeCauses(app);
+        await page.setViewportSize(size);
+      }
+      expect(covered).toEqual([]);
+    });
+  }
 
   test('are visited backwards with W and forwards with Shift+W', async ({ app, page }) => {
     await app.openEmptyRun();

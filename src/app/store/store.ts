@@ -4,6 +4,7 @@ import { Run } from '../../core/history/run.js';
 import type { Origin } from '../../core/simulation/world.js';
 import { createCommandActions } from './actions/command-actions.js';
 import { createBranchActions } from './actions/branch-actions.js';
+import { createCauseActions } from './actions/cause-actions.js';
 import { createDrafts } from './state/drafts.js';
 import { createExitActions } from './actions/exit-actions.js';
 import { createInitialState } from './state/initial-state.js';
@@ -48,6 +49,7 @@ export function createRaftarium(
     ...branchActions,
     ...playbackActions,
     ...createSeekActions(controller),
+    ...createCauseActions(controller),
     ...stepActions,
     ...createCommandActions(controller, recorder, playbackActions.play, stepActions.tryAnimateFrom),
     ...createOpenRunActions(controller, recorder),

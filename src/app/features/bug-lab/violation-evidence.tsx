@@ -62,7 +62,7 @@ export function ViolationEvidencePanel({ violation }: { readonly violation: Safe
                 type="button"
                 ref={item === firstWrongStep && event === currentEvent ? revealStep : undefined}
                 aria-current={event === currentEvent ? 'step' : undefined}
-                onClick={() => raftarium.seekEvent(event)}
+                onClick={() => raftarium.seekKeepingCauses(event)}
               >
                 <time className="note">{formatMs(at)}</time>
                 <i aria-hidden="true" />
@@ -154,12 +154,12 @@ function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
   return (
     <div className="choices row">
       {firstWrongStep !== undefined && firstWrongStep.event !== event && (
-        <button type="button" onClick={() => raftarium.seekEvent(firstWrongStep.event)}>
+        <button type="button" onClick={() => raftarium.seekKeepingCauses(firstWrongStep.event)}>
           {isSameTime ? words.goToCause : words.goTo(formatMs(firstWrongStep.at))}
         </button>
       )}
       {currentEvent !== event && (
-        <button type="button" onClick={() => raftarium.seekEvent(event)}>
+        <button type="button" onClick={() => raftarium.seekKeepingCauses(event)}>
           {isSameTime ? words.goToViolation : words.goTo(formatMs(at))}
         </button>
       )}

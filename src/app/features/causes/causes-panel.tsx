@@ -9,10 +9,13 @@ import type { Fact } from '../../../core/simulation/facts.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
+import { formatWinReasons } from '../../../i18n/format-win-reasons.js';
+import { joinSentences } from '../../../i18n/phrases.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { useWordsWithoutBrokenRules } from '../../ui/use-run-words.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { formatMs } from '../../ui/formatting.js';
 import { findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
 import { causeNumberOf } from './chain-queries.js';
@@ -54,19 +57,11 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   const { steps } = chain;
   const text = useAnnouncedRef<HTMLParagraphElement>();
   const currentIndex = steps.findIndex(({ event }) => event === currentEvent);
-  const [first, last] = [steps[0] as CausalStep, steps.at(-1) as CausalStep];
 
   return (
     <div className="causes-panel">
       <header className="row spread">
-        <p className="why panel-title" ref={text}>
-          <span>{formatFactHeadline(facts, fact).title}</span>
-          <small>
-            {steps.length === 1 && first.ends === 'far'
-              ? words.ends.far
-              : words.summary(steps.length - 1, formatMs(last.at - first.at))}
-          </small>
-        </p>
+        <p className="why panel-title">{formatFactHeadline(facts, fact).title}</p>
         <div className="cause-buttons line" role="group" aria-label={words.previous}>
           <AdjacentCauseButton {...{ chain, words, currentEvent }} direction={-1} />
           <span className="place">
@@ -84,6 +79,9 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
           </button>
         </div>
       </header>
+      <p className="cause-summary" ref={text}>
+        {withNonBreakingPhrases(joinSentences(facts, summarizeCauses(chain, words)))}
+      </p>
       <ol aria-label={words.list}>
         {steps.toReversed().map((step) => (
           <li key={step.event}>
@@ -98,6 +96,19 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
       </ol>
     </div>
   );
+}
+
+/** Says why a server won its election. For any other event, says how far back its causes go. */
+function summarizeCauses(
+  { fact, steps, winReasons = [] }: CausalChain,
+  words: CausesWords,
+): readonly string[] {
+  if (fact?.kind === 'became-leader' && winReasons.length > 0)
+    return formatWinReasons(winReasons, fact.node, words);
+  const [first, last] = [steps[0] as CausalStep, steps.at(-1) as CausalStep];
+  return steps.length === 1 && first.ends === 'far'
+    ? [words.ends.far]
+    : [words.summary(steps.length - 1, formatMs(last.at - first.at))];
 }
 
 function AdjacentCauseButton({
@@ -145,7 +156,7 @@ function CauseItem({
       ref={button}
       className={isCurrent ? 'list-button here' : 'list-button'}
       aria-current={isCurrent ? 'step' : undefined}
-      onClick={() => raftarium.seekEvent(event)}
+      onClick={() => raftarium.seekKeepingCauses(event)}
     >
       <b className="counter">{causeNumberOf(chain, event)}</b>
       <span className="what">
@@ -153,7 +164,7 @@ function CauseItem({
         {event === chain.effect && <FullReason chain={chain} words={words} />}
         {leads.map((lead) => (
           <small className="detail" key={`${lead.to} ${lead.way.by}`}>
-            <b>→ {causeNumberOf(chain, lead.to)}</b> {describeLink(lead, words)}
+            {describeLink(lead, causeNumberOf(chain, lead.to), words)}
           </small>
         ))}
         {ends !== null && <small className="ends faint detail">{words.ends[ends]}</small>}
@@ -182,13 +193,13 @@ function CauseSentence({ step, words }: Pick<Props, 'words'> & { readonly step: 
   return <>{step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between)}</>;
 }
 
-/** The connection between two steps, for example "by RequestVote, 11 ms". */
-function describeLink({ way, after }: CausalLink, words: CausesWords): string {
-  if (way.by === 'state') return words.causeKinds[way.stateKind];
+/** Says how a step led to the step with the number `to`. */
+function describeLink({ way, after }: CausalLink, to: number, words: CausesWords): string {
+  if (way.by === 'state') return words.causeKinds[way.stateKind](to);
   const ms = Math.round(after);
-  if (way.by === 'timer') return words.timer(ms);
+  if (way.by === 'timer') return words.timer(to, ms);
   const { exchange } = way.flight;
   const { path, phase } = exchange;
-  if (phase === 'reply') return words.reply(ms);
-  return path === '/request' ? words.forwarded(ms) : words.rpc(RPC_NAMES[path], ms);
+  if (phase === 'reply') return words.reply(to, ms);
+  return path === '/request' ? words.forwarded(to, ms) : words.rpc(RPC_NAMES[path], to, ms);
 }

@@ -91,7 +91,7 @@ export function seekAdjacentCause(
   direction: 1 | -1,
 ): void {
   const target = findAdjacentCause(chain, raftarium.playhead().moment.world.events, direction);
-  if (target !== null) raftarium.seekEvent(target);
+  if (target !== null) raftarium.seekKeepingCauses(target);
 }
 
 /** The event number of the previous or next cause, or null if there is none. */

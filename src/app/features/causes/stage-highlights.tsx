@@ -1,7 +1,4 @@
-import { select } from 'd3';
-import { useLayoutEffect, useRef } from 'react';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
-import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
 import { useAppState } from '../../ui/app-context.js';
 import {
   findNodePlacement,
@@ -9,26 +6,15 @@ import {
   type NodePlacement,
 } from '../../diagrams/stage/geometry.js';
 import {
-  drawMessageWithArrow,
-  messageClassNames,
-} from '../../diagrams/stage/messages/draw-message-shapes.js';
-import { chooseGlyphToFitLane } from '../../diagrams/stage/messages/messages-in-flight.js';
-import {
   unitVector,
   laneBetween,
   pointOnCircle,
   lanePathData,
-  pointOnLane,
-  lanePolylinePoints,
-  roundToTenth,
   type MessageLane,
 } from '../../diagrams/stage/messages/message-lanes.js';
 import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
 import { nodesInChain, causeNumberOf, causeStepNodePairs } from './chain-queries.js';
 import './causes.css';
-
-/** The fraction of its path at which a past message is drawn. There, a request and its reply are side by side. */
-const PAST_MESSAGE_PROGRESS = 0.66;
 
 /** The text size for which the number badges are designed. */
 const BASE_TEXT_SIZE_PX = 14;
@@ -38,7 +24,10 @@ interface Props {
   readonly geometry: StageGeometry;
 }
 
-/** The causes in the cluster diagram, under the nodes: the highlight, and the messages involved. */
+/**
+ * Highlights the servers and links of the causes, under the rest of the cluster diagram. Past messages are not drawn,
+ * because they would collide with the messages and labels of the current event.
+ */
 export function StageCauseHighlights({ chain, geometry }: Props) {
   const { outerRadius, em } = geometry;
   const paths = messagePaths(chain, geometry);
@@ -61,9 +50,6 @@ export function StageCauseHighlights({ chain, geometry }: Props) {
       {paths.map(({ key, lane }) => (
         <path key={key} className="lit-way" d={lanePathData(lane, 1)} />
       ))}
-      {paths.map(({ key, lane, flight }) => (
-        <PastMessage key={key} flight={flight} lane={lane} geometry={geometry} />
-      ))}
     </g>
   );
 }
@@ -83,10 +69,9 @@ export function StageCauseNumbers({ chain, geometry }: Props) {
   });
 }
 
-/** One direction of a link that messages of the causal chain used, with the newest such message. */
+/** One direction of a link that messages of the causal chain used. */
 interface MessagePath {
   readonly key: string;
-  readonly flight: MessageFlight;
   readonly lane: MessageLane;
 }
 
@@ -100,46 +85,10 @@ function messagePaths({ steps }: CausalChain, geometry: StageGeometry): readonly
       const a = findNodePlacement(geometry, flight.from);
       const b = findNodePlacement(geometry, flight.to);
       if (a === undefined || b === undefined) continue;
-      const lane = paths.get(key)?.lane ?? laneBetween(geometry, a, b);
-      paths.set(key, { key, flight, lane });
+      paths.set(key, { key, lane: laneBetween(geometry, a, b) });
     }
   }
   return [...paths.values()];
-}
-
-/** A past message on this path. Messages still in flight are drawn by the diagram itself. */
-function PastMessage({
-  flight,
-  lane,
-  geometry,
-}: {
-  readonly flight: MessageFlight;
-  readonly lane: MessageLane;
-  readonly geometry: StageGeometry;
-}) {
-  const group = useRef<SVGGElement>(null);
-  const { exchange } = flight;
-  const messageKey = messageKeyOf(exchange);
-  const isInFlight = useAppState(({ moment }) =>
-    moment.world.exchanges.some((one) => messageKeyOf(one) === messageKey),
-  );
-  useLayoutEffect(() => {
-    if (group.current === null || isInFlight) return undefined;
-    const drawn = select<SVGGElement, unknown>(group.current)
-      .append('g')
-      .attr('class', messageClassNames(exchange));
-    drawn.append('polyline').attr('class', 'trail').attr('points', lanePolylinePoints(lane, 1));
-    const { x, y, angle } = pointOnLane(lane, PAST_MESSAGE_PROGRESS);
-    const marker = drawn
-      .append('g')
-      .attr('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`);
-    const glyph = chooseGlyphToFitLane(exchange, lane, geometry);
-    drawMessageWithArrow(marker, exchange, glyph, geometry.em)(roundToTenth(angle));
-    return () => {
-      drawn.remove();
-    };
-  }, [exchange, isInFlight, lane, geometry]);
-  return <g ref={group} className="past" />;
 }
 
 /** The numbers of a node's steps along its ring. The one at the playhead is filled. */

@@ -15,6 +15,7 @@ import { mostImportantFact, isRoutineFact } from '../../../core/history/fact-pri
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { hasEntryOrSnapshotAt, entryOrNullAt } from '../log-lookup.js';
 import { BranchWorldCache } from '../branch-world-cache.js';
+import { findWinReasons, type WinReason } from './win-reasons.js';
 
 /** The explained event, or one that led to it. */
 export interface CausalStep {
@@ -59,6 +60,8 @@ export interface CausalChain {
   readonly steps: readonly CausalStep[];
   /** The explained event's other replies to clients, which follow from that fact. */
   readonly replies: readonly Fact[];
+  /** If the explained fact is a won election: why that server won and not another. */
+  readonly winReasons?: readonly WinReason[];
   /** The log entry that the user asked about, and the number of events at that moment. */
   readonly entry?: {
     readonly node: NodeId;
@@ -92,6 +95,9 @@ export function buildEventCausalChain(
     fact: explained,
     replies,
     steps: collectSteps(history, event, explained),
+    ...(explained.kind === 'became-leader' && {
+      winReasons: findWinReasons(history, run.at(branch, event), explained),
+    }),
   };
 }
 
