@@ -69,7 +69,7 @@ describe.each(Object.entries(SEQUENCES))('The headlines of %s', (_, facts) => {
 
   it('use no English in Chinese except Raft’s own names', () => {
     const allowed =
-      /S\d|x = \d|SET|GET|DEL|AppendEntries|RequestVote|POST|(commit|next|prevLog)Index|x|y|\/\w+/g;
+      /Raft|S\d|x = \d|SET|GET|DEL|AppendEntries|RequestVote|POST|(commit|next|prevLog)Index|x|y|\/\w+/g;
     for (const line of feedLines(facts, 'zh')) {
       expect(line.replace(allowed, '')).not.toMatch(/[a-z]{3}/i);
     }

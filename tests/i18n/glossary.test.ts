@@ -59,7 +59,7 @@ describe('The glossary', () => {
     (language) => {
       const words = glossaryWords[language];
       const maxLength = language === 'zh' ? 80 : 160;
-      const source = language === 'zh' ? /^(图 \d|§\d)/ : /^(Figure \d|§\d)/;
+      const source = language === 'zh' ? /^Raft 论文，(图 \d|§\d)/ : /^Raft paper, (Figure \d|§\d)/;
       const invalid = GLOSSARY_IDS.filter((field) => {
         const meaning = words.meanings[field];
         const sentencePattern = field === 'marks' ? /▼.*△/ : /^\S.{4,}[.。]$/;

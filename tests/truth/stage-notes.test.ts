@@ -160,7 +160,8 @@ function checkEventWords({ servers }: World, highlight: Highlight | null): reado
     if (found === null) return [];
     const { name, event } = found;
     const isTrue = IS_TRUE_OF[name](serverIn(event.before, id), serverIn(event.after, id));
-    return { kind: name, text: `${id} ${en.stage.events[name]}`, isTrue };
+    const word = name === 'killed' ? en.roles.down : en.stage.events[name];
+    return { kind: name, text: `${id} ${word}`, isTrue };
   });
 }
 

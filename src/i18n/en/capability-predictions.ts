@@ -96,19 +96,19 @@ export const enCapabilityOutcomes = {
 };
 
 const needsBothMajorities =
-  'A decision needs a majority of the old voters and a majority of the new. A server in both sets counts towards both (§6).';
+  'A decision needs a majority of the old voters and a majority of the new. A server in both sets counts towards both (Raft paper §6).';
 
 export const enCapabilityReasons = {
   'commits-nothing':
-    'Earlier entries are committed once a majority has an entry from the leader’s own term (§5.4.2).',
-  'keeps-leading': 'A leader needs contact with a majority, not with everyone (thesis §6.2).',
+    'Earlier entries are committed once a majority has an entry from the leader’s own term (Raft paper §5.4.2).',
+  'keeps-leading': 'A leader needs contact with a majority, not with everyone (Raft thesis §6.2).',
   'read-waits':
-    'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (thesis §6.4).',
+    'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (Raft thesis §6.4).',
   executes:
-    'A request is executed unless its sequence number, or a higher one, is already in the client’s session (thesis §6.3).',
-  'not-a-voter': 'A learner’s copy never counts towards a majority (thesis §4.2.1).',
+    'A request is executed unless its sequence number, or a higher one, is already in the client’s session (Raft thesis §6.3).',
+  'not-a-voter': 'A learner’s copy never counts towards a majority (Raft thesis §4.2.1).',
   'too-few-voters':
-    'It needs a majority of the voters in its latest configuration, committed or not (§6).',
+    'It needs a majority of the voters in its latest configuration, committed or not (Raft paper §6).',
   'lacks-old': needsBothMajorities,
   'lacks-new': needsBothMajorities,
   'lacks-both': needsBothMajorities,

@@ -2,7 +2,7 @@ import type { GlossaryWords } from '../glossary-paper-references.js';
 
 /** The meanings of names on the page. */
 export const enGlossary: GlossaryWords = {
-  source: (cited) => cited,
+  source: (cited) => `Raft paper, ${cited}`,
   meanings: {
     currentTerm: 'The latest term this server has seen. It never goes down.',
     votedFor:

@@ -68,22 +68,23 @@ export const enHelp = {
   legend: {
     capabilities: {
       title: 'What this cluster adds to Figure 2',
-      noOp: 'No-op: an entry with no command, appended by a new leader. §8',
+      noOp: 'No-op: an entry with no command, appended by a new leader. Raft paper §8',
       preVote: 'Pre-vote, dashed: before starting a new term, a server asks who would vote for it.',
       crown:
         'The crown slowly empties while the leader waits for replies. It refills when a majority replies.',
       timeoutNow: 'TimeoutNow: the leader tells its successor to start an election now.',
       snapshot:
-        'Snapshot: replaces the first entries of a log with the values that they produced. §7',
-      install: 'InstallSnapshot: for a follower that needs entries the leader no longer has. §7',
-      numbered: 'A request with its sequence number. A retry has the same number. §8',
-      skipped: 'Hollow: a duplicate. It is in the log, but is not executed again. §8',
+        'Snapshot: replaces the first entries of a log with the values that they produced. Raft paper §7',
+      install:
+        'InstallSnapshot: for a follower that needs entries the leader no longer has. Raft paper §7',
+      numbered: 'A request with its sequence number. A retry has the same number. Raft paper §8',
+      skipped: 'Hollow: a duplicate. It is in the log, but is not executed again. Raft paper §8',
       learner:
         'Learner, with a thin rim and no timer: it gets entries, but doesn’t count towards a majority.',
       outsider: 'Grey and dashed: a server that is not a member.',
-      members: 'Double lines: an entry that changes the membership. §6',
+      members: 'Double lines: an entry that changes the membership. Raft paper §6',
       majorities:
-        'Joint consensus needs a majority of the old voters and a majority of the new. §6',
+        'Joint consensus needs a majority of the old voters and a majority of the new. Raft paper §6',
     },
     annotations: {
       title: 'What just happened, and why',
@@ -112,8 +113,9 @@ export const enHelp = {
     timers: {
       title: 'Two timers',
       election:
-        'Election timer: an arc that shrinks towards the top, and turns bold near its end. A full circle is the longest timeout. When the arc is gone, the server starts an election. §5.2',
-      heartbeat: 'Heartbeat timer: ten beads count down to the leader’s next heartbeat. §5.2',
+        'Election timer: an arc that shrinks towards the top, and turns bold near its end. A full circle is the longest timeout. When the arc is gone, the server starts an election. Raft paper §5.2',
+      heartbeat:
+        'Heartbeat timer: ten beads count down to the leader’s next heartbeat. Raft paper §5.2',
     },
     messages: {
       title: 'Messages',

@@ -180,11 +180,11 @@ export const enPredict = {
   because: {
     ...enCapabilityReasons,
     waits:
-      'It does not have a majority of all voters yet. If it still has none when its election timer runs out, it tries again in the next term (§5.2).',
+      'It does not have a majority of all voters yet. If it still has none when its election timer runs out, it tries again in the next term (Raft paper §5.2).',
     'too-few':
-      'The leader and the followers that have confirmed the entry must form a majority (§5.3).',
+      'The leader and the followers that have confirmed the entry must form a majority (Raft paper §5.3).',
     'earlier-term':
-      'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). The leader can commit such an entry only together with one from its own term (§5.4.2).',
+      'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). The leader can commit such an entry only together with one from its own term (Raft paper §5.4.2).',
   } as Readonly<Partial<Record<DecisionOutcome, string>>>,
 };
 

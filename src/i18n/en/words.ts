@@ -6,8 +6,9 @@ import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 
-/** Expands `D§`, the code's notation for a section of Ongaro's dissertation, for display. */
-const nameSources = (sections: string) => sections.replaceAll('D§', 'thesis §');
+/** Names the source of a list of sections. In the code, `§` refers to the Raft paper, and `D§` to Ongaro's dissertation. */
+const nameSources = (sections: string) =>
+  sections.replace(/^§/, 'Raft paper §').replaceAll('D§', 'Raft thesis §');
 
 /** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
 export const en = {
@@ -116,17 +117,16 @@ export const en = {
     leadsByReport: 'as others report',
     neverSeen: 'never connected',
     nobody: 'none',
-    /** Labels that replace a server's countdown during a highlight. */
+    /** Labels that replace a server's countdown during a highlight. A crash has none, because the role says “Down”. */
     events: {
       'heartbeat-sent': 'heartbeat due',
       ring: 'timer ran out',
       crown: 'steps down',
-      killed: 'crashed',
       restarted: 'restarted',
       frozen: 'frozen',
       thawed: 'resumes',
       wiped: 'disk wiped',
-      panicked: 'failed',
+      panicked: 'threw an error',
     },
     tally: {
       votes: (count: number, of: number) => `${count} of ${of} ${of === 1 ? 'vote' : 'votes'}`,

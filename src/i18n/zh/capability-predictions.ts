@@ -87,16 +87,18 @@ export const zhCapabilityOutcomes = {
 };
 
 const needsBothMajorities =
-  '选举和提交都要在新旧两组中分别过半数。同属两组的服务器，在两边都计入（§6）。';
+  '选举和提交都要在新旧两组中分别过半数。同属两组的服务器，在两边都计入（Raft 论文 §6）。';
 
 export const zhCapabilityReasons = {
-  'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§5.4.2）。',
-  'keeps-leading': '领导者只需与多数派保持联系，不必联系上每台服务器（博士论文 §6.2）。',
+  'commits-nothing':
+    '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（Raft 论文 §5.4.2）。',
+  'keeps-leading': '领导者只需与多数派保持联系，不必联系上每台服务器（Raft 博士论文 §6.2）。',
   'read-waits':
-    '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（博士论文 §6.4）。',
-  executes: '只要客户端会话里没有相同或更大的序列号，请求就会执行（博士论文 §6.3）。',
-  'not-a-voter': '学习者的副本不计入任何多数派（博士论文 §4.2.1）。',
-  'too-few-voters': '领导者需要最新配置中过半数的投票成员确认，无论该配置是否已提交（§6）。',
+    '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（Raft 博士论文 §6.4）。',
+  executes: '只要客户端会话里没有相同或更大的序列号，请求就会执行（Raft 博士论文 §6.3）。',
+  'not-a-voter': '学习者的副本不计入任何多数派（Raft 博士论文 §4.2.1）。',
+  'too-few-voters':
+    '领导者需要最新配置中过半数的投票成员确认，无论该配置是否已提交（Raft 论文 §6）。',
   'lacks-old': needsBothMajorities,
   'lacks-new': needsBothMajorities,
   'lacks-both': needsBothMajorities,

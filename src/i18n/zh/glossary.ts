@@ -2,7 +2,7 @@ import type { GlossaryWords } from '../glossary-paper-references.js';
 
 export const zhGlossary: GlossaryWords = {
   source: (cited) =>
-    cited
+    `Raft 论文，${cited}`
       .replace(/Figure (\d+), /, '图 $1，')
       .replace('Figure', '图')
       .replaceAll(', ', '、'),

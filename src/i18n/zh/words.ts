@@ -8,7 +8,7 @@ import { zhGreeting } from './greeting.js';
 import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 
 const nameSources = (sections: string) =>
-  sections.replaceAll('D§', '博士论文 §').replaceAll(', ', '、');
+  sections.replace(/^§/, 'Raft 论文 §').replaceAll('D§', 'Raft 博士论文 §').replaceAll(', ', '、');
 
 /** The Chinese texts of the first screen. The paper's field names are not translated. */
 export const zh: Words = {
@@ -118,7 +118,6 @@ export const zh: Words = {
       'heartbeat-sent': '该发心跳了',
       ring: '计时器到期',
       crown: '退位',
-      killed: '刚刚宕机',
       restarted: '已重启',
       frozen: '已冻结',
       thawed: '已解冻',

@@ -141,7 +141,11 @@ export function ClusterDiagram({
                     server && (
                       <SelectableNode
                         key={spot.id}
-                        eventWord={event ? words.stage.events[event.name] : undefined}
+                        eventWord={
+                          event && event.name !== 'killed'
+                            ? words.stage.events[event.name]
+                            : undefined
+                        }
                         server={server}
                         spot={spot}
                         caption={captions[spot.id]}

@@ -25,7 +25,7 @@ export const enActionHeadlines = {
   'handover-began': '{node} began a handover.',
   'change-began': 'A membership change began.',
   'client-wrote': 'A client sent {command}.',
-  'requests-came': 'A client sent {count} requests.',
+  'requests-came': '{count} client requests came in.',
 
   'too-few-run': 'Too few servers are running.',
   'majority-not-connected': 'No majority is connected.',

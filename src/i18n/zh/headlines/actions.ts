@@ -24,8 +24,8 @@ export const zhActionHeadlines = {
   'repeated-message-dropped': '你丢弃了 {count} 条消息。',
   'handover-began': '{node} 开始交接。',
   'change-began': '成员变更开始了。',
-  'client-wrote': '发来 {command}。',
-  'requests-came': '发来 {count} 个请求。',
+  'client-wrote': '客户端发来 {command}。',
+  'requests-came': '客户端发来 {count} 个请求。',
 
   'too-few-run': '运行的服务器不够。',
   'majority-not-connected': '没有连通的多数派。',
@@ -34,6 +34,6 @@ export const zhActionHeadlines = {
   'cannot-win-now': '它暂时无法当选。',
   'no-leader-took': '没有领导者接收。',
   'was-forwarded': '{node} 已转发给 {leader}。',
-  'waits-at': '正在 {node} 处等待。',
+  'waits-at': '请求正在 {node} 处等待。',
   'request-failed': '客户端收到了错误。',
 } as const;

@@ -12,7 +12,7 @@ export const zhOpeningHeadlines = {
 
   'can-commit-it': '{leader} 能提交吗？',
   'can-commit-write': '{leader} 能提交 {command} 吗？',
-  'can-survive': '选举后还在吗？',
+  'can-survive': '选举后条目还在吗？',
   'can-answer': '{leader} 能应答吗？',
   'can-answer-read': '{leader} 能应答 {command} 吗？',
   'was-elected': '{leader} 当选。',
