@@ -161,6 +161,22 @@ describe('The reasons why a server won', () => {
       { agenda: [...S1_BEHIND, timeOut(280, 'S1'), timeOut(340, 'S2')] },
       ['earlierRivalsBehind', 'forced'],
     ],
+    [
+      'a simultaneous candidate whose log was behind',
+      {
+        nodes: 5,
+        disks: [
+          { currentTerm: 1, votedFor: null, log: [] },
+          ...Array.from({ length: 4 }, () => ({
+            currentTerm: 1,
+            votedFor: null,
+            log: [{ term: 1, command: 'SET x = 1' }],
+          })),
+        ],
+        agenda: [timeOut(10, 'S1'), timeOut(12, 'S2')],
+      },
+      ['forced', 'rivalsBehind'],
+    ],
   ])('explain a win after %s', (_, origin, expected) => {
     const last = checkWins(play({ seed: 1, ...origin }, 600)).at(-1) ?? [];
     expect(last.map(({ key, isTrue }) => (isTrue ? key : `false: ${key}`))).toEqual(expected);

@@ -1,4 +1,5 @@
 /* Checks the reasons that Why? gives for a won election. The checks read only the servers' states and messages. */
+import { isDeepStrictEqual } from 'node:util';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { CausesWords } from '../../src/i18n/en/causes.js';
@@ -44,7 +45,9 @@ const startOf = (election: WonElection): number =>
 function timerBeforeStart(election: WonElection, id: string) {
   const earlier = election.worlds.slice(0, startOf(election));
   const timer = nodeIn(earlier.at(-1), id)?.electionTimer;
-  const setAt = 1 + earlier.findLastIndex((world) => nodeIn(world, id)?.electionTimer !== timer);
+  const setAt =
+    1 +
+    earlier.findLastIndex((world) => !isDeepStrictEqual(nodeIn(world, id)?.electionTimer, timer));
   return {
     duration: timer?.duration ?? NaN,
     deadline: timer?.deadline ?? NaN,

@@ -40,8 +40,7 @@ export const enCauses = {
   forwarded: (to: number, ms: number) =>
     `The forwarded request led to event ${to}, ${formatDelay(ms)}.`,
   reply: (to: number, ms: number) => `The reply led to event ${to}, ${formatDelay(ms)}.`,
-  timer: (to: number, ms: number) =>
-    `The timer ran out ${formatDelay(ms)}, which led to event ${to}.`,
+  timer: (to: number, ms: number) => `The timer ran out ${formatDelay(ms)}, causing event ${to}.`,
   causeKinds: {
     act: (to: number) => `This action caused event ${to}.`,
     candidacy: (to: number) => `Event ${to} is part of this round of voting.`,
