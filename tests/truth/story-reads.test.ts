@@ -11,12 +11,12 @@ import { scenesOf } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? sampleSize(20));
 
-/** All three servers get the same read at once, so their replies can be told apart only by the call. */
+/** The leader, S3, gets a read. Before it answers, both followers forward the same read to it. */
 const readsAtEveryServer = (): Iterable<World> =>
   scriptedWorlds(
     {
       seed: 1,
-      agenda: ['S1', 'S2', 'S3'].map((to) => ({
+      agenda: ['S3', 'S1', 'S2'].map((to) => ({
         at: 500,
         command: { do: 'request', to, command: 'GET x' },
       })),
