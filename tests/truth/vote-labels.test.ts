@@ -5,10 +5,10 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
+import { findUnwonTermCause } from '../../src/core/history/split-vote.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
 import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
-import { formatUnwonTerm } from '../../src/i18n/format-unwon-term.js';
 import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { sampleSize } from '../support/sample.js';
 import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
@@ -19,9 +19,11 @@ const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
 
 /** The label of each term without a leader. */
 function labelsAt({ votes, world: { servers } }: Moment): ReadonlyMap<number, string> {
-  const cluster = { nodes: servers.length, needed: majorityOf(servers.length), isOpen: false };
+  const cluster = [servers.length, majorityOf(servers.length)] as const;
   const unwon = votes.slice(1).filter(({ leader }) => leader === null);
-  return new Map(unwon.map((one) => [one.term, formatUnwonTerm(one, cluster, words)]));
+  return new Map(
+    unwon.map((one) => [one.term, words.votes[findUnwonTermCause(one, ...cluster) ?? 'over']]),
+  );
 }
 
 /** What the servers' states show about one server's candidacy in one term. */
@@ -64,6 +66,9 @@ function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts 
   }
 }
 
+const isHopeless = ({ candidacies }: { readonly candidacies: readonly Candidacy[] }) =>
+  candidacies.length > 0 && !candidacies.some((one) => one.mayHaveReached);
+
 describe('In random runs, the label of a term without a leader', () => {
   const terms: { place: string; label: string; candidacies: readonly Candidacy[] }[] = [];
 
@@ -97,12 +102,10 @@ describe('In random runs, the label of a term without a leader', () => {
       .map(({ place }) => place);
 
   it('names the missing majority whenever no candidate could ever reach one', () => {
-    const hopeless = ({ candidacies }: (typeof terms)[number]) =>
-      candidacies.length > 0 && !candidacies.some((one) => one.mayHaveReached);
-    expect(placesWhere(hopeless)).not.toEqual([]);
-    expect(placesWhere((term) => hopeless(term) && term.label !== words.votes.unreachable)).toEqual(
-      [],
-    );
+    expect(placesWhere(isHopeless)).not.toEqual([]);
+    expect(
+      placesWhere((term) => isHopeless(term) && term.label !== words.votes.unreachable),
+    ).toEqual([]);
   });
 
   it('does not blame a missing majority if a candidate always had one', () => {
@@ -115,14 +118,15 @@ describe('In random runs, the label of a term without a leader', () => {
   });
 });
 
+const momentAfter = (nodes: number, commands: readonly SimulationCommand[]): Moment =>
+  commands.reduce(
+    (moment, command) => momentAfterCommand(moment, { at: 0, command }),
+    createFirstMoment({ seed: 1, nodes }),
+  );
+const timeOut = (...ids: string[]) => ids.map((node) => ({ do: 'time-out', node }) as const);
+const cutOff = (node: string) => ({ do: 'partition', groups: [[node]] }) as const;
+
 describe('Equal situations get equal labels', () => {
-  const after = (nodes: number, commands: readonly SimulationCommand[]): Moment =>
-    commands.reduce(
-      (moment, command) => momentAfterCommand(moment, { at: 0, command }),
-      createFirstMoment({ seed: 1, nodes }),
-    );
-  const timeOut = (...ids: string[]) => ids.map((node) => ({ do: 'time-out', node }) as const);
-  const cutOff = (node: string) => ({ do: 'partition', groups: [[node]] }) as const;
   const FAULTS = [
     ['crashed', (node: string) => ({ do: 'kill', node }) as const],
     ['frozen', (node: string) => ({ do: 'freeze', node }) as const],
@@ -132,7 +136,7 @@ describe('Equal situations get equal labels', () => {
   it.each(FAULTS)(
     'in every term, when one server is %s and the other two are apart',
     (_, fault) => {
-      let moment = after(3, [fault('S1'), { do: 'cut', from: 'S2', to: 'S3', both: true }]);
+      let moment = momentAfter(3, [fault('S1'), { do: 'cut', from: 'S2', to: 'S3', both: true }]);
       while (moment.votes.length < 8) moment = nextMoment(moment);
       expect(new Set(labelsAt(moment).values())).toEqual(new Set([words.votes.unreachable]));
     },
@@ -145,7 +149,7 @@ describe('Equal situations get equal labels', () => {
         [fault('S3'), ...timeOut('S1', 'S2')],
         [...timeOut('S1', 'S2'), fault('S3')],
       ];
-      expect(orders.map((commands) => labelsAt(after(3, commands)).get(1))).toEqual([
+      expect(orders.map((commands) => labelsAt(momentAfter(3, commands)).get(1))).toEqual([
         words.votes.split,
         words.votes.split,
       ]);
@@ -153,7 +157,7 @@ describe('Equal situations get equal labels', () => {
   );
 
   it('when a server that is cut off has moved on to a later term', () => {
-    const moment = after(5, [
+    const moment = momentAfter(5, [
       cutOff('S5'),
       ...timeOut('S5', 'S5', 'S5', 'S1', 'S2', 'S3', 'S4', 'S1', 'S2'),
     ]);
@@ -165,7 +169,7 @@ describe('Equal situations get equal labels', () => {
   });
 
   it('when servers crash only after the vote was split', () => {
-    let moment = after(3, timeOut('S1', 'S2', 'S3'));
+    let moment = momentAfter(3, timeOut('S1', 'S2', 'S3'));
     while (moment.world.exchanges.length > 0) moment = nextMoment(moment);
     for (const node of ['S1', 'S2'])
       moment = momentAfterCommand(moment, { at: moment.world.time, command: { do: 'kill', node } });
@@ -173,7 +177,7 @@ describe('Equal situations get equal labels', () => {
   });
 
   it('in the headline, when the only candidates are cut off from a connected majority', () => {
-    const moment = after(5, [
+    const moment = momentAfter(5, [
       { do: 'partition', groups: [['S1'], ['S2']] },
       ...timeOut('S1', 'S2'),
     ]);

@@ -83,17 +83,22 @@ function runWithManyElections(seed: number): Run {
   );
 }
 
+const at = (ms: number, command: SimulationCommand) => ({ at: ms, command });
+const timeOut = (ms: number, node: string) => at(ms, { do: 'time-out', node });
+const cutOff = (ms: number, node: string) => at(ms, { do: 'partition', groups: [[node]] });
+
 describe('The reasons why a server won', () => {
   const sentences: (CheckedSentence & { readonly name: string })[] = [];
 
+  const add = (name: string, run: Run) =>
+    sentences.push(
+      ...checkWins(run)
+        .flat()
+        .map((one) => ({ ...one, name })),
+    );
+
   // The duration depends on `RUNS`, so there is no time limit.
   beforeAll(() => {
-    const add = (name: string, run: Run) =>
-      sentences.push(
-        ...checkWins(run)
-          .flat()
-          .map((one) => ({ ...one, name })),
-      );
     for (const { name, run } of runsToViolation(SEED * 10_000, RUNS / 4)) add(name, run);
     for (let seed = SEED * 10_000; seed < SEED * 10_000 + RUNS; seed++)
       add(`elections, seed ${seed}`, runWithManyElections(seed));
@@ -110,9 +115,6 @@ describe('The reasons why a server won', () => {
     expect(sentences.filter(({ isTrue }) => !isTrue)).toEqual([]);
   });
 
-  const at = (ms: number, command: SimulationCommand) => ({ at: ms, command });
-  const timeOut = (ms: number, node: string) => at(ms, { do: 'time-out', node });
-  const cutOff = (ms: number, node: string) => at(ms, { do: 'partition', groups: [[node]] });
   /** S3 leads, and S1 misses a write. Then S3 crashes. */
   const S1_BEHIND = [
     cutOff(220, 'S1'),

@@ -10,9 +10,18 @@ export function isSplitVote(votes: TermVotes, nodes: number, needed: number): bo
   return couldReachMajority(votes) && areVotesDivided(votes, nodes, needed);
 }
 
-/** True if crashes, frozen servers or cut links kept every candidate of a term from reaching a majority. */
-export function lacksReachableMajority(votes: TermVotes): boolean {
-  return !couldReachMajority(votes) && Object.values(votes.reach ?? {}).includes('too-few');
+/**
+ * Says why a term has no leader. It is `unreachable` if crashes, frozen servers or cut links kept every candidate from
+ * reaching a majority. Returns null if neither that nor a split vote is the cause.
+ */
+export function findUnwonTermCause(
+  votes: TermVotes,
+  nodes: number,
+  needed: number,
+): 'split' | 'unreachable' | null {
+  if (isSplitVote(votes, nodes, needed)) return 'split';
+  const hasTooFew = Object.values(votes.reach ?? {}).includes('too-few');
+  return hasTooFew && !couldReachMajority(votes) ? 'unreachable' : null;
 }
 
 const couldReachMajority = ({ reach = {} }: TermVotes): boolean =>

@@ -1,7 +1,6 @@
 import { Fragment, useEffect, useRef } from 'react';
-import { countBallotsByCandidate } from '../../../core/history/split-vote.js';
+import { countBallotsByCandidate, findUnwonTermCause } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
-import { formatUnwonTerm } from '../../../i18n/format-unwon-term.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
@@ -213,7 +212,7 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
   }
   return (
     <>
-      <b>{formatUnwonTerm(votes, { nodes, needed, isOpen }, words)}</b>
+      <b>{words.votes[findUnwonTermCause(votes, nodes, needed) ?? (isOpen ? 'open' : 'over')]}</b>
       <span>
         {votes.voters === undefined &&
           counted.size <= MAX_NAMED_CANDIDATES &&
