@@ -37,7 +37,7 @@ const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
  * Chooses a message's glyph to fit its lane. The server discs' radius also limits it, because small discs mean a
  * crowded stage.
  */
-export function chooseGlyphToFitLane(
+function chooseGlyphToFitLane(
   exchange: Exchange,
   lane: MessageLane,
   { disc, em }: StageGeometry,
