@@ -38,10 +38,10 @@ export type ElectionCause =
 const MIN_HARMFUL_LOSS = 0.2;
 
 /**
- * The seed that identifies real and recorded clusters. Their settings are partly estimated, so they are not cited as a
+ * The seed that identifies real and recorded clusters. Their settings and timers are partly estimated, so they are not cited as a
  * cause.
  */
-const OBSERVED_SEED = 0;
+export const OBSERVED_SEED = 0;
 
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
 export function findSettingCausingElections(moment: Moment): SettingCausingElections | null {

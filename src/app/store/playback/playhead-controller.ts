@@ -150,7 +150,7 @@ export class PlayheadController {
   /** Shows the moment of the playhead in the panels. The diagrams catch up too, which ends a step's animation. */
   publish(): void {
     if (this.#wait?.kind !== 'stop') this.#wait = null;
-    const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
+    const { selection, clientRequest, moment, branch } = this.store.getState();
     if (moment === this.playhead.moment && branch.id === this.branch.id) {
       this.#publishChanges(this.#position());
       return;
@@ -159,7 +159,6 @@ export class PlayheadController {
     const updated = this.#unpublishedMoments.reduce(updateSelectionAfterEvent, {
       selection,
       clientRequest,
-      causalChain,
     });
     this.#unpublishedMoments = [];
     this.store.setState({

@@ -2,20 +2,17 @@ import type { Moment } from '../../../core/history/moment.js';
 import { startsNewCluster } from '../../../core/simulation/world.js';
 import type { DiagramSelection, AppState } from './app-state.js';
 
-type EventDependentState = Pick<AppState, 'selection' | 'clientRequest' | 'causalChain'>;
+type EventDependentState = Pick<AppState, 'selection' | 'clientRequest'>;
 
-/** Updates the selected message, the user's request and the highlighted causes after one more event. */
+/** Updates the selected message and the user's request after one more event. */
 export function updateSelectionAfterEvent(
   state: EventDependentState,
   moment: Moment,
 ): EventDependentState {
-  const { world } = moment;
-  const { selection, causalChain } = state;
-  const isPastEffect = causalChain !== null && world.events > causalChain.effect;
+  const { selection } = state;
   return {
     selection: selection?.kind === 'message' ? messageSelectionAt(moment, selection) : selection,
     clientRequest: updateClientRequest(moment, state.clientRequest),
-    causalChain: isPastEffect ? null : causalChain,
   };
 }
 

@@ -9,6 +9,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { rulesOf, startsNewCluster } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
+import { OBSERVED_SEED } from '../../episodes/election-cause.js';
 import { findTimerRace, type TimerRace } from './timer-race.js';
 
 /** One reason why a server won. `rivals` are other servers that asked for votes. */
@@ -41,9 +42,6 @@ interface NumberedFact {
 
 /** The search for the start of an election gives up after this many events. */
 const MAX_ELECTION_EVENTS = 1024;
-
-/** The seed of real and recorded clusters, whose timers are estimated and whose events may be incomplete. */
-const OBSERVED_SEED = 0;
 
 /** Lists the reasons for the win in a moment's event, in the order in which they happened. */
 export function findWinReasons(
