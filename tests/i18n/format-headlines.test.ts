@@ -17,6 +17,7 @@ import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.
 import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
+import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
 import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
@@ -43,6 +44,7 @@ describe('The headline texts', () => {
       enBugNames,
       enDeviationHeadlines,
       enPanicHeadlines,
+      enSpanHeadlines,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());
   });

@@ -28,7 +28,7 @@ function teachersLesson(firstStep: object = {}, fields: object = {}): RunDescrip
   const read = parseScenario({
     raftarium: 2,
     seed: 1,
-    nodes: 5,
+    cluster: { nodes: 5 },
     title: 'Homework',
     agenda: [
       { at: 1, do: 'time-out', node: 'S1' },
@@ -91,7 +91,7 @@ describe('A teacher’s lesson', () => {
   });
 
   it('does not announce the teacher’s last action if a question follows it', () => {
-    const actions = [{ at: 1, after: 1, do: 'kill', node: 'S5' }];
+    const actions = [{ at: 1, after: 1, do: 'kill', node: 'S3' }];
     const lesson = teachersLesson({}, { branches: [{ events: 2, actions }] });
     const { page, heard } = takeLesson(lesson);
     page.seekEvent(1);

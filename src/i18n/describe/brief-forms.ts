@@ -1,8 +1,6 @@
-import { readResultOf } from '../../core/history/read-results.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { clientPhrases } from './clients.js';
 import { phrase, type Phrase } from '../phrases.js';
-import { latestReadPhrases } from './read-results.js';
 
 /**
  * Maps the key of a full sentence to the keys that replace it in the headline. Full sentences give the compared values
@@ -129,11 +127,4 @@ export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {
     phrase('replies-to-several', { node: first.node, count: others.length + 1 }),
     ...endings.filter(({ answer }) => !('index' in answer)).flatMap(describe),
   ];
-}
-
-/** Like `clientReplyPhrases`. A sentence about several replies has no values, so the results of reads follow it. */
-export function replyAndResultPhrases(facts: readonly Fact[]): readonly Phrase[] {
-  const replies = clientReplyPhrases(facts);
-  if (replies[0]?.text !== 'replies-to-several') return replies;
-  return [...replies, ...latestReadPhrases(facts.flatMap((fact) => readResultOf(fact) ?? []))];
 }

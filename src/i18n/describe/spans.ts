@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
 import type { RunEvent } from '../../teaching/annotations/annotation-types.js';
 import type { SpanChange } from '../../teaching/spans/span-changes.js';
 import { phrase } from '../phrases.js';
 import { serverStateChangePhrases } from './event-changes.js';
+import { nodeIn } from './phrase-parts.js';
 
 /** The servers whose replies a leader or a candidate has handled. */
 function repliersIn(facts: readonly Fact[]) {
@@ -71,8 +71,7 @@ export function sharedRejectionPhrases({ facts, nodes }: SpanChange) {
 
 /** Describes messages that changed nothing: a title, and then what became of them. */
 export function noNewsPhrases(events: readonly RunEvent[]) {
-  const timerOf = (world: RunEvent['after'], id: NodeId) =>
-    findServer(world, id)?.node.electionTimer;
+  const timerOf = (world: RunEvent['after'], id: NodeId) => nodeIn(world, id)?.electionTimer;
   const nodes = events
     .flatMap(({ fact, before, after }) =>
       fact.kind === 'append-accepted' && timerOf(before, fact.node) !== timerOf(after, fact.node)

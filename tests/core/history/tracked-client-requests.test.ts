@@ -161,7 +161,12 @@ describe('A client', () => {
     const read = applyUserCommand(writing, { do: 'request', to, command: 'GET x', read: 'local' });
     const [write, get] = visibleClientRequests(untilAllReplied(read));
     expect(write?.end?.answer).toBe('done');
-    expect(get?.end).toEqual({ at: read.world.time, answer: 'done', result: null });
+    expect(get?.end).toEqual({
+      at: read.world.time,
+      event: read.world.events,
+      answer: 'done',
+      result: null,
+    });
   });
 
   it('is also shown for a scripted request', () => {

@@ -1,5 +1,5 @@
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
-import { briefPhrases, replyAndResultPhrases } from '../../../i18n/describe/brief-forms.js';
+import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../i18n/describe/obstacles.js';
 import {
   changeClausePhrases,
@@ -20,7 +20,7 @@ import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { SpanChange } from '../../../teaching/spans/span-changes.js';
 import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
-import { headlineForMoment } from './headline-content.js';
+import { headlineForMoment, replyPhrases } from './headline-content.js';
 
 /**
  * Describes a span of events. If one event says it all, the headline is that event's own. Otherwise the title says what
@@ -83,7 +83,7 @@ function formatChanges(changes: readonly SpanChange[], words: Words): readonly s
   const { fact, facts, nodes } = first;
   const clauses = [...new Set(changes.flatMap<Phrase>(changeClausePhrases).map(format))];
   if (clauses.length > 0) return [words.headline.changes(words.facts.grammar.list(nodes), clauses)];
-  if (fact.kind === 'client-answered') return replyAndResultPhrases(facts).map(format);
+  if (fact.kind === 'client-answered') return replyPhrases(facts).map(format);
   if (fact.kind === 'message-dropped' && fact.by === 'you' && facts.length > 1)
     return [format(phrase('repeated-message-dropped', { count: facts.length }))];
   const [title = ''] = briefPhrases(fact, factHeadlinePhrases(fact)).map(format);

@@ -5,7 +5,7 @@ export const enSpanHeadlines = {
   'clause-would-not-vote': 'would not vote for {candidate}',
   'clause-follows': '{servers|follows|follow} {leader} in term {term}',
   'clause-counts-votes':
-    'hears from {repliers}, and has {votes} of the {needed} votes that it needs',
+    'hears from {repliers}, and has {votes} of the {needed} {needed|vote|votes} that it needs',
   'clause-records-copies': 'records that {repliers} {count|has|have} entry {matchIndex}',
   'clause-goes-back': 'tries again with {repliers}, starting at entry {nextIndex}',
 

@@ -15,7 +15,7 @@ export const zhSpanHeadlines = {
   'all-logs-differ': '消息要接在某个条目之后，而它们的日志里没有那个条目。',
 
   // Messages without news
-  'no-news': '这些消息没有带来新变化',
+  'no-news': '这些消息没有带来新内容',
   'nothing-changes': '各服务器的任期、投票和日志都没有改变。',
   'only-timers-reset': '{nodes} 只是重置了选举计时器。',
   'some-undelivered': '其中 {count} 条消息没有到达运行中的服务器。',
