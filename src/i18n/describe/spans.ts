@@ -69,9 +69,10 @@ export function sharedRejectionPhrases({ facts, nodes }: SpanChange) {
   return isShared && nodes.length > 1 ? [first] : [];
 }
 
+const timerOf = (world: RunEvent['after'], id: NodeId) => nodeIn(world, id)?.electionTimer;
+
 /** Describes messages that changed nothing: a title, and then what became of them. */
 export function noNewsPhrases(events: readonly RunEvent[]) {
-  const timerOf = (world: RunEvent['after'], id: NodeId) => nodeIn(world, id)?.electionTimer;
   const nodes = events
     .flatMap(({ fact, before, after }) =>
       fact.kind === 'append-accepted' && timerOf(before, fact.node) !== timerOf(after, fact.node)

@@ -135,7 +135,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
       (lines) => lines.length <= maxLines && widthOf(client, lines) <= maxBubbleEm,
     );
   const asked = { ...first, end: null };
-  const answered = { ...first, end: first.end ?? ({ at: 0, answer: 'done' } as const) };
+  const answered = { ...first, end: first.end ?? ({ at: 0, event: 0, answer: 'done' } as const) };
   // The bubble keeps its size when the reply arrives.
   const bubbleEm = max([asked, answered], (client) => widthOf(client, linesOf(client))) ?? 0;
   const extraEm = max([asked, answered], (client) => extraHeightEm(linesOf(client))) ?? 0;

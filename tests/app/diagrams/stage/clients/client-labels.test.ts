@@ -23,7 +23,7 @@ const waitingClient: TrackedClientRequest = {
 };
 
 const displayAfter = (answer: TrackedClientResult['answer']) => {
-  const client = { ...waitingClient, end: { at: 150, answer } };
+  const client = { ...waitingClient, end: { at: 150, event: 0, answer } };
   return [clientDisplayStatus(client), describeClientStatus(client, words)];
 };
 
@@ -33,16 +33,16 @@ const remarksOf = (change: Partial<TrackedClientRequest>) =>
 describe('A client’s label', () => {
   it('has a remark only for a retry, a session or a failure', () => {
     expect(remarksOf({})).toEqual([]);
-    expect(remarksOf({ end: { at: 150, answer: 'done' } })).toEqual([]);
+    expect(remarksOf({ end: { at: 150, event: 0, answer: 'done' } })).toEqual([]);
     expect(remarksOf({ tries: 2 })).toEqual([words.attempt(2)]);
     expect(remarksOf({ session: { client: 'C1', sequence: 4 } })[0]).toBe('#4');
-    expect(remarksOf({ end: { at: 150, answer: { error: 'no-leader' } } })).toEqual([
+    expect(remarksOf({ end: { at: 150, event: 0, answer: { error: 'no-leader' } } })).toEqual([
       words['no-leader'],
     ]);
   });
 
   it('says that a write is done, and never truncates its value', () => {
-    const end = { at: 150, answer: 'done' } as const;
+    const end = { at: 150, event: 0, answer: 'done' } as const;
     const client = { ...waitingClient, command: 'SET x = 201', end };
     expect(
       [20, 5, 4, 2].flatMap((max) =>
@@ -52,7 +52,7 @@ describe('A client’s label', () => {
   });
 
   it('shows the value of a read', () => {
-    const end = { at: 150, answer: 'done', result: '7' } as const;
+    const end = { at: 150, event: 0, answer: 'done', result: '7' } as const;
     const [text] = clientBubbleLines(
       { ...waitingClient, command: 'GET x', end },
       words,
@@ -66,7 +66,7 @@ describe('A client’s label', () => {
     ['Margaret', ['got', 'Margaret']],
     [null, ['no value']],
   ])('does not word the result %s like a write when the key has no room', (result, expected) => {
-    const end = { at: 150, answer: 'done', result } as const;
+    const end = { at: 150, event: 0, answer: 'done', result } as const;
     const client = { ...waitingClient, command: 'GET customer', end };
     expect(
       clientBubbleLines(client, words, (lines) => lines.every(({ length }) => length <= 9)),
@@ -88,7 +88,7 @@ describe('A client’s label', () => {
   });
 
   it('does not show a stale read as a success', () => {
-    const end = { at: 150, answer: 'done', result: '1', isStale: true } as const;
+    const end = { at: 150, event: 0, answer: 'done', result: '1', isStale: true } as const;
     const client = { ...waitingClient, command: 'GET x', end };
     expect(clientDisplayStatus(client)).toBe('stale');
     expect(describeClientStatus(client, words)).toBe(words.stale(words.value('x', '1')));
