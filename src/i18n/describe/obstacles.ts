@@ -47,9 +47,7 @@ const ROUTINE_REASONS: ReadonlySet<string> = new Set([
   'waits-for-all',
   'waits-for-some',
   'waits-for-majority',
-  'heartbeat-due',
   'resends-until-confirmed',
-  'retry-due',
   'no-answer-yet',
   'no-answer-in-time',
 ]);
