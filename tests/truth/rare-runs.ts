@@ -566,6 +566,16 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 30, do: 'kill', node: 'S2' },
     { at: 40, do: 'request', to: 'S1', command: 'GET x', read: 'index' },
   ),
+  'reads that overlap each other and a write': ledByS1(
+    {},
+    { at: 60, do: 'request', to: 'S1', command: 'SET seat = 12' },
+    { at: 61, do: 'request', to: 'S1', command: 'SET owner = Ada' },
+    { at: 200, do: 'request', to: 'S1', command: 'GET seat' },
+    { at: 201, do: 'request', to: 'S1', command: 'GET owner' },
+    { at: 400, do: 'request', to: 'S1', command: 'GET seat' },
+    { at: 401, do: 'request', to: 'S1', command: 'GET stock' },
+    { at: 402, do: 'request', to: 'S1', command: 'SET seat = 13' },
+  ),
   'forced timer during a lease': ledByS1(
     { nodes: 3, capabilities: ['no-op', 'check-quorum', 'read-index', 'lease-reads'] },
     { at: 0, do: 'cut', from: 'S1', to: 'S3', both: true },

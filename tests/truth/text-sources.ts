@@ -122,7 +122,6 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...snapshotClaims,
       ...membershipClaims,
       ...wholeEventClaims,
-      ...actionClaims.filter(({ sentence }) => sentence === 'repeated-message-dropped'),
     ],
     texts: enHeadlines,
     textsOf: (scene) =>

@@ -38,6 +38,11 @@ const keepsLog = ({ was, is }: Scene, { node }: About) =>
 const replyCount = (scene: Scene, node: string) =>
   endedCalls(scene).filter((call) => call.node === node).length;
 
+const errorCount = ({ after }: Scene, node: string) =>
+  after.event.facts.filter(
+    (fact) => fact.kind === 'client-answered' && fact.node === node && !('index' in fact.answer),
+  ).length;
+
 const replies = (scene: Scene, { node }: About) => replyCount(scene, node) > 0;
 
 const wasLeader = ({ was }: Scene, { node }: About) => was(node).leadership !== null;
@@ -188,7 +193,11 @@ export const briefClaims: readonly Claim[] = [
   claim('session-rule', ({ is }, { node, index }) => index <= is(node).lastApplied),
   claim('replies-value', replies),
   claim('replies-no-value', replies),
-  claim('replies-to-several', (scene, { node, count }) => replyCount(scene, node) === count),
+  // Each error gets a sentence of its own, so the count leaves errors out.
+  claim(
+    'replies-to-several',
+    (scene, { node, count }) => replyCount(scene, node) - errorCount(scene, node) === count,
+  ),
   claim('rejects-request', replies),
   claim('replies-overwritten', replies),
   claim('replies-unreachable', replies),

@@ -21,6 +21,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   ],
   'reports what one server has done or holds, which its claim checks': [
     'marks-committed',
+    'clause-counts-votes',
     'withholds-among',
     'was-overwritten',
     'finds-snapshot',

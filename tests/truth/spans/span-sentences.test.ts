@@ -1,4 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { World } from '../../../src/core/simulation/world.js';
@@ -10,6 +11,7 @@ import {
 } from '../../../src/i18n/describe/spans.js';
 import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { playRandomMoves } from './random-moves.js';
@@ -64,7 +66,11 @@ class Subject {
         const reply = after.exchanges.find(({ id }) => id === exchange.id)?.reply;
         if (exchange.to !== this.id || exchange.reply !== null || reply === null) return false;
         const [was, is] = this.states().slice(i) as [RaftNode, RaftNode];
-        const assumed = { voteGranted: is.votedFor === exchange.from, success: is.log !== was.log };
+        const assumed = {
+          voteGranted: is.votedFor === exchange.from,
+          success: is.log !== was.log,
+          isAssumed: true,
+        };
         return holds(exchange, Object(reply?.body ?? assumed) as Record<string, unknown>, was);
       }),
     );
@@ -74,13 +80,15 @@ const raisesCommit = (server: Subject, { range: { values } }: Values) =>
   server.states().some(({ commitIndex }) => commitIndex === values.first - 1) &&
   server.states().some(({ commitIndex }) => commitIndex === values.last);
 
+/** A pre-vote changes no state. Without a reply to read, only the comparison of the logs can refute a yes. */
 const preVotes =
   (answer: boolean) =>
   (server: Subject, { candidate }: Values) =>
-    server.answered(
-      ({ path, from }, body) =>
-        path === '/pre_vote' && from === candidate && body['voteGranted'] === answer,
-    );
+    server.answered(({ path, from, request }, body, was) => {
+      if (path !== '/pre_vote' || from !== candidate) return false;
+      if (body['isAssumed'] !== true) return body['voteGranted'] === answer;
+      return !answer || ('lastLogTerm' in request && !isLogBehind(request, was.log));
+    });
 
 const durableState = (world: World) =>
   JSON.stringify(
@@ -197,34 +205,50 @@ const withCauses = (item: Phrase): readonly Phrase[] => [
 const used = new Set<string>();
 const failures: string[] = [];
 
+function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
+  const { events, mainEvents, changes, obstacle } = page.store.getState().span!;
+  const check = (phrases: readonly Phrase[], id: string) => {
+    for (const { text, values } of phrases.flatMap(withCauses)) {
+      used.add(text);
+      if (
+        !text.endsWith('-causes') &&
+        CLAIMS[text]?.(new Subject(worlds, id), values as Values) !== true
+      )
+        failures.push(`${run}, event ${worlds.at(-1)?.events}: ${text} about ${id}`);
+    }
+  };
+  for (const change of changes)
+    for (const id of change.nodes)
+      check([...changeClausePhrases(change), ...sharedRejectionPhrases(change)], id);
+  if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
+  check(
+    [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
+    obstacle && 'node' in obstacle ? obstacle.node : 'S1',
+  );
+}
+
+/** Random runs rarely have three kinds of fault at once, or a request to a frozen server. */
+function checkPiledUpFaults() {
+  const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+  for (const command of [
+    { do: 'kill', node: 'S1' },
+    { do: 'freeze', node: 'S2' },
+    { do: 'partition', groups: [['S3']] },
+    { do: 'time-out', node: 'S4' },
+    { do: 'request', to: 'S2', command: 'SET seat = 12' },
+  ] as const) {
+    const before = page.playhead().moment.world;
+    page.dispatch(command);
+    checkMove('Piled-up faults', page, [before, page.playhead().moment.world]);
+  }
+}
+
 beforeAll(() => {
+  checkPiledUpFaults();
   for (let seed = 0; seed < sampleSize(60); seed++) {
     const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];
-    for (const { page, worlds } of playRandomMoves(
-      seed,
-      ['batch', 'batch', 'delivery', 'step'],
-      capabilities,
-    )) {
-      const { events, mainEvents, changes, obstacle } = page.store.getState().span!;
-      const check = (phrases: readonly Phrase[], id: string) => {
-        for (const { text, values } of phrases.flatMap(withCauses)) {
-          used.add(text);
-          if (
-            !text.endsWith('-causes') &&
-            CLAIMS[text]?.(new Subject(worlds, id), values as Values) !== true
-          )
-            failures.push(`Seed ${seed}, event ${worlds.at(-1)?.events}: ${text} about ${id}`);
-        }
-      };
-      for (const change of changes)
-        for (const id of change.nodes)
-          check([...changeClausePhrases(change), ...sharedRejectionPhrases(change)], id);
-      if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
-      check(
-        [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
-        obstacle && 'node' in obstacle ? obstacle.node : 'S1',
-      );
-    }
+    const moves = playRandomMoves(seed, ['batch', 'batch', 'delivery', 'step'], capabilities);
+    for (const { page, worlds } of moves) checkMove(`Seed ${seed}`, page, worlds);
   }
 }, 0);
 
