@@ -109,14 +109,14 @@ const waitingClient: TrackedClientRequest = {
 
 export const SAMPLE_CLIENTS = {
   waits: waitingClient,
-  done: { ...waitingClient, end: { at: 0, answer: 'done' } },
+  done: { ...waitingClient, end: { at: 0, event: 0, answer: 'done' } },
   stale: {
     ...waitingClient,
     command: 'GET x',
-    end: { at: 0, answer: 'done', result: '3', isStale: true },
+    end: { at: 0, event: 0, answer: 'done', result: '3', isStale: true },
   },
-  refused: { ...waitingClient, end: { at: 0, answer: { error: 'no-leader' } } },
-  gone: { ...waitingClient, end: { at: 0, answer: { failure: 'timed-out' } } },
+  refused: { ...waitingClient, end: { at: 0, event: 0, answer: { error: 'no-leader' } } },
+  gone: { ...waitingClient, end: { at: 0, event: 0, answer: { failure: 'timed-out' } } },
 } as const;
 
 const baseExchange = {
