@@ -147,7 +147,10 @@ export const overviewClaims: readonly Claim[] = [
   }),
   claim('headline-tells-of-read', (scene, { text }) =>
     expectedReadTexts(scene)
-      .map((read, i) => [read, expectedReadTexts(scene, 'other-read')[i] ?? read])
+      .map((read, i) => [
+        read,
+        ...['other-read', 'earlier-read'].map((form) => expectedReadTexts(scene, form)[i] ?? read),
+      ])
       .slice(-2)
       .every((forms) => forms.some((form) => withoutPunctuation(text).includes(form))),
   ),
