@@ -8,7 +8,7 @@ export const enBriefHeadlines = {
   'contact-confirmed': 'In the last {within} ms, it confirmed contact with only {share}.',
   'own-vote-taken': 'It has already voted for itself in this term.',
   'vote-taken': 'It has already voted for {votedFor} in this term.',
-  'vote-rule': 'A server has only one vote per term.',
+  'vote-rule': 'A server votes once per term.',
   'count-rule': 'To win, a candidate must get votes from a majority.',
   'support-rule': 'A server may start the election only once a majority has said yes.',
   'pre-vote-rule':
