@@ -83,7 +83,7 @@ const isCampaignStart = (fact: Fact): fact is FactOfKind<'election-started' | 'p
   fact.kind === 'pre-vote-started' ||
   (fact.kind === 'election-started' && fact.rule !== 'pre-vote');
 
-/** Returns the facts after the previous election that somebody won, up to and including an event, oldest first. */
+/** Returns the facts since the previous leader was elected, oldest first. They end with those of event `last`. */
 function factsSincePreviousWin(history: BranchWorldCache, last: number): readonly NumberedFact[] {
   const first = Math.max(history.firstEvent, last - MAX_ELECTION_EVENTS);
   const facts: NumberedFact[] = [];
