@@ -55,7 +55,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     stops.pausesAtNextStop = false;
     stops.pausesAtElectionResult = false;
     if (controller.isLingering) controller.advanceWait(Infinity);
-    set({ playing: true, pausedWhileHidden: false });
+    set({ playing: true, span: null, pausedWhileHidden: false });
   }
 
   const isLastMomentBefore = (stop: StoryStop | null, moment: Moment): boolean =>
