@@ -5,7 +5,7 @@ import { defineChineseTemplates } from './grammar.js';
 export const zhGreeting = defineChineseTemplates<GreetingPhrase>()({
   purpose: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',
   'they-elect': '它们先选出一个领导者。请看 {node}。',
-  'leader-copies': '然后，领导者把 {value} 复制给其他服务器。',
+  'leader-copies': '领导者再把 {value} 复制给另两台。',
   'all-have-it': '现在三台服务器都存有 {value}。',
   'will-it-survive': '{value} 已提交。如果 {leader} 宕机，这个值还在吗？',
   'crash-it': '点击“让领导者宕机”，再看另外两台服务器。',
