@@ -44,7 +44,11 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
       outDir,
       emptyOutDir: false,
       copyPublicDir: false,
-      rolldownOptions: { input: entries, output: { chunkFileNames: 'shared/[name]-[hash].js' } },
+      rolldownOptions: {
+        input: entries,
+        // Editors read the documentation from the type declarations, so the bundles do not need it.
+        output: { chunkFileNames: 'shared/[name]-[hash].js', comments: { jsdoc: false } },
+      },
     },
   });
   return moduleIds.filter((id) => isAbsolute(id)).map((id) => id.replace(/\?.*/, ''));
