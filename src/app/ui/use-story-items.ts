@@ -1,4 +1,5 @@
 import { mainEventsOf, type MainEvents } from '../../teaching/story/main-events.js';
+import { STORY_LIMITS } from '../../teaching/story/merge-events.js';
 import {
   toLetteredStops,
   type StoryEvent,
@@ -26,7 +27,7 @@ export function useMainEvents(): readonly StoryEvent[] {
   const { raftarium } = useApp();
   return useAppState((state) => {
     const { feed } = hidesFutureStoryItems(state) ? state.moment : state.branch.tip;
-    const events = mainEventsOf(feed, lastMainEvents.get(raftarium));
+    const events = mainEventsOf(feed, lastMainEvents.get(raftarium), STORY_LIMITS);
     lastMainEvents.set(raftarium, events);
     return events.items;
   });

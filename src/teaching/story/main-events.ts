@@ -4,7 +4,12 @@ import type { NodeId } from '../../core/raft/node.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
 import { isClientTimeout } from '../episodes/client-disagreement.js';
 import { findStoredEntries } from '../explain/event-summary.js';
-import { addStoryEvent, mergeableTailStartIndex, noteAppendedRequest } from './merge-events.js';
+import {
+  addStoryEvent,
+  mergeableTailStartIndex,
+  noteAppendedRequest,
+  OUTLINE_LIMITS,
+} from './merge-events.js';
 import { storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
 
 type Feed = PersistentList<TimedFact>;
@@ -40,9 +45,13 @@ const MAX_FACTS_SEARCHED = 200;
 
 /**
  * Computes the main events of a feed incrementally, reusing the prefix shared with `earlier`. If the feed has only
- * grown, `items` keeps its identity unless a main event changes.
+ * grown, `items` keeps its identity unless a main event changes. `earlier` must have been computed with the same `limits`.
  */
-export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): MainEvents {
+export function mainEventsOf(
+  feed: Feed,
+  earlier: MainEvents = NO_MAIN_EVENTS,
+  limits = OUTLINE_LIMITS,
+): MainEvents {
   if (feed === earlier.feed) return earlier;
   const known = feed.extends(earlier.feed) ? earlier : atSharedCheckpoint(earlier, feed);
   let { checkpoint } = known;
@@ -57,7 +66,7 @@ export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): 
     if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp(feed, position)) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
-    else addStoryEvent(items, eventAt(feed, position, items));
+    else addStoryEvent(items, eventAt(feed, position, items), limits);
   }
   return { feed, items: items ?? known.items, checkpoint };
 }

@@ -3,10 +3,13 @@ import type { Fact } from '../../core/simulation/facts.js';
 import type { StoryEntries, StoryEvent } from './story-items.js';
 
 /**
- * For each mergeable kind of event, how many it takes to merge them into one row of the Story tab. They are counted
- * within a "run": consecutive events of the kinds listed here.
+ * For each mergeable kind of event, how many it takes to merge them into one row. They are counted within a "run":
+ * consecutive events of the kinds listed here.
  */
-const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
+export type MergeLimits = Readonly<Partial<Record<StoryEventKind, number>>>;
+
+/** The limits for choosing a scenario's stops. Changing them would move the stops of saved scenarios. */
+export const OUTLINE_LIMITS: MergeLimits = {
   request: 5,
   store: 2,
   commit: 4,
@@ -14,18 +17,31 @@ const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
   election: 5,
 };
 
+/** The Story tab merges rows only once they would not fit into the panel. A write takes up to three rows. */
+export const STORY_LIMITS: MergeLimits = {
+  ...OUTLINE_LIMITS,
+  request: 12,
+  commit: 8,
+  snapshot: 8,
+  election: 12,
+};
+
 /** Returns the index at which the trailing run of mergeable events starts. */
 export const mergeableTailStartIndex = (items: readonly StoryEvent[]): number =>
-  items.findLastIndex(({ kind }) => MERGED_FROM[kind] === undefined) + 1;
+  items.findLastIndex(({ kind }) => OUTLINE_LIMITS[kind] === undefined) + 1;
 
 /** Adds an event to the end of the Story, or merges it with similar ones. */
-export function addStoryEvent(items: StoryEvent[], added: StoryEvent): void {
+export function addStoryEvent(items: StoryEvent[], added: StoryEvent, limits: MergeLimits): void {
   const runStart = mergeableTailStartIndex(items);
   const run = items.slice(runStart);
-  items.splice(runStart, run.length, ...runWith(run, added));
+  items.splice(runStart, run.length, ...runWith(run, added, limits));
 }
 
-function runWith(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
+function runWith(
+  run: readonly StoryEvent[],
+  added: StoryEvent,
+  limits: MergeLimits,
+): readonly StoryEvent[] {
   if (added.kind === 'store') return runWithStore(run, added);
   // Merge commits and requests per server, because two leaders commit separately and a deposed leader may never commit
   // its requests.
@@ -34,7 +50,7 @@ function runWith(run: readonly StoryEvent[], added: StoryEvent): readonly StoryE
     ({ kind, nodes }) => kind === added.kind && (!isPerServer || nodes[0] === added.nodes[0]),
   );
   const count = similar.reduce((sum, item) => sum + item.count, added.count);
-  if (count < (MERGED_FROM[added.kind] ?? Infinity)) return [...run, added];
+  if (count < (limits[added.kind] ?? Infinity)) return [...run, added];
   const merged = mergeEvents(similar, added);
   return [...run.filter((item) => !similar.includes(item) && !standsFor(merged, item)), merged];
 }

@@ -8,6 +8,11 @@ import { en } from '../../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { mainEventsOf, NO_MAIN_EVENTS } from '../../../src/teaching/story/main-events.js';
+import {
+  OUTLINE_LIMITS,
+  STORY_LIMITS,
+  type MergeLimits,
+} from '../../../src/teaching/story/merge-events.js';
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
 import { toLetteredStops } from '../../../src/teaching/story/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
@@ -59,6 +64,14 @@ describe('The main events', () => {
 
   it('merge consecutive commits and their requests into one line', () => {
     expect(sentences(afterWrites(elected, 30)).slice(2)).toEqual([committed(1, 30)]);
+  });
+
+  it('keep each of five writes in the Story tab, although an outline merges them', () => {
+    const { feed } = afterWrites(elected, 5);
+    const commitsWith = (limits: MergeLimits) =>
+      mainEventsOf(feed, NO_MAIN_EVENTS, limits).items.filter(({ kind }) => kind === 'commit');
+    expect(commitsWith(STORY_LIMITS)).toHaveLength(5);
+    expect(commitsWith(OUTLINE_LIMITS)).toHaveLength(1);
   });
 
   it('start a new group after a crash, and omit messages that fail to reach the server', () => {

@@ -49,12 +49,13 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
       emptyText={items.length === 0 ? words.empty : null}
       onEarlier={start > 0 ? () => setPages(pages + 1) : null}
     >
-      {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
+      {items.slice(start, reached + ROWS_PER_PAGE).map((item, i, shown) => (
         // Rows are only added or merged at the end, so their positions are stable keys.
         <StoryItemRow
           key={start + i}
           item={item}
           position={rowPlayheadPosition(start + i, reached)}
+          previousTime={shown[i - 1]?.at}
         />
       ))}
     </Rows>
@@ -80,7 +81,12 @@ function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter })
       onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
     >
       {lines.map(({ position: key, ...line }, i) => (
-        <FactRow key={key} {...line} position={rowPlayheadPosition(i, past.lines.length)} />
+        <FactRow
+          key={key}
+          {...line}
+          position={rowPlayheadPosition(i, past.lines.length)}
+          previousTime={lines[i - 1]?.timedFact.at}
+        />
       ))}
     </Rows>
   );

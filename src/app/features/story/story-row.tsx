@@ -25,16 +25,19 @@ export function rowPlayheadPosition(index: number, reachedCount: number): RowPla
   return index < reachedCount ? 'past' : 'coming';
 }
 
+interface RowPlace {
+  readonly position: RowPlayheadPosition;
+  /** The time of the row above, in ms. A row does not repeat it. */
+  readonly previousTime: number | undefined;
+}
+
 /** A row of the Story tab for a scenario stop or a main event. */
 export const StoryItemRow = memo(function StoryItemRow({
   item,
-  position,
-}: {
-  readonly item: StoryItem;
-  readonly position: RowPlayheadPosition;
-}) {
+  ...place
+}: RowPlace & { readonly item: StoryItem }) {
   return (
-    <StoryRow item={item} position={position}>
+    <StoryRow item={item} {...place}>
       <StoryItemText item={item} />
     </StoryRow>
   );
@@ -64,17 +67,13 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
 export const FactRow = memo(function FactRow({
   timedFact,
   times,
-  position,
-}: {
-  readonly timedFact: TimedFact;
-  readonly times: number;
-  readonly position: RowPlayheadPosition;
-}) {
+  ...place
+}: RowPlace & { readonly timedFact: TimedFact; readonly times: number }) {
   const { facts, cited } = useWords();
   const { rules } = useLocalizedCatalog(storyWords);
   const { fact } = timedFact;
   return (
-    <StoryRow item={storyEventOf(timedFact)} position={position}>
+    <StoryRow item={storyEventOf(timedFact)} {...place}>
       {withNonBreakingPhrases(withoutFullStop(formatFactHeadline(facts, fact).title))}{' '}
       {times > 1 && (
         <small className="note">
@@ -91,10 +90,10 @@ export const FactRow = memo(function FactRow({
 function StoryRow({
   item,
   position,
+  previousTime,
   children,
-}: {
+}: RowPlace & {
   readonly item: StoryItem;
-  readonly position: RowPlayheadPosition;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
@@ -108,7 +107,7 @@ function StoryRow({
       >
         <StoryMarker item={item} />
         <span className="story-text">{children}</span>{' '}
-        <time className="note">{formatMs(item.at)} ms</time>
+        {item.at !== previousTime && <time className="note">{formatMs(item.at)} ms</time>}
       </button>
     </li>
   );
