@@ -104,10 +104,10 @@ export function ClusterSetupForm() {
           </button>
         </div>
       </header>
-      <ServerCountAndVoterFields draft={draft} onChange={onChange}>
+      <ServerCountAndVoterFields draft={draft} onChange={onChange} />
+      <TimingFields draft={draft} onChange={onChange}>
         <LeaderFailoverTimePlot draft={draft} />
-      </ServerCountAndVoterFields>
-      <TimingFields draft={draft} onChange={onChange} />
+      </TimingFields>
       <RaftVariantFields draft={draft} onChange={onChange} />
     </div>
   );

@@ -1,4 +1,3 @@
-import type { PropsWithChildren } from 'react';
 import { SETTING_LIMITS } from '../../../core/simulation/settings.js';
 import { useClusterSetupWords } from './number-field.js';
 import {
@@ -9,11 +8,7 @@ import {
 } from './setup-draft.js';
 
 /** The number of servers, and which of them vote at first. */
-export function ServerCountAndVoterFields({
-  draft,
-  onChange,
-  children,
-}: PropsWithChildren<SetupDraftProps>) {
+export function ServerCountAndVoterFields({ draft, onChange }: SetupDraftProps) {
   const words = useClusterSetupWords();
   const [min, max] = SETTING_LIMITS.nodes;
   const ids = serverIdsOf(draft);
@@ -59,7 +54,6 @@ export function ServerCountAndVoterFields({
           })}
         </div>
       )}
-      {children}
     </section>
   );
 }

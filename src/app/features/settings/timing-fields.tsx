@@ -1,5 +1,5 @@
 import { Dices } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { PropsWithChildren, ReactNode } from 'react';
 import {
   DEFAULT_SETTINGS,
   SETTING_LIMITS,
@@ -12,8 +12,12 @@ import type { SetupDraftProps } from './setup-draft.js';
 
 const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
 
-/** The timers, the network and the seed of a draft. */
-export function TimingFields({ draft: { settings, seed }, onChange }: SetupDraftProps) {
+/** The timers, the network and the seed of a draft. The children follow them, so that a chart of their effect is in view. */
+export function TimingFields({
+  draft: { settings, seed },
+  onChange,
+  children,
+}: PropsWithChildren<SetupDraftProps>) {
   const words = useClusterSetupWords();
   const { electionTimeout, heartbeatInterval, latency, loss } = settings;
   const configure = (changes: Partial<SimulationSettings>) =>
@@ -90,6 +94,7 @@ export function TimingFields({ draft: { settings, seed }, onChange }: SetupDraft
       {heartbeatInterval >= electionTimeout[0] && (
         <p className="warning">{words.heartbeatTooSlow}</p>
       )}
+      {children}
     </section>
   );
 }
