@@ -68,6 +68,12 @@ test('The verdict on a liveness bug shows measurements with and without the bug'
   await expect(lab(page)).toHaveCount(0);
 });
 
+test('The button for a bug says so if it starts a new cluster', async ({ app }) => {
+  await app.openEmptyRun();
+  const bugCard = await app.pickBug('reads-unconfirmed');
+  await expect(bugCard.getByRole('button', { name: words.bugLab.startWithIt })).toBeVisible();
+});
+
 test('A bug can be put into one node of the user’s run, is shown in red at the top, and can be removed', async ({
   app,
   page,

@@ -35,6 +35,7 @@ export interface BugLabWords {
   readonly needs: string;
   /** Explains what happens when a bug is added to a cluster that lacks the capability that the bug needs. */
   readonly restarts: string;
+  readonly startWithIt: string;
   readonly breaks: (property: string) => string;
   /** The symptoms of bugs that break no safety property of Figure 3. */
   readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
@@ -230,7 +231,8 @@ export const enBugLab: BugLabWords = {
       'The leader starts a change before the previous one is committed. Together, the changes add or remove two servers, so the old and new majorities need not overlap.',
   },
   needs: 'Needs',
-  restarts: 'Adding it starts a new cluster with the capabilities it needs.',
+  restarts: 'It needs capabilities that your cluster does not have.',
+  startWithIt: 'Start a new cluster with it',
   breaks: (property) => `No. It breaks ${property}.`,
   symptoms: {
     panic: 'No. A server crashes because of its own bug.',
@@ -267,6 +269,7 @@ export const enBugLab: BugLabWords = {
     'term-forgotten': 'currentTerm not persisted, forgets its term',
     'log-forgotten': 'forgets its log entries',
     'half-is-majority': 'off by one',
+    'longer-log-wins': 'longest log wins',
   },
   wrong: 'wrong',
   right: 'right',

@@ -164,7 +164,8 @@ export const zhBugLab: BugLabWords = {
       '上一次变更还没有提交，领导者就开始下一次。两次变更一共增减了两台服务器，所以最初配置与最终配置的多数派不一定相交。',
   },
   needs: '需要',
-  restarts: '加入后会启动新集群，并启用所需的扩展。',
+  restarts: '它需要的扩展在当前集群中没有启用。',
+  startWithIt: '用它启动新集群',
   breaks: (property) => `不行。它违反了“${property}”。`,
   symptoms: {
     panic: '不行。服务器因为自己的 bug 而崩溃。',
@@ -201,6 +202,7 @@ export const zhBugLab: BugLabWords = {
     'term-forgotten': '忘记任期',
     'log-forgotten': '忘记日志',
     'half-is-majority': '差一错误',
+    'longer-log-wins': '最长的日志',
   },
   wrong: '错误',
   right: '正确',

@@ -38,6 +38,8 @@ describe('The search in Break it', () => {
     ['votedFor not persisted', 'vote-forgotten'],
     ['forget vote', 'vote-forgotten'],
     ['off by one', 'log-from-zero'],
+    ['longest', 'longer-log-wins'],
+    ['longest log', 'longer-log-wins'],
     ['索引越界', 'no-bounds-check'],
   ])('finds “%s” among the first three bugs', (query, bug) => {
     expect(findBugs(query).slice(0, 3)).toContain(bug);

@@ -45,7 +45,7 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
     <div className="run-controls row">
       {children}
       <button type="button" onClick={add}>
-        {words.addToRun}
+        {newCluster === null ? words.addToRun : words.startWithIt}
       </button>
       {bug !== null && (
         <select
