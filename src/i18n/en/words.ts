@@ -90,6 +90,7 @@ export const en = {
   client: {
     sendTo: (id: string) => `Send to ${id}`,
     command: 'Client’s request',
+    server: 'Server that gets the request',
     placeholder: 'SET x = 5',
     send: 'Send',
     errors: {
@@ -246,6 +247,8 @@ export const en = {
     term: 'term',
     voted: 'voted',
     behind: (entries: number) => `${entries} behind`,
+    folded: (count: number) => `${count} ${count === 1 ? 'entry' : 'entries'}`,
+    foldedShort: (count: number) => `${count} more`,
     fold: (from: number, to: number) => `entries ${from} to ${to}, folded: show them`,
     commit: 'commit',
     match: 'match',
@@ -272,7 +275,7 @@ export const en = {
 
   safety: {
     title: 'Safety rules',
-    hold: 'No safety rule is broken',
+    hold: 'Safety holds',
     staleRead: 'A read was stale',
     impossibleDisks: 'Started from impossible disks',
     broken: (properties: readonly string[]) =>

@@ -87,6 +87,7 @@ export const zh: Words = {
   client: {
     sendTo: (id) => `发给 ${id}`,
     command: '客户端请求',
+    server: '接收请求的服务器',
     placeholder: 'SET x = 5',
     send: '发送',
     errors: {
@@ -229,6 +230,8 @@ export const zh: Words = {
     term: '任期',
     voted: '投给',
     behind: (entries) => `落后 ${entries} 条`,
+    folded: (count) => `${count} 个条目`,
+    foldedShort: (count) => `${count} 条`,
     fold: (from, to) => `条目 ${from} 到 ${to}，已折叠：展开`,
     commit: '提交',
     match: 'match',

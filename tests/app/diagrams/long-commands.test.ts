@@ -14,7 +14,7 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 const SCREENS = [
   { name: 'a low laptop', width: 32, height: 11.5, whole: 4 },
   { name: 'a laptop', width: 29, height: 14.2, whole: 4 },
-  { name: 'a projector', width: 15.7, height: 15.6, whole: 3 },
+  { name: 'a projector', width: 21, height: 15.6, whole: 4 },
   { name: 'a phone', width: 17.7, height: 6.2, whole: 2 },
 ].flatMap((screen) => [3, 5].map((nodes) => ({ ...screen, nodes })));
 
@@ -38,15 +38,23 @@ function serverWith(entries: readonly Entry[]): RaftServer {
 describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen) => {
   const { width, height, nodes, whole } = screen;
   const rows = layOutRows(height, 1, nodes);
-  const columnsOf = (servers: readonly RaftServer[], mentioned: readonly number[]) =>
+  const columnsOf = (
+    servers: readonly RaftServer[],
+    mentioned: readonly number[],
+    named?: number,
+  ) =>
     layOutPanelColumns(
-      { servers, mentioned, strikes: [], opened: null },
+      { servers, mentioned, named, strikes: [], opened: null },
       { ...rows, width, em: 1, isPicture: false },
     );
 
   /** Returns the visible command of each entry of each log. */
-  function draw(logs: readonly (readonly Entry[])[], mentioned: readonly number[] = []) {
-    const { x, ranges, rivals } = columnsOf(logs.map(serverWith), mentioned);
+  function draw(
+    logs: readonly (readonly Entry[])[],
+    mentioned: readonly number[] = [],
+    named?: number,
+  ) {
+    const { x, ranges, rivals } = columnsOf(logs.map(serverWith), mentioned, named);
     return logs.map((log) =>
       log.map(({ command, term }, i) => {
         const room = { ...rows, widthEm: x(i + 1) - x(i) };
@@ -91,6 +99,14 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
           ...['SET x = 1', 'SET x = 2'].map((command) => ({ term: 1, command })),
         ];
         expect(draw([log], [i + 1])[0]![i]).toContain(valueOf(log[i]!));
+      }),
+    );
+  });
+
+  it('keep the text of an old entry that the headline names', () => {
+    fc.assert(
+      fc.property(writes(1, 10, 40), fc.nat(8), (log, i) => {
+        expect(draw([log], [i + 1], i + 1)[0]![i]).toContain(valueOf(log[i]!));
       }),
     );
   });

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
+import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
+import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import { layOutStruckOutEntries } from '../../../src/app/diagrams/log/struck-layout.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
@@ -37,5 +39,21 @@ it.each([
     const next = strike!.index;
     const [placed] = layOutStruckOutEntries(strike!, next, { columns, isTall: true, em: EM, next });
     expect(placed).toMatchObject({ text: 'x=2 t2', spared });
+  },
+);
+
+it.each([true, false])(
+  'A column with room shows a deleted entry beside its replacement (tall: %s)',
+  (isTall) => {
+    const { moment, struckOutEntries: strikes } = scenarioAt(
+      'conflicting-tail',
+      200,
+    ).store.getState();
+    const columns = layOutPanelColumns(
+      { servers: moment.world.servers, mentioned: [], strikes, opened: null },
+      { ...layOutRows(isTall ? 20 : 5, 1, 3), width: 34 * EM, em: EM, isPicture: false },
+    );
+    const [placed] = layOutStruckOutEntries(strike!, strike!.index, { columns, isTall, em: EM });
+    expect(placed).toMatchObject({ form: 'side-by-side', text: 'x=2 t2' });
   },
 );

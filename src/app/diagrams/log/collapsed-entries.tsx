@@ -21,8 +21,12 @@ export function CollapsedEntries({ node, log, from, to, state, widthEm, onOpen }
   const [first, last] = [log.at(from).term, log.at(to).term];
   const count = to - from + 1;
   const terms = first === last ? `t${last}` : `t${first}–${last}`;
-  const texts =
-    first < 0 ? [`${count} × ?`] : [`${count} × ${terms}`, `${count}×${terms}`, `${count}×`];
+  const texts = [
+    ...(first < 0 ? [] : [`${words.folded(count)}, ${terms}`]),
+    words.folded(count),
+    words.foldedShort(count),
+    `+${count}`,
+  ];
   const label = words.fold(from, to);
   return (
     <span

@@ -14,6 +14,8 @@ import {
 export interface ColumnNeeds {
   /** The indexes whose commands matter most, the most important first. */
   readonly featured: readonly number[];
+  /** The index of the entry that the headline names, which gets room before any other. */
+  readonly named: number | null;
   readonly widthsAt: (index: number) => CellWidths;
 }
 
@@ -21,9 +23,12 @@ export interface ColumnNeeds {
 type WidthRequest = readonly (readonly [index: number, widthEm: number])[];
 
 /** Up to this many entries are all shown whole if they fit, even if their terms then have no room. */
-const SHORT_LOG_LENGTH = 4;
-/** The smallest widths of collapsed entries and of a snapshot, and the padding around a command, in em. */
-const ROOM_EM = { fold: 2.3, snapshot: 3.5, padding: 0.8 } as const;
+const SHORT_LOG_LENGTH = 6;
+/**
+ * In em: the smallest width of collapsed entries, their width with a word such as "2 more", the smallest width of a
+ * snapshot, and the padding around a command.
+ */
+const ROOM_EM = { fold: 2.3, foldWithWord: 3.8, snapshot: 3.5, padding: 0.8 } as const;
 
 /**
  * Lays out columns of different widths, for logs with long commands. It starts with as many entries collapsed as
@@ -39,12 +44,13 @@ export function layOutFittedColumns(
   const roomEm = width / em;
   let granted = new Map<number, number>(pinned.map((index) => [index, 0]));
   let extraEdges: readonly number[] = [];
+  let foldEm: number = ROOM_EM.fold;
 
   const rangesOf = (widths: typeof granted, edges: readonly number[]) =>
     rangesBetween(landmarks, [...edges, ...[...widths.keys()].flatMap((i) => [i - 1, i])]);
   function widthOf({ from, to }: IndexRange, widths: typeof granted): number {
     if (to <= compacted) return ROOM_EM.snapshot;
-    return from < to ? ROOM_EM.fold : Math.max(CELL_WIDTH_EM.min, widths.get(to) ?? 0);
+    return from < to ? foldEm : Math.max(CELL_WIDTH_EM.min, widths.get(to) ?? 0);
   }
   function grantIfFits(request: WidthRequest, edges = extraEdges): boolean {
     const widths = new Map(granted);
@@ -55,16 +61,22 @@ export function layOutFittedColumns(
     return fits;
   }
 
-  const { featured, widthsAt } = needs;
+  const { featured, named, widthsAt } = needs;
+  if (named !== null) grantIfFits([[named, widthsAt(named).command]]);
   const paddedWidthAt = (index: number) => widthsAt(index).entry + ROOM_EM.padding;
   const newestFirst = range(length, Math.max(compacted, length - MEASURED_ENTRIES), -1);
   const isShortAndWhole =
     newestFirst.length <= SHORT_LOG_LENGTH &&
     grantIfFits(newestFirst.map((index) => [index, widthsAt(index).command]));
-  for (const detail of ['value', 'command', 'entry'] as const) {
+  function grantToFeatured(detail: keyof CellWidths): void {
     for (const index of isShortAndWhole ? newestFirst : featured)
       grantIfFits([[index, widthsAt(index)[detail]]]);
   }
+  grantToFeatured('value');
+  foldEm = ROOM_EM.foldWithWord;
+  if (!grantIfFits([])) foldEm = ROOM_EM.fold;
+  grantToFeatured('command');
+  grantToFeatured('entry');
   grantIfFits(newestFirst.map((index) => [index, widthsAt(index).entry]));
   for (const edge of breaks) grantIfFits([], [...extraEdges, edge]);
   for (const index of newestFirst) if (!grantIfFits([[index, paddedWidthAt(index)]])) break;
@@ -75,14 +87,14 @@ export function layOutFittedColumns(
     const wanted =
       column.from === column.to
         ? Math.max(CELL_WIDTH_EM.max, paddedWidthAt(column.to))
-        : ROOM_EM.snapshot;
+        : ROOM_EM.foldWithWord;
     return wanted - widthOf(column, granted);
   }
   const restEm = Math.max(0, roomEm - sum(ranges, (column) => widthOf(column, granted)));
   const growthEm = sum(ranges, growthOf);
   const share = restEm < growthEm ? restEm / growthEm : 1;
   const emptyCount = Math.max(0, Math.round((restEm - growthEm) / CELL_WIDTH_EM.max));
-  return placeColumns(
+  const columns = placeColumns(
     [...ranges, ...range(length + 1, length + emptyCount + 1).map(singleIndex)],
     (column) =>
       column.from > length
@@ -90,4 +102,6 @@ export function layOutFittedColumns(
         : widthOf(column, granted) + share * growthOf(column),
     width,
   );
+  const isCrowded = newestFirst.some((index) => (granted.get(index) ?? 0) < widthsAt(index).entry);
+  return { ...columns, isCrowded };
 }

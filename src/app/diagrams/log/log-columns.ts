@@ -12,6 +12,8 @@ export interface LogColumns {
   readonly x: (index: number) => number;
   /** The commands at each index at which the logs disagree, if they may have to be shortened. */
   readonly rivals?: ReadonlyMap<number, readonly string[]>;
+  /** True if long commands leave too little room to show every entry whole, with its term. */
+  readonly isCrowded?: boolean;
   /** A string that identifies the layout, so that a row can skip rendering if it is unchanged. */
   readonly key: string;
 }

@@ -12,7 +12,7 @@ import {
   type CellWidths,
 } from './cell-layout.js';
 import { layOutFittedColumns } from './fitted-columns.js';
-import { layOutColumns, type LogColumns } from './log-columns.js';
+import { CELL_WIDTH_EM, layOutColumns, type LogColumns } from './log-columns.js';
 import { findImportantLogIndexes } from './log-landmarks.js';
 import type { CellHeight } from './row-layout.js';
 import { widthsWithStruckEntry } from './struck-layout.js';
@@ -22,6 +22,8 @@ export interface LogPanelContent {
   readonly servers: readonly RaftServer[];
   /** The indexes that the current event or its causes are about. */
   readonly mentioned: readonly number[];
+  /** The index of the entry that the headline names. */
+  readonly named?: number | undefined;
   readonly strikes: readonly DeletionAnnotation[];
   /** The first index of the collapsed range that the user expanded. */
   readonly opened: number | null;
@@ -40,10 +42,10 @@ const TOLERANCE_EM = 0.01;
 
 /**
  * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
- * visible is long.
+ * visible is long, or there is room to show deleted entries beside their replacements at full size.
  */
 export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpace): LogColumns {
-  const { servers, mentioned, strikes, opened } = content;
+  const { servers, mentioned, named = 0, strikes, opened } = content;
   const { width, em, isPicture } = space;
   const struck = strikes.map(({ index }) => index);
   const landmarks = findImportantLogIndexes(servers, [...mentioned, ...struck]);
@@ -53,7 +55,10 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
   const textsAt = (index: number) =>
     [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) => textOf(one, index));
-  if (!indexes.some((index) => textsAt(index).some(isLongCommand))) {
+  const replacedCount = newest.filter((index) => deletedAt(strikes, index).length > 0).length;
+  const widensReplaced =
+    replacedCount > 0 && (length + replacedCount) * CELL_WIDTH_EM.max * em <= width;
+  if (!widensReplaced && !indexes.some((index) => textsAt(index).some(isLongCommand))) {
     const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
     return layOutColumns(landmarks, width, em, opened, minCellEm);
   }
@@ -78,7 +83,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const drawnLength = featured.includes(length + 1) ? length + 1 : length;
   const columns = layOutFittedColumns(
     { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
-    { featured, widthsAt },
+    { featured, named: textsAt(named).length > 0 ? named : null, widthsAt },
     width,
     em,
   );
@@ -118,7 +123,7 @@ function measureColumn(
     ...(values.size < entries.length && { value: widest.command }),
   };
   const withDeleted = deletedAt(strikes, index).map((entry) =>
-    widthsWithStruckEntry(stored, textOf(entry, index), !height.isTall && entries.length > 0),
+    widthsWithStruckEntry(stored, textOf(entry, index), entries.length > 0),
   );
   return widestOf([stored, ...withDeleted]);
 }

@@ -12,8 +12,8 @@ export interface PlacedStruckOutEntry {
   /** Its slot, in px. */
   readonly box: { readonly left: number; readonly width: number };
   /**
-   * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `hanging` under the
-   * new entry, is `side-by-side` with it, is a `tag` with its term before the new entry, or is only a red `corner`.
+   * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `side-by-side` with the
+   * new entry, is `hanging` under it, is a `tag` with its term before the new entry, or is only a red `corner`.
    */
   readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'tag' | 'corner';
   readonly text: string;
@@ -25,9 +25,9 @@ export interface PlacedStruckOutEntry {
 
 /**
  * Widths in em. `frame` is the border and padding around the text, and `gaps` is the space at a slot's sides. `cell` is
- * the narrowest cell that shows a term, and `triangle` is the nextIndex triangle.
+ * the narrowest cell that shows a term, and `triangle` is the nextIndex triangle, and `badge` keeps a tick at the slot's edge off the text.
  */
-const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75 } as const;
+const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75, badge: 0.8 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
 
@@ -37,7 +37,7 @@ export function widthsWithStruckEntry(
   command: string,
   isSideBySide: boolean,
 ): CellWidths {
-  if (!isLongCommand(command)) return widths;
+  if (!isLongCommand(command) && !isSideBySide) return widths;
   const widen = (widthEm: number, text: string) =>
     isSideBySide
       ? 2 * Math.max(widthEm, widthEmOf(text))
@@ -45,7 +45,7 @@ export function widthsWithStruckEntry(
   return {
     value: widen(widths.value, shortestCommand(command)),
     command: widen(widths.command, shortestCommand(command)),
-    entry: widen(widths.entry, command),
+    entry: widen(widths.entry, isLongCommand(command) ? command : `${command} t10`),
   };
 }
 
@@ -94,13 +94,18 @@ export function layOutStruckOutEntries(
     );
     const placed = { index, entry, box, text: fitting ?? `${entry.term}`, taken: 0, spared: 0 };
     if (index > length) return { ...placed, form: 'in-slot' };
+    const halfEm = box.width / em / 2;
+    const beside =
+      [`${command} ${term}`, command].find((text) => widthEmOf(text) + ROOM_EM.badge <= halfEm) ??
+      commandIn(halfEm);
+    if (beside !== undefined) {
+      const takenEm = Math.min(halfEm, widthEmOf(beside) + ROOM_EM.badge);
+      return { ...placed, form: 'side-by-side', text: beside, taken: takenEm * em };
+    }
     if (isTall) {
       const sharesSlot = index === next && spareEmOf(placed.text) >= ROOM_EM.triangle;
       return { ...placed, form: 'hanging', spared: sharesSlot ? ROOM_EM.triangle * em : 0 };
     }
-    const half = commandIn(box.width / em / 2);
-    if (half !== undefined)
-      return { ...placed, form: 'side-by-side', text: half, taken: widthEmOf(half) * em };
     const tagEm = textWidth(term, SMALL_TEXT_EM, 'bold') + ROOM_EM.frame;
     if (tagEm + ROOM_EM.cell > box.width / em) return { ...placed, form: 'corner' };
     return { ...placed, form: 'tag', text: term, taken: tagEm * em };
