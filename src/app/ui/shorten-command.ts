@@ -76,7 +76,7 @@ function wordForms(word: string, rivals: readonly string[]): readonly string[] {
 const UNBREAKABLE = /[+-]?\d+(?:[.,:]\d+)*|\P{M}\p{M}*/gu;
 
 /** Lists a word's beginnings and then its endings, from long to short. `seat12` keeps its number if possible. */
-function cutsOf(word: string): readonly string[] {
+export function cutsOf(word: string): readonly string[] {
   const pieces = word.match(UNBREAKABLE) ?? [];
   const lengths = range(pieces.length - 1, 0, -1);
   const beginnings = lengths.map((length) => `${pieces.slice(0, length).join('')}…`);

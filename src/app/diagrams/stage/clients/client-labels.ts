@@ -2,7 +2,15 @@ import type { TrackedClientRequest } from '../../../../core/history/tracked-clie
 import type { ClientStatusWords } from '../../../../i18n/en/client-status.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../../core/kv/command.js';
-import { commandLines, isLongCommand, shortenCommand } from '../../../ui/shorten-command.js';
+import {
+  commandLines,
+  cutsOf,
+  isLongCommand,
+  shortenCommand,
+} from '../../../ui/shorten-command.js';
+
+/** Marks a result where there is no room for a word. */
+export const RESULT_SIGN = '→';
 
 /** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
 export function clientLetter({ number, name }: TrackedClientRequest): string {
@@ -55,20 +63,22 @@ export function clientBubbleLines(
   const short = clientShortText(client);
   const request = end?.answer === 'done' ? words.doneCommand(short) : command;
   const longest = value === null ? request : words.value(...value);
-  const shorter = value !== null && isLongCommand(short) ? resultWordings(value[1], words) : [];
-  const wording = [[longest], ...shorter].find(fits);
-  if (wording !== undefined) return wording;
+  if (fits([longest])) return [longest];
+  if (value !== null) return resultWordings(value[1], words).find(fits) ?? [''];
   const linesOf = (text: string) =>
     [[text], ...(isLongCommand(short) ? [commandLines(text)] : [])].find(fits);
   return linesOf(shortenCommand(short, (text) => linesOf(text) !== undefined)) ?? [''];
 }
 
-/** Lists short wordings of a result. Unlike `balance=250`, they cannot be mistaken for a finished write. */
-const resultWordings = (
+/** Lists ever shorter wordings of a result. Unlike `balance=250`, they cannot be mistaken for a finished write. */
+function resultWordings(
   value: string | null,
   { got, noValue }: ClientStatusWords,
-): readonly (readonly string[])[] =>
-  value === null ? [[noValue]] : [[`${got} ${value}`], [got, value]];
+): readonly (readonly string[])[] {
+  if (value === null) return [[noValue], [`${RESULT_SIGN}∅`]];
+  const shortValues = [value, ...cutsOf(value), '…'];
+  return [[`${got} ${value}`], [got, value], ...shortValues.map((text) => [RESULT_SIGN + text])];
+}
 
 /** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */
 export function clientStatusTextOptions(

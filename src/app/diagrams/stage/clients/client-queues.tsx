@@ -7,6 +7,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { useHighlight, useHighlightAnimation } from '../../../ui/use-highlight.js';
 import {
   clientBubbleLines,
+  RESULT_SIGN,
   clientShortText,
   clientLetter,
   clientDisplayStatus,
@@ -21,6 +22,7 @@ import {
   type Size,
   type NodePlacement,
 } from '../geometry.js';
+import type { LabelForm } from '../labels/label-placement.js';
 import { unitVector } from '../messages/message-lanes.js';
 import './client-queues.css';
 
@@ -50,6 +52,12 @@ export const CLIENT_SIZES_EM: readonly Size[] = [
   { width: 8.6, height: BUBBLE_HEIGHT_EM },
   ...SMALL_CLIENT_SIZES_EM,
 ];
+/** Room for "owner=alice" on one line or on two. A label goes far out of its way before it cuts such a command. */
+export const LONG_CLIENT_SIZES_EM: readonly LabelForm[] = [
+  ...[10.2, 7.6].map((width) => ({ width, height: HEIGHT_WITH_REMARK_EM })),
+  { width: 10.2, height: BUBBLE_HEIGHT_EM },
+  ...SMALL_CLIENT_SIZES_EM.map((size) => ({ ...size, cost: 12 })),
+];
 
 interface Props {
   /** The clients of this node, the first in front. */
@@ -71,21 +79,24 @@ const extraHeightEm = (lines: readonly string[]) => (lines.length - 1) * LINE_HE
 
 /**
  * Divides a label's width between the bubble's text, its result sign and the figures. Without a figure, the bubble may
- * seem to belong to the server. The last figure, and then the sign, are given up only to keep a long value whole.
+ * seem to belong to the server. The sign, and then the last figure, are given up only to keep a long value whole.
  */
 function divideWidth(
   client: TrackedClientRequest,
   waiting: number,
   widthEm: number,
+  isHigh: boolean,
 ): { readonly minSlots: number; readonly maxBubbleEm: number; readonly fitsSign: boolean } {
   const text = clientShortText(client);
-  const neededEm = isLongCommand(text) ? bubbleWidthEm([shortestCommand(text)], true) : 0;
+  const neededEm = (short: string) => (isLongCommand(text) ? bubbleWidthEm([short], true) : 0);
   const restEm = (slots: number) => widthEm - BUBBLE_GAP_EM - slots * FIGURE_PITCH_EM;
-  const choices = waiting > 1 && widthEm >= MIN_QUEUE_WIDTH_EM ? [2, 1, 0] : [1, 0];
-  const minSlots = choices.find((slots) => neededEm <= restEm(slots));
-  return minSlots === undefined
-    ? { minSlots: 0, maxBubbleEm: widthEm, fitsSign: false }
-    : { minSlots, maxBubbleEm: restEm(minSlots), fitsSign: true };
+  const hasQueue = waiting > 1 && widthEm >= MIN_QUEUE_WIDTH_EM && neededEm(text) <= restEm(2);
+  // On a single line, a read's result needs one more character.
+  const shortest = (isHigh ? '' : RESULT_SIGN) + shortestCommand(text);
+  const hasFigure = !isLongCommand(text) || bubbleWidthEm([shortest], false) <= restEm(1);
+  const minSlots = hasQueue ? 2 : Number(hasFigure);
+  const maxBubbleEm = restEm(minSlots);
+  return { minSlots, maxBubbleEm, fitsSign: neededEm(shortest) <= maxBubbleEm };
 }
 
 /**
@@ -118,8 +129,8 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
 
   const waiting = clients.filter(({ end }) => end === null).length;
   const roomEm = room.width / em - BUBBLE_GAP_EM;
-  const { minSlots, maxBubbleEm, fitsSign } = divideWidth(first, waiting, room.width / em);
   const isHigh = room.height >= HEIGHT_WITH_REMARK_EM * em;
+  const { minSlots, maxBubbleEm, fitsSign } = divideWidth(first, waiting, room.width / em, isHigh);
   const remark =
     isHigh &&
     clientStatusTextOptions(first, words).find(
@@ -142,9 +153,11 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const slots = Math.min(MAX_QUEUE_SLOTS, Math.floor((roomEm - bubbleEm) / FIGURE_PITCH_EM));
   const queue = clients.slice(
     0,
-    slots > 1 && waiting > slots ? slots - 1 : Math.max(minSlots, slots),
+    slots > 1 && waiting + Number(first.end !== null) > slots
+      ? slots - 1
+      : Math.max(minSlots, slots),
   );
-  const others = waiting - queue.length;
+  const others = waiting - queue.filter(({ end }) => end === null).length;
   const isCountOnFigure = others > 0 && slots <= 1;
   const away = boxCenterOf(room).x > spot.x ? 1 : -1;
   // The bubble takes the corner that is nearest to the server.

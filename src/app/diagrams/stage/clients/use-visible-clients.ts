@@ -18,14 +18,15 @@ export function visibleClients({ moment, liveSource }: AppState): readonly Track
   return visibleClientRequests(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
 }
 
-/** A server's clients: first those that wait, then those with the newest replies. */
+/** A server's clients: first the newest, then those that wait, and then those that have their replies. */
 export function clientQueueAt(
   all: readonly TrackedClientRequest[],
   id: NodeId,
 ): readonly TrackedClientRequest[] {
-  const clients = all.filter(({ node }) => node === id);
+  const [newest, ...others] = all.filter(({ node }) => node === id).toReversed();
   return [
-    ...clients.filter(({ end }) => end === null),
-    ...clients.filter(({ end }) => end !== null).toReversed(),
+    ...(newest === undefined ? [] : [newest]),
+    ...others.filter(({ end }) => end === null),
+    ...others.filter(({ end }) => end !== null),
   ];
 }

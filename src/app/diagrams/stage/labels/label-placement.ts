@@ -39,6 +39,11 @@ const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
 /** The space between two labels, and the distance below which they read as one. */
 const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 
+export interface LabelForm extends LabelSize {
+  /** A cost in addition to that of being shorter, for a form that loses something important. */
+  readonly cost?: number;
+}
+
 export interface LabelToPlace {
   readonly kind: keyof typeof LABEL_KINDS;
   readonly owner: LabelAnchor;
@@ -46,7 +51,7 @@ export interface LabelToPlace {
    * The sizes of the label's variants, from long to short. They must not change while the label is shown, or it would
    * move.
    */
-  readonly forms: readonly LabelSize[];
+  readonly forms: readonly LabelForm[];
   /** True if the label is hidden but reserves its position, so that nothing moves when it appears. */
   readonly isAbsent?: boolean;
 }
@@ -129,7 +134,8 @@ function cheapestPlace(
   const { shorter, shortest } = LABEL_KINDS[label.kind];
   let [best, lowestCost]: [Place | null, number] = [null, Infinity];
   for (const [formIndex, form] of label.forms.entries()) {
-    const formCost = formIndex * shorter + (form === label.forms.at(-1) ? shortest : 0);
+    const formCost =
+      formIndex * shorter + (form.cost ?? 0) + (form === label.forms.at(-1) ? shortest : 0);
     if (formCost >= lowestCost) break;
     for (const candidate of candidateLabelPositions(label.owner, form, geometry)) {
       if (formCost + candidate.cost >= lowestCost) break;

@@ -11,7 +11,11 @@ import {
 } from '../../../../teaching/annotations/server-annotations.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { CAPTION_SIZES_EM } from '../caption-layout.js';
-import { CLIENT_SIZES_EM, SMALL_CLIENT_SIZES_EM } from '../clients/client-queues.js';
+import {
+  CLIENT_SIZES_EM,
+  LONG_CLIENT_SIZES_EM,
+  SMALL_CLIENT_SIZES_EM,
+} from '../clients/client-queues.js';
 import { faultLabels } from './fault-labels.js';
 import { MAX_LABELLED_SERVERS, type StageGeometry } from '../geometry.js';
 import type { LabelToPlace } from './label-placement.js';
@@ -26,6 +30,8 @@ export interface StageLabelInputs {
   readonly groups: readonly ServerGroup[];
   readonly tallies: readonly TallyAnnotation[];
   readonly serversWithClients: readonly NodeId[];
+  /** True if one of those clients has a command that needs a large label. */
+  readonly hasLongRequests?: boolean;
   readonly selected: NodeId | null;
   /** True if a caption can say more than a countdown, such as the time left in a lease. */
   readonly hasCaptionNotes: boolean;
@@ -41,14 +47,15 @@ export function stageLabelsOf(
   geometry: StageGeometry,
   words: Words,
 ): readonly StageLabel[] {
-  const { world, groups, serversWithClients } = scene;
+  const { world, groups, serversWithClients, hasLongRequests = false } = scene;
+  const usualForms = geometry.captionSize === 'role' ? SMALL_CLIENT_SIZES_EM : CLIENT_SIZES_EM;
   return [
     ...geometry.spots.flatMap(({ id }): readonly StageLabel[] => [
       captionLabel(id, scene, geometry),
       {
         kind: 'client',
         owner: { at: 'server', ids: [id] },
-        forms: geometry.captionSize === 'role' ? SMALL_CLIENT_SIZES_EM : CLIENT_SIZES_EM,
+        forms: hasLongRequests ? LONG_CLIENT_SIZES_EM : usualForms,
         isAbsent: !serversWithClients.includes(id),
       },
     ]),

@@ -5,9 +5,11 @@ import {
   findServerEvent,
   visibleTallies,
 } from '../../../../teaching/annotations/server-annotations.js';
+import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
 import { useWords } from '../../../ui/app-context.js';
+import { isLongCommand } from '../../../ui/shorten-command.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
 import { layOutCaption } from '../caption-layout.js';
 import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
@@ -48,6 +50,7 @@ export function useStageLabels(
     world: nodeView?.world ?? world,
     tallies,
     serversWithClients: clients.map(({ node }) => node),
+    hasLongRequests: clients.some(({ command }) => isLongCommand(shortCommand(command))),
   };
   const labels = placeLabels(stageLabelsOf(visible, geometry, words), geometry);
   const boxesOf = (wanted: StageLabel['kind']) =>
@@ -74,7 +77,9 @@ export function useStageLabels(
   };
 }
 
+/** Returns the servers whose timers get an arc but no number. By hand, the numbers would never change. */
 function omittedCountdowns(state: AppState): readonly NodeId[] {
+  if (state.tool?.name === 'by-hand') return state.moment.world.servers.map(({ id }) => id);
   const end = state.runDescription?.outline?.stops.at(-1)?.at;
   return end !== undefined && isFollowingScenarioStops(state)
     ? findTimersOutlastingScenario(state.moment.world, end)

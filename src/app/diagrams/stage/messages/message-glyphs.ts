@@ -45,8 +45,8 @@ const SIGN_PX = { whole: 12, compact: 9 };
 /** With less room than this, in px, signs are compact. */
 const AMPLE_ROOM_PX = 80;
 const MAX_ENTRIES_IN_ROW = 4;
-/** A command may have this many characters even where there is less room, so that an ordinary value stays whole. */
-const MIN_COMMAND_CHARS = 8;
+/** A command may have this many characters even where there is less room, so that `owner=alice` stays whole. */
+const MIN_COMMAND_CHARS = 11;
 
 export function isHeartbeat(exchange: Exchange): boolean {
   return exchange.path === '/append_entries' && exchange.request.entries.length === 0;

@@ -1,3 +1,4 @@
+import { pairs } from 'd3';
 import { isInFlight, type Exchange } from '../../../../core/simulation/exchange.js';
 import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from '../geometry.js';
@@ -34,15 +35,13 @@ export interface StageMessage {
 const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
 
 /**
- * Chooses a message's glyph to fit its lane. The server discs' radius also limits it, because small discs mean a
- * crowded stage.
+ * Chooses a message's glyph to fit the shortest lane between neighbours, so that all copies of a message look alike.
+ * The server discs' radius also limits it, because small discs mean a crowded stage.
  */
-function chooseGlyphToFitLane(
-  exchange: Exchange,
-  lane: MessageLane,
-  { disc, em }: StageGeometry,
-): MessageGlyph {
-  const room = Math.min(GLYPH_ROOM.ofLane * laneLength(lane), GLYPH_ROOM.inRadii * disc);
+function chooseGlyph(exchange: Exchange, geometry: StageGeometry): MessageGlyph {
+  const { disc, em, spots } = geometry;
+  const lengths = pairs(spots, (from, to) => laneLength(cachedLane(geometry, from, to)));
+  const room = Math.min(GLYPH_ROOM.ofLane * Math.min(...lengths), GLYPH_ROOM.inRadii * disc);
   return messageGlyphOf(exchange, (room * GLYPH_BASE_TEXT_SIZE_PX) / em);
 }
 
@@ -97,7 +96,7 @@ function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessag
   const [from, to] = isReply ? ends.toReversed() : ends;
   if (from === undefined || to === undefined) return null;
   const lane = cachedLane(geometry, from, to);
-  const glyph = chooseGlyphToFitLane(exchange, lane, geometry);
+  const glyph = chooseGlyph(exchange, geometry);
   const size = scaleShapeSize(geometry.em / GLYPH_BASE_TEXT_SIZE_PX, glyph.size);
   return {
     key: `${id}${phase}${exchange.lost ? '!' : ''}`,

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type {
   TrackedClientRequest,
@@ -11,6 +12,7 @@ import {
   clientDisplayStatus,
   describeClientStatus,
 } from '../../../../../src/app/diagrams/stage/clients/client-labels.js';
+import { clientQueueAt } from '../../../../../src/app/diagrams/stage/clients/use-visible-clients.js';
 
 const waitingClient: TrackedClientRequest = {
   number: 0,
@@ -73,6 +75,23 @@ describe('A client’s label', () => {
     ).toEqual(expected);
   });
 
+  it.each(['x', 'owner'])('never shows the result of GET %s like a write, at any width', (key) => {
+    const end = { at: 150, event: 0, answer: 'done' } as const;
+    const textsOf = (client: TrackedClientRequest) =>
+      range(2, 20).map((max) =>
+        clientBubbleLines(client, words, (lines) =>
+          lines.every(({ length }) => length <= max),
+        ).join(' '),
+      );
+    const writes = textsOf({ ...waitingClient, command: `SET ${key} = bob`, end });
+    const reads = textsOf({
+      ...waitingClient,
+      command: `GET ${key}`,
+      end: { ...end, result: 'bob' },
+    });
+    expect(reads.filter((text) => writes.includes(text))).toEqual([]);
+  });
+
   it('shows a success, a redirect, an error or a connection failure', () => {
     expect(displayAfter('done')).toEqual(['done', words.done]);
     expect(displayAfter({ error: 'not-leader', leader: 'S3' })).toEqual([
@@ -100,5 +119,17 @@ describe('A client’s label', () => {
       'B',
       'A',
     ]);
+  });
+});
+
+describe('A server’s queue of clients', () => {
+  it('starts with the newest request, even if older ones still wait', () => {
+    const end = { at: 150, event: 0, answer: 'done' } as const;
+    const clients = [null, end, end].map((result, number) => ({
+      ...waitingClient,
+      number,
+      end: result,
+    }));
+    expect(clientQueueAt(clients, 'S1').map(({ number }) => number)).toEqual([2, 0, 1]);
   });
 });

@@ -42,7 +42,7 @@ describe('A message with entries', () => {
   });
 
   it('omits a long value instead of truncating it', () => {
-    expect(textsOf(['SET x = 1234567890'], 60)).toEqual(['x=…']);
+    expect(textsOf(['SET x = 123456789012'], 60)).toEqual(['x=…']);
   });
 
   it('shows as committed only the entries that its leaderCommit covers', () => {

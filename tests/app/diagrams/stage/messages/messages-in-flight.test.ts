@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { createFirstMoment } from '../../../../../src/core/history/moment.js';
 import { findLeader } from '../../../../../src/core/simulation/world.js';
 import { stageMessagesOf } from '../../../../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
@@ -29,6 +30,25 @@ describe('The messages on the stage', () => {
       `${leader}>${frozen}`,
       `${leader}>${other}`,
     ]);
+  });
+
+  it.each([4, 5, 7])('look alike on all links of %i servers', (nodes) => {
+    const elected = playFor(createFirstMoment({ seed: 1, nodes }), 600);
+    const { world } = applyUserCommand(elected, {
+      do: 'request',
+      to: 'leader',
+      command: 'SET customer = Margaret',
+    });
+    const stage = layOutStage(
+      world.servers.map(({ id }) => id),
+      { width: 640, height: 430 },
+      21,
+    );
+    const copies = stageMessagesOf(
+      stage,
+      world.exchanges.filter((exchange) => !elected.world.exchanges.includes(exchange)),
+    );
+    expect(copies.map(({ glyph }) => glyph)).toEqual(Array(nodes - 1).fill(copies[0]!.glyph));
   });
 
   it('end at a crashed server, which sends no reply', () => {
