@@ -1,10 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { describeCarriedEntries } from '../../src/app/features/faults/describe-carried-entries.js';
 import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   messageLabelPhrase,
   type MessageLabelPhrase,
 } from '../../src/i18n/describe/message-labels.js';
+import { enFaultControls } from '../../src/i18n/en/fault-controls.js';
 import { enMessageLabels } from '../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
 import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
@@ -121,6 +123,23 @@ function sentIn({ before, after }: Scene): readonly Exchange[] {
   );
 }
 
+/** Checks a row of By hand, such as "confirms entries 2–3", from its English text. */
+function isTrueRow(text: string, exchange: Exchange, scene: Scene): boolean {
+  const [verb] = text.split(' ');
+  const [first, last = first] = (text.match(/\d+/g) ?? []).map(Number);
+  const namesContent =
+    first === undefined
+      ? appendOf(exchange)?.entries.length === 0
+      : carries(exchange, first, last!);
+  const hasRightVerb =
+    verb === 'sends'
+      ? exchange.phase === 'request'
+      : says(exchange, 'success', verb === 'confirms');
+  return namesContent && hasRightVerb && (verb !== 'confirms' || isStored(exchange, scene));
+}
+
+const rowVerbs = new Set<string>();
+const falseRows: string[] = [];
 const used = new Set<string>();
 /** The first false case of each label. */
 const failures = new Map<Key, string>();
@@ -130,6 +149,9 @@ beforeAll(() => {
   for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     for (const scene of scenesOf(worlds)) {
       for (const exchange of sentIn(scene)) {
+        const row = describeCarriedEntries(exchange, enFaultControls.hand);
+        if (row !== null) rowVerbs.add(row.split(' ')[0]!);
+        if (row !== null && !isTrueRow(row, exchange, scene)) falseRows.push(`“${row}” in ${name}`);
         const label = messageLabelPhrase(exchange, scene.after);
         used.add(label.text);
         const holds = CLAIMS[label.text] as Holds<Key>;
@@ -148,5 +170,12 @@ describe('The label of a message', () => {
 
   it.runIf(IS_FULL_SIZE)('appears in at least one run, unless it requires a real server', () => {
     expect(Object.keys(CLAIMS).filter((key) => !used.has(key))).toEqual(['unreadable']);
+  });
+});
+
+describe('A row of By hand', () => {
+  it('names the entries that its message carries, confirms or rejects', () => {
+    expect(falseRows.slice(0, 5)).toEqual([]);
+    expect([...rowVerbs].toSorted()).toEqual(['confirms', 'rejects', 'sends']);
   });
 });

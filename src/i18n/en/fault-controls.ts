@@ -72,6 +72,13 @@ export const enFaultControls = {
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
     lostOnCutLinks: 'Messages on cut links are lost, so they are not listed.',
+    entries: (first: number, last: number) =>
+      first === last ? `entry ${last}` : `entries ${first}–${last}`,
+    heartbeat: 'a heartbeat',
+    sends: (subject: string) => `sends ${subject}`,
+    confirms: (subject: string) => `confirms ${subject}`,
+    rejects: (subject: string) => `rejects ${subject}`,
+    inspect: 'Inspect this message without delivering it',
     deliver: 'Deliver',
     deliverAll: 'Deliver all',
     drop: 'Drop',

@@ -11,6 +11,7 @@ import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
 import { useHighlightOnHoverProps } from '../../ui/use-pointed-name.js';
 import { deliverMessages } from './deliver-messages.js';
+import { describeCarriedEntries } from './describe-carried-entries.js';
 import { listOrderedChoices } from './ordered-choices.js';
 import { useFaultWords } from './words.js';
 
@@ -21,6 +22,7 @@ export function ManualModePanel() {
   const { dropAll } = useWords().messages;
   // Read the playhead, because the state's moment lags behind it while a delivered message travels.
   const world = useAppState(() => raftarium.playhead().moment.world);
+  const showsHints = useAppState(() => raftarium.playhead().moment.deliveries.length === 0);
   const { messages, timers } = useMemo(
     () => listOrderedChoices(raftarium.run(), raftarium.branch().id, world),
     [raftarium, world],
@@ -60,8 +62,8 @@ export function ManualModePanel() {
       </ul>
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}
       {timers.length === 0 && <p className="note">{words.noTimers}</p>}
-      {world.cuts.length > 0 && <p className="note">{words.lostOnCutLinks}</p>}
-      <p className="note">{words.note}</p>
+      {showsHints && world.cuts.length > 0 && <p className="note">{words.lostOnCutLinks}</p>}
+      {showsHints && <p className="note">{words.note}</p>}
     </section>
   );
 }
@@ -82,24 +84,26 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const hasFailed = exchange.reply?.failure != null;
   const term = hasFailed ? 0 : termForMessageColor(exchange);
   const termName = term === 0 ? '' : pageWords.term(term);
-  const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
-    .filter(Boolean)
-    .join(', ');
+  const verb = describeCarriedEntries(exchange, words) ?? messageVerbPhrase(exchange, pageWords);
+  const description = [`${from} → ${to}`, verb, termName].filter(Boolean).join(', ');
   // Omit details that the description already has, such as the term or the kind of message.
   const { http, meaning } = messageLabelOf(exchange, pageWords);
   const details = hasFailed
     ? [http]
     : meaning.split(' · ').filter((part) => !description.includes(part));
+  function inspect(): void {
+    raftarium.select({ kind: 'message', exchange, hasEnded: false });
+    raftarium.openTemporaryTab('inspect');
+  }
   return (
     <li {...highlightProps}>
-      <span>
+      <button type="button" className="list-button" title={words.inspect} onClick={inspect}>
         <b translate="no">
           {from} → {to}
         </b>{' '}
-        {term > 0 && <b className={`message-term ${termColorClass(term)}`}>{termName}</b>}{' '}
-        {messageVerbPhrase(exchange, pageWords)}{' '}
+        {term > 0 && <b className={`message-term ${termColorClass(term)}`}>{termName}</b>} {verb}{' '}
         <small className="note">{details.join(' · ')}</small>
-      </span>
+      </button>
       <button
         className="compact"
         type="button"

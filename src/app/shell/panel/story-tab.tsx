@@ -27,20 +27,23 @@ interface Props {
   readonly isFilterPicked: boolean;
 }
 
-/** Shows the card of the current tool or run description, above the run's stops or events. */
+/** Shows the card of the current tool or run description, above the run's stops or events. By hand needs the whole tab. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
   const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
-  const hasTool = useActivePanelToolName() !== null;
+  const tool = useActivePanelToolName();
   const keepsCardInView = hasChoices || showsVerdict;
   return (
     <>
       <StoryCard />
       <Suspense>
-        {(!isLesson || isFilterPicked) && (
-          <StoryList filter={filter} follows={!hasTool && (isFilterPicked || !keepsCardInView)} />
+        {((!isLesson && tool !== 'by-hand') || isFilterPicked) && (
+          <StoryList
+            filter={filter}
+            follows={tool === null && (isFilterPicked || !keepsCardInView)}
+          />
         )}
       </Suspense>
     </>
