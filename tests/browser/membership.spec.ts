@@ -54,6 +54,7 @@ test('Add server offers the capability that it needs, and Exit cancels without c
   await app.openEmptyRun();
   await app.advance(400);
   const before = await page.evaluate('JSON.stringify(raftarium.world())');
+  await app.openMore();
   await app.action('addServer').click();
   await expect(app.headlineRegion).toContainText(draft.needs(['joint-consensus']));
   await expect(app.nodes()).toHaveCount(4);
@@ -67,6 +68,7 @@ test('Add server offers the capability that it needs, and Exit cancels without c
   await expect(app.nodes()).toHaveCount(3);
   expect(await page.evaluate('JSON.stringify(raftarium.world())')).toBe(before);
 
+  await app.openMore();
   await app.action('addServer').click();
   await press(app, draft.switchOn);
   await expect(setCounts(app)).toContainText([/S1 S2 S3 · \d of 3/, /S1 S2 S3 S4 · \d of 4/]);

@@ -1,4 +1,5 @@
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
 import { findUnreadableText } from './support/unreadable-text.js';
 
@@ -56,3 +57,36 @@ for (const { name, presents, ...viewport } of SCREENS) {
     });
   }
 }
+
+test('On a laptop, the request field shows an ordinary request whole', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1366, height: 625 });
+  await app.openEmptyRun();
+  await app.commandField.fill('SET balance = 100');
+  const hiddenPx = await app.commandField.evaluate(
+    (field) => field.scrollWidth - field.clientWidth,
+  );
+  expect(hiddenPx).toBe(0);
+});
+
+test.describe('On a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a request takes a tap, typing and Enter, and the open panel leaves all servers in view', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.advance(600);
+    await app.commandField.tap();
+    await page.keyboard.type('city = Oslo');
+    await page.keyboard.press('Enter');
+    await expect(app.log).toContainText('Oslo');
+
+    await page.locator('.panel-button').tap();
+    const panelTop = (await boundingBoxOf(page.locator('.panel-body'))).y;
+    for (const id of ['S1', 'S2', 'S3']) {
+      const { y, height } = await boundingBoxOf(app.node(id).locator('.disc'));
+      expect(y + height).toBeLessThanOrEqual(panelTop);
+    }
+  });
+});

@@ -1,7 +1,8 @@
 import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog, useNodeIds, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
@@ -19,6 +20,7 @@ interface Props {
 export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();
+  const isPresenting = useAppState(({ presenting }) => presenting);
   const { text, suggestion, label, obstacle, error } = draft;
   const valueStart = label.search(/[^ =]*$/);
 
@@ -41,6 +43,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
         autoCapitalize="off"
         onChange={({ target }) => draft.setText(target.value)}
       />
+      {isPresenting && <ServerPicker draft={draft} />}
       <button
         type="submit"
         className={sendClassName}
@@ -60,6 +63,22 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
       )}
       {error === null && draft.readModes.length > 0 && <ReadModePicker draft={draft} />}
     </Form>
+  );
+}
+
+/** Lets a lecturer choose the server without opening that server's menu over the cluster. */
+function ServerPicker({ draft: { to, setTo } }: Pick<Props, 'draft'>) {
+  const { client, roles } = useWords();
+  const ids = useNodeIds();
+  return (
+    <select aria-label={client.server} value={to} onChange={({ target }) => setTo(target.value)}>
+      <option value={CURRENT_LEADER_ALIAS}>{roles.leader}</option>
+      {ids.map((id) => (
+        <option key={id} value={id} translate="no">
+          {id}
+        </option>
+      ))}
+    </select>
   );
 }
 

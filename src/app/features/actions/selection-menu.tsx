@@ -51,6 +51,16 @@ function Menu({ selection, dismiss }: MenuProps) {
   const words = useFaultWords().menu;
   const { kind } = selection;
   const menu = useMenuAnchor(kind, dismiss);
+  const { raftarium } = useApp();
+
+  /** Ends the selection after an action, so that yellow is left for the event. */
+  function finish(): void {
+    const { selection: selected, baseTab } = raftarium.store.getState();
+    const isKept = baseTab === 'inspect' || (selected !== null && 'isKept' in selected);
+    if (isKept) dismiss();
+    else raftarium.select(null);
+  }
+
   return (
     <div
       ref={menu}
@@ -61,9 +71,14 @@ function Menu({ selection, dismiss }: MenuProps) {
         kind === 'message' || kind === 'clients' ? words[kind] : words.of(nameOf(selection))
       }
     >
-      {kind === 'node' && <ServerActionButtons id={selection.id} onDone={dismiss} />}
+      {kind === 'node' && (
+        <b translate="no" aria-hidden="true">
+          {selection.id}
+        </b>
+      )}
+      {kind === 'node' && <ServerActionButtons id={selection.id} onDone={finish} />}
       {kind === 'node' && <LinkPicker id={selection.id} />}
-      {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={dismiss} />}
+      {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={finish} />}
       {kind === 'message' &&
         messageActions(selection.exchange).map((action) => (
           <CommandButton

@@ -1,4 +1,5 @@
 import { createContext, useContext, useState, type ReactNode } from 'react';
+import type { NodeId } from '../../../core/raft/node.js';
 import type { READ_MODES } from '../../../core/server/read-modes.js';
 
 export type ReadMode = (typeof READ_MODES)[number];
@@ -7,6 +8,8 @@ interface RequestInput {
   readonly text: string;
   readonly lastSent?: string;
   readonly readMode?: ReadMode;
+  /** The server that the lecturer has chosen. It applies only in presenter mode, which shows the choice. */
+  readonly to?: NodeId;
 }
 
 type InputState = readonly [RequestInput, (input: RequestInput) => void];

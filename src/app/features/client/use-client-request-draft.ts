@@ -20,6 +20,9 @@ const ERROR_DISPLAY_MS = 8000;
 export interface ClientRequestDraft {
   readonly text: string;
   readonly setText: (text: string) => void;
+  /** The server that gets the request, or the alias for the current leader. */
+  readonly to: NodeId;
+  readonly setTo: (to: NodeId) => void;
   /** The command that is sent if nothing is typed. */
   readonly suggestion: string;
   /** The request in short, for a button. Empty if it is malformed. */
@@ -39,12 +42,17 @@ export interface ClientRequestDraft {
   readonly send: () => boolean;
 }
 
-export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): ClientRequestDraft {
+/** Without a `server`, the request goes to the server that the lecturer has chosen, or else to the leader. */
+export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
   const { client: words, actions } = useWords();
   const { raftarium } = useApp();
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
   const [input, setInput] = useRequestInput();
   const { text, lastSent } = input;
+  const chosen = useAppState(({ presenting, moment }) =>
+    presenting ? findServer(moment.world, input.to ?? '')?.id : undefined,
+  );
+  const to = server ?? chosen ?? CURRENT_LEADER_ALIAS;
   // Count the failures, so that each one restarts the error's timer.
   const [failures, setFailures] = useState(0);
   const hasFailed = failures > 0;
@@ -94,6 +102,8 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
       setInput({ ...input, text: typed });
       setFailures(0);
     },
+    to,
+    setTo: (id) => setInput({ ...input, to: id }),
     suggestion,
     label: parsed.ok ? labelOf(parsed.command) : '',
     readModes,

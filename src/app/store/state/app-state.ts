@@ -33,7 +33,8 @@ import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
-  | { readonly kind: 'node'; readonly id: NodeId }
+  /** `isKept` is set if a number key selected the node. It then stays selected after an action in its menu. */
+  | { readonly kind: 'node'; readonly id: NodeId; readonly isKept?: true }
   /** The clients beside a node. */
   | { readonly kind: 'clients'; readonly node: NodeId }
   /** The link between two nodes, in both directions. `from` is the first of the two. */
