@@ -22,7 +22,6 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--compact': 'width < 56rem',
   '--wide': 'width >= 72rem',
   '--very-wide': 'width >= 80rem',
-  '--very-wide-in-px': 'width >= 1120px',
   // Each of the following matches when one part of the page has too little room.
   '--low-for-headline': 'height < 24rem',
   '--low-for-many-logs': 'height < 26rem',

@@ -65,7 +65,7 @@ for (const [width, height] of [
         expect(await findClipped(page, CONTROLS)).toEqual([]);
         await app.commandField.fill('x = 1000');
         await page.keyboard.press('Enter');
-        await app.action('restart').click({ force: true });
+        await app.action('crashLeader').dblclick({ force: true });
         await expectUncovered(app.actions.getByRole('alert'), [
           ...ALWAYS_FREE,
           '.log-rows',
@@ -73,6 +73,7 @@ for (const [width, height] of [
           '.exit',
         ]);
         expect(await findClipped(page, CONTROLS)).toEqual([]);
+        await page.keyboard.press('Control+z');
         await page.keyboard.press('p');
       }
     });

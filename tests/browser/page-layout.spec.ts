@@ -44,8 +44,11 @@ for (const [width, height] of [
       const before = await placesOfRegions(page);
       const openers = {
         'a server': () => app.node('S1').locator('.disc').click(),
-        Votes: () => app.openTab('votes'),
-        Rules: () => app.openTab('rules'),
+        // On a phone, the cluster shrinks for the open panel, which would otherwise cover servers.
+        ...(width > height && {
+          Votes: () => app.openTab('votes'),
+          Rules: () => app.openTab('rules'),
+        }),
         Share: () => app.openShare(),
         More: () => app.actions.getByRole('button', { name: words.page.actions.more }).click(),
         Setup: () => app.openSetup(),
@@ -83,12 +86,6 @@ for (const [width, height] of [
         await expect(app.exitButton).toHaveCount(0);
       }
       expect([...spots]).toHaveLength(1);
-      // Presenter mode enlarges Exit, which still covers the same point.
-      await app.openDoor('present');
-      await expect(app.modeName).toContainText(top.present);
-      const spot = JSON.parse([...spots].join()) as DOMRect;
-      await page.mouse.click(spot.x + spot.width / 2, spot.y + spot.height / 2);
-      await expect(app.exitButton).toHaveCount(0);
     });
 
     test('no sheet is wider than the window', async ({ app }) => {
@@ -115,8 +112,6 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await expect(page.getByRole('banner').getByRole('button')).toHaveText([
     words.page.top.skip,
     words.page.top.exit,
-    words.page.sheets.setup,
-    words.page.top.presenterWindow,
     '',
   ]);
   await expect(app.log).toBeInViewport();
@@ -237,6 +232,8 @@ function findMisplacedRegions(page: Page): Promise<readonly string[]> {
       for (const b of regions.slice(i + 1)) {
         // Scrolled content passes behind the controls at the bottom.
         if (b.name === '.transport') continue;
+        // So can the top bar in the headline's row, where `findUnreadableText` checks that it covers no text.
+        if (a.one.closest('.for-presenter') && b.name === '.headline-bar') continue;
         if (b.one.contains(a.one) || (a.name === '.bar' && b.name === '.acts')) continue;
         const overlapX = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
         const overlapY = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);

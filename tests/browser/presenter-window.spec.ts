@@ -1,16 +1,14 @@
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 
 const button = (page: Page, name: string) =>
   page.getByRole('button', { name, exact: true }).first();
 
-async function openLecturersWindow(page: Page): Promise<Page> {
-  await page.keyboard.press('p');
-  const [popup] = await Promise.all([
-    page.waitForEvent('popup'),
-    button(page, words.page.top.presenterWindow).click(),
-  ]);
+async function openLecturersWindow(app: RaftariumPage): Promise<Page> {
+  await app.page.keyboard.press('p');
+  const popup = await app.openPresenterWindow();
   await expect(popup.getByRole('heading', { level: 1 })).toBeVisible();
   return popup;
 }
@@ -19,7 +17,7 @@ test.beforeEach(({ app }) => app.openEmptyRun());
 
 test('The lecturer elects a leader by hand, and the class sees no list', async ({ app, page }) => {
   const { title, runOutThis, kinds, deliverAll } = words.faults.hand;
-  const laptop = await openLecturersWindow(page);
+  const laptop = await openLecturersWindow(app);
   await laptop.keyboard.press('h');
   await button(laptop, runOutThis('S1', kinds.election)).click();
   await button(laptop, deliverAll).dblclick();
@@ -29,7 +27,7 @@ test('The lecturer elects a leader by hand, and the class sees no list', async (
 
 test('The lecturer’s window adds a server', async ({ app, page }) => {
   await app.advance(400);
-  const laptop = await openLecturersWindow(page);
+  const laptop = await openLecturersWindow(app);
   await button(laptop, words.page.actions.names.addServer).click();
   await expect(laptop.getByRole('checkbox').first()).toBeVisible();
   await button(laptop, words.members.draft.switchOn).click();
@@ -43,7 +41,7 @@ test('The lecturer’s window explains a violation, and fixes its bug', async ({
   await expect(bug).toHaveCount(0);
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
   await expect(button(page, words.violationProof.rerunFixed)).toBeVisible();
-  const laptop = await openLecturersWindow(page);
+  const laptop = await openLecturersWindow(app);
   await button(laptop, words.page.headline.ask).click();
   await expect(laptop.getByRole('region', { name: words.violationProof.title })).toBeVisible();
   // Why? has moved to the wrong decision, which is one step before the violation.
@@ -55,7 +53,7 @@ test('The lecturer’s window explains a violation, and fixes its bug', async ({
 test('The lecturer’s window returns to a scenario after a crash', async ({ app, page }) => {
   const { descriptions, buttons } = words.scenarios;
   await app.openScenario(descriptions['split-vote'].title);
-  const laptop = await openLecturersWindow(page);
+  const laptop = await openLecturersWindow(app);
   for (const key of '1k') await laptop.keyboard.press(key);
   await button(laptop, buttons.back).click();
   await expect(app.modeName).toContainText(descriptions['split-vote'].title, {

@@ -47,10 +47,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   page,
 }) => {
   await app.open('/scenario/replication/?present=yes&play=no');
-  const [presenterWindow] = await Promise.all([
-    page.context().waitForEvent('page'),
-    page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
-  ]);
+  const presenterWindow = await app.openPresenterWindow();
   const forward = { name: words.page.playback.step };
   await presenterWindow.getByRole('button', forward).click();
   await app.finishStep();
@@ -127,8 +124,6 @@ test('A clicker advances to a lecture’s next item, and the lecture menu jumps 
     words.page.top.skip,
     /1\/3/,
     words.page.top.exit,
-    words.page.sheets.setup,
-    words.page.top.presenterWindow,
     '',
   ]);
   await expect(async () => {
@@ -201,7 +196,7 @@ test('A client’s retry is applied twice without sessions, and once with them',
   const retry = app.selectionMenu().getByRole('button', { name: words.clients.retry });
   async function loseReply(): Promise<void> {
     await app.advance(1000);
-    await (await app.openMore()).getByRole('textbox').fill('ADD n 1');
+    await app.commandField.fill('ADD n 1');
     await page.keyboard.press('Enter');
     await app.action('crashLeader').click();
     await app.advance(4000);
@@ -240,10 +235,7 @@ test('The lecturer’s window opens a server’s menu beside the server, and not
 }) => {
   await app.open('/?present=yes&play=no');
   await app.advance(600);
-  const [popup] = await Promise.all([
-    page.context().waitForEvent('page'),
-    page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
-  ]);
+  const popup = await app.openPresenterWindow();
   await expect(popup.getByRole('region', { name: words.page.log.title })).toBeInViewport();
   const server = popup.locator('.node > [data-node="S2"]');
   await server.click();

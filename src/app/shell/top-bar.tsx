@@ -34,7 +34,6 @@ export function TopBar() {
             <AppearanceMenu />
           </>
         )}
-        {kind === 'for-presenter' && <PresenterButtons />}
         <Suspense>{kind === 'in-frame' && <OpenFullPageLink />}</Suspense>
         <OverflowMenu>
           {kind === 'for-presenter' ? (
@@ -130,6 +129,7 @@ function PresenterButtons(): Markup {
   return (
     <>
       <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
+      <ShareMenu />
       <button
         type="button"
         className="to-presenter-window"

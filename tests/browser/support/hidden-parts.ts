@@ -14,7 +14,9 @@ export function findClipped(page: Page, selector: string): Promise<string[]> {
         });
         for (const element of elements) observer.observe(element);
       });
+      // An element with a clip path is only there for screen readers.
       return entries
+        .filter(({ target }) => getComputedStyle(target).clipPath === 'none')
         .filter(
           ({ target, intersectionRatio }) =>
             intersectionRatio < 0.97 ||

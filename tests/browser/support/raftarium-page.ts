@@ -22,6 +22,16 @@ const TEXT_SELECTORS = {
 
 type ActionName = keyof typeof words.page.actions.names;
 
+type Door =
+  | 'lessons'
+  | 'scenarios'
+  | 'break-it'
+  | 'setup'
+  | 'share'
+  | 'present'
+  | 'presenter-window'
+  | 'help';
+
 type TextRegion = keyof typeof TEXT_SELECTORS;
 
 /** The page as a visitor uses it. Elements are found by role, name or text. */
@@ -232,12 +242,19 @@ export class RaftariumPage {
   }
 
   /** Clicks a door of the top bar. On a narrow page, it is in ☰. */
-  async openDoor(
-    door: 'lessons' | 'scenarios' | 'break-it' | 'setup' | 'share' | 'present' | 'help',
-  ): Promise<void> {
+  async openDoor(door: Door): Promise<void> {
     const button = this.page.locator(`.bar .to-${door}:visible`);
     if ((await button.count()) === 0) await this.page.locator('.to-menu').click();
     await button.click();
+  }
+
+  /** Opens the lecturer's window from presenter mode, and returns it. */
+  async openPresenterWindow(): Promise<Page> {
+    const [popup] = await Promise.all([
+      this.page.waitForEvent('popup'),
+      this.openDoor('presenter-window'),
+    ]);
+    return popup;
   }
 
   /** Opens a tab of the Share menu, and returns the menu. */

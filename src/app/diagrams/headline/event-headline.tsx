@@ -11,7 +11,6 @@ export function CurrentEventHeadline() {
   const pausedWhileHidden = useAppState((state) => state.pausedWhileHidden);
   const { title, why, section } = useHeadlineContent();
   const verdict = useAppState((state) => describeVerdict(state, words));
-  const showsValues = useAppState((state) => state.logView === 'values');
   const isRecorded = useIsRecorded();
   // Right after a crash, a note that the server's messages are still in flight replaces the usual reason.
   // By hand has no button to drop them, but its headline is the same.
@@ -27,9 +26,7 @@ export function CurrentEventHeadline() {
       why={pausedWhileHidden ? words.playback.hidden : reason}
       cite={section && words.sections(section)}
     >
-      {verdict !== '' && (
-        <span className={showsValues ? undefined : 'without-logs'}>{`${verdict} `}</span>
-      )}
+      {verdict !== '' && <span className="without-logs">{`${verdict} `}</span>}
       <WhyButton />
     </HeadlineText>
   );
