@@ -65,7 +65,7 @@ for (const [width, height] of [
       app,
       page,
     }) => {
-      const { modes, sheets, top } = words.page;
+      const { modes, sheets } = words.page;
       await app.openPaused();
       await app.advance(652);
       await expect(app.exitButton).toHaveCount(0);

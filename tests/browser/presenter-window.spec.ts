@@ -50,7 +50,7 @@ test('The lecturer’s window explains a violation, and fixes its bug', async ({
   await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
 });
 
-test('The lecturer’s window returns to a scenario after a crash', async ({ app, page }) => {
+test('The lecturer’s window returns to a scenario after a crash', async ({ app }) => {
   const { descriptions, buttons } = words.scenarios;
   await app.openScenario(descriptions['split-vote'].title);
   const laptop = await openLecturersWindow(app);

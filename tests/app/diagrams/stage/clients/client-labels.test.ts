@@ -32,6 +32,14 @@ const displayAfter = (answer: TrackedClientResult['answer']) => {
 const remarksOf = (change: Partial<TrackedClientRequest>) =>
   clientStatusTextOptions({ ...waitingClient, ...change }, words);
 
+/** A bubble's text at each width. */
+const textsOf = (client: TrackedClientRequest) =>
+  range(2, 20).map((max) =>
+    clientBubbleLines(client, words, (lines) => lines.every(({ length }) => length <= max)).join(
+      ' ',
+    ),
+  );
+
 describe('A client’s label', () => {
   it('has a remark only for a retry, a session or a failure', () => {
     expect(remarksOf({})).toEqual([]);
@@ -77,12 +85,6 @@ describe('A client’s label', () => {
 
   it.each(['x', 'owner'])('never shows the result of GET %s like a write, at any width', (key) => {
     const end = { at: 150, event: 0, answer: 'done' } as const;
-    const textsOf = (client: TrackedClientRequest) =>
-      range(2, 20).map((max) =>
-        clientBubbleLines(client, words, (lines) =>
-          lines.every(({ length }) => length <= max),
-        ).join(' '),
-      );
     const writes = textsOf({ ...waitingClient, command: `SET ${key} = bob`, end });
     const reads = textsOf({
       ...waitingClient,
