@@ -130,12 +130,20 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const waiting = clients.filter(({ end }) => end === null).length;
   const roomEm = room.width / em - BUBBLE_GAP_EM;
   const isHigh = room.height >= HEIGHT_WITH_REMARK_EM * em;
-  const { minSlots, maxBubbleEm, fitsSign } = divideWidth(first, waiting, room.width / em, isHigh);
+  const { minSlots, maxBubbleEm, ...division } = divideWidth(
+    first,
+    waiting,
+    room.width / em,
+    isHigh,
+  );
   const remark =
     isHigh &&
     clientStatusTextOptions(first, words).find(
       (text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width,
     );
+  // A remark names a failure, so a long command can have the sign's room.
+  const fitsSign =
+    division.fitsSign && !(remark && status !== 'done' && isLongCommand(clientShortText(first)));
   const maxLines = isHigh && !remark ? 2 : 1;
   const widthOf = (client: TrackedClientRequest, lines: readonly string[]) =>
     bubbleWidthEm(lines, fitsSign && client.end !== null);
