@@ -55,6 +55,7 @@ export const enCapabilities = {
     crash: 'crash',
     restart: 'restart',
     'pre-vote': 'pre-vote',
+    delete: 'deletes entries',
     'step-down': 'steps down',
     transfer: 'hands over',
     read: 'read',

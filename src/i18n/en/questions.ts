@@ -262,9 +262,9 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
   linearizable: {
     question: 'Is Raft strongly consistent?',
     answer:
-      'Yes, it can be linearizable: all writes have one order, the log’s, and each is committed before it is confirmed. For that, reads must check that the leader is current, and a retried request must run only once.',
+      'Yes, it can be linearizable, if reads check that the leader is current and a retried request runs only once: all writes have one order, the log’s, and each is committed before it is confirmed. Space-time shows each request that you send as an interval, which is the usual picture of linearizability.',
     keywords:
-      'linearizability, consistency guarantees, eventual or sequential consistency, a read during a write, read after a failed write',
+      'linearizability, client history, consistency guarantees, eventual or sequential consistency, a read during a write, read after a failed write',
   },
   'leader-read': {
     question: 'Can the leader answer a read from its own state?',

@@ -37,6 +37,8 @@ export const enSpaceTime = {
     leader: (term: number) => `leader of term ${term}`,
     request: (command: string) => `client: ${command}`,
     store: (index: number, command: string) => `stores entry ${index} (${command})`,
+    delete: (from: number, to: number) =>
+      from === to ? `deletes entry ${to}` : `deletes entries ${from}–${to}`,
     commit: (index: number) => `commits entry ${index}`,
     crash: 'crashes',
     restart: 'restarts',
@@ -49,6 +51,11 @@ export const enSpaceTime = {
     duplicate: (index: number) => `skips entry ${index}`,
     members: 'changes its configuration',
   },
+  copy: (index: number) => `entry ${index}`,
+  clients: 'Clients',
+  /** `outcome` is a result such as "done", or the value that a read returned. */
+  interval: (command: string, outcome: string) => `${command}: ${outcome}`,
+  intervalSentence: (node: string, interval: string) => `Sent to ${node}, ${interval}`,
   event: (ms: string, node: string, what: string) => `${ms} ms: ${node} ${what}`,
   sentence: (from: string, to: string, word: string, sent: string, arrives: string) =>
     `${from} to ${to}: ${word}, from ${sent} to ${arrives} ms`,

@@ -55,6 +55,7 @@ export const zhCapabilities: CapabilityWords = {
     crash: '宕机',
     restart: '重启',
     'pre-vote': '预投票',
+    delete: '删除条目',
     'step-down': '退位',
     transfer: '转移领导权',
     read: '读取',

@@ -38,6 +38,7 @@ export const zhSpaceTime: SpaceTimeWords = {
     leader: (term) => `任期 ${term} 的领导者`,
     request: (command) => `客户端：${command}`,
     store: (index, command) => `存储条目 ${index}（${command}）`,
+    delete: (from, to) => (from === to ? `删除条目 ${to}` : `删除条目 ${from}–${to}`),
     commit: (index) => `提交条目 ${index}`,
     crash: '宕机',
     restart: '重启',
@@ -50,6 +51,10 @@ export const zhSpaceTime: SpaceTimeWords = {
     duplicate: (index) => `跳过条目 ${index}`,
     members: '切换集群配置',
   },
+  copy: (index) => `条目 ${index}`,
+  clients: '客户端',
+  interval: (command, outcome) => `${command}：${outcome}`,
+  intervalSentence: (node, interval) => `发给 ${node}，${interval}`,
   event: (ms, node, what) => `${ms} 毫秒：${node} ${what}`,
   sentence: (from, to, word, sent, arrives) =>
     `${from} 到 ${to}：${word}，${sent} 至 ${arrives} 毫秒`,

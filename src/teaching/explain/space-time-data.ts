@@ -41,6 +41,7 @@ export type SpaceTimeNodeEvent = {
       readonly term: number;
       readonly command: string;
     }
+  | { readonly kind: 'delete'; readonly from: number; readonly to: number }
   | { readonly kind: 'transfer'; readonly to: NodeId }
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
@@ -247,6 +248,8 @@ function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeN
       return { at, event, node: fact.node, kind: 'request', command: fact.command };
     case 'committed':
       return { at, event, node: fact.node, kind: 'commit', index: fact.to };
+    case 'entries-deleted':
+      return { at, event, node: fact.node, kind: 'delete', from: fact.from, to: fact.to };
     case 'pre-vote-started':
       return { at, event, node: fact.node, kind: 'pre-vote', term: fact.term };
     case 'stepped-down':

@@ -1,15 +1,27 @@
+import { pairs, range } from 'd3';
 import { boxesCollide, type Box, type Point } from '../stage/geometry.js';
 
 export interface LineSegment {
   readonly from: Point;
   readonly to: Point;
+  /** The control point of a quadratic Bézier curve, if the line is bent. */
+  readonly control?: Point;
 }
+
+/** A bent line is treated as this many straight pieces. */
+const CURVE_PIECES = 4;
 
 export function lineIntersectsBox(line: LineSegment, box: Box): boolean {
-  return lineBoxIntersectionFraction(line, box) !== null;
+  return straightPiecesOf(line).some((piece) => lineBoxIntersectionFraction(piece, box) !== null);
 }
 
-/** The fraction of a line at which it enters a box; null if it misses the box. */
+function straightPiecesOf(line: LineSegment): readonly LineSegment[] {
+  if (line.control === undefined) return [line];
+  const corners = range(CURVE_PIECES + 1).map((i) => pointAlongLine(line, i / CURVE_PIECES));
+  return pairs(corners, (from, to) => ({ from, to }));
+}
+
+/** The fraction of a straight line at which it enters a box; null if it misses the box. */
 export function lineBoxIntersectionFraction({ from, to }: LineSegment, box: Box): number | null {
   let enter = 0;
   let leave = 1;
@@ -28,8 +40,14 @@ export function lineBoxIntersectionFraction({ from, to }: LineSegment, box: Box)
   return enter <= leave ? enter : null;
 }
 
-export function pointAlongLine({ from, to }: LineSegment, fraction: number): Point {
-  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
+export function pointAlongLine({ from, to, control }: LineSegment, fraction: number): Point {
+  const between = (a: Point, b: Point): Point => ({
+    x: a.x + (b.x - a.x) * fraction,
+    y: a.y + (b.y - a.y) * fraction,
+  });
+  return control === undefined
+    ? between(from, to)
+    : between(between(from, control), between(control, to));
 }
 
 export function boxCenteredAt({ x, y }: Point, width: number, height: number): Box {

@@ -5,6 +5,8 @@ import {
   reachesReceiver,
 } from '../../../teaching/explain/message-flights.js';
 import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
+import type { ClientInterval } from '../../../teaching/explain/client-intervals.js';
+import type { ClientStatusWords } from '../../../i18n/en/client-status.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
@@ -53,6 +55,8 @@ export function laneEventLabel(
     case 'install':
     case 'duplicate':
       return events[event.kind](event.index);
+    case 'delete':
+      return events.delete(event.from, event.to);
     case 'transfer':
       return events.transfer(event.to);
     case 'step-down':
@@ -67,4 +71,24 @@ export function laneEventLabel(
 
 export function describeLaneEvent(event: SpaceTimeNodeEvent, words: SpaceTimeDiagramWords): string {
   return words.spaceTime.event(formatMs(event.at), event.node, laneEventLabel(event, words));
+}
+
+/** A request with its outcome, such as "GET x: got 5". */
+export function describeClientInterval(
+  { command, answer, isStale }: ClientInterval,
+  { interval }: SpaceTimeWords,
+  words: ClientStatusWords,
+): string {
+  function outcome(): string {
+    if (answer === null) return words.waits;
+    if ('failure' in answer) return words[answer.failure];
+    if (!('index' in answer))
+      return answer.error === 'not-leader'
+        ? words['not-leader'](answer.leader)
+        : words[answer.error];
+    if (!command.startsWith('GET ')) return words.done;
+    const result = answer.result === null ? words.noValue : `${words.got} ${answer.result}`;
+    return isStale ? words.stale(result) : result;
+  }
+  return interval(commandInSentence(command), outcome());
 }

@@ -20,7 +20,8 @@ import { textWidth } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/messages/message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from '../stage/messages/messages-in-flight.js';
 import { placeCauseLabel } from './cause-label-placement.js';
-import { partitionCrossingFraction, partitionBarrierBoxes } from './partition-barriers.js';
+import { messageLineOf } from './message-lines.js';
+import { partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
@@ -71,10 +72,6 @@ export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: 
 
 /** Maximum number of messages that can be told apart. Those handled by hand do not count, since each has its own room. */
 const MAX_MESSAGES = 150;
-/** The fraction of its path at which a lost message stops. */
-const LOST_AT_FRACTION = 0.8;
-/** By hand, a lost or waiting message stops this far from its receiver, as a fraction of the distance between lanes. */
-const SHORT_OF_LANE_FRACTION = 0.35;
 /** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
 /** Height of a line and size of the largest labels' font, in em. */
@@ -128,9 +125,9 @@ export function placeSpaceTimeElements(
   const { width } = layout;
   const collisions = new CollisionMap({
     x: labelsLeft,
-    y: 0,
+    y: layout.clientsBottom,
     width: width - labelsLeft,
-    height: layout.axisTop,
+    height: layout.axisTop - layout.clientsBottom,
   });
   for (const y of layout.middles) {
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
@@ -143,7 +140,7 @@ export function placeSpaceTimeElements(
       .find((label) => label !== null) ?? null;
   for (const box of bandLabel === null ? bands : [...bands, bandLabel]) collisions.addBox(box);
   const lines = shown.flatMap((flight) => {
-    const drawn = lineOf(flight, bands, layout, x);
+    const drawn = messageLineOf(flight, bands, layout, x);
     if (drawn === null) return [];
     const part = partOf(flight.exchange);
     // Let labels cover the lines of messages that are unrelated to the current step, because those lines are pale.
@@ -153,9 +150,14 @@ export function placeSpaceTimeElements(
   const markers = placeEventMarkers(traffic, layout, x);
   for (const { box } of markers) collisions.addBox(box);
   // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
+  const labelOf = (event: SpaceTimeNodeEvent): string =>
+    event.kind === 'store' && isLaterCopy(event, traffic.events)
+      ? words.spaceTime.copy(event.index)
+      : laneEventLabel(event, words);
   const mainLabels = markers.map(({ event, box }) =>
-    traffic.axis.hasSlot(event.event) && ['leader', 'store', 'commit'].includes(event.kind)
-      ? placeMainLabel(event, box, laneEventLabel(event, words), layout, collisions)
+    traffic.axis.hasSlot(event.event) &&
+    ['leader', 'store', 'delete', 'commit'].includes(event.kind)
+      ? placeMainLabel(event, box, labelOf(event), layout, collisions)
       : null,
   );
   const glyphs: (Point | null)[] = [];
@@ -179,8 +181,10 @@ export function placeSpaceTimeElements(
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
     label:
-      uncoveredLabels[i] ??
-      placeEventLabel(markers, i, laneEventLabel(event, words), layout, collisions),
+      // A request's own interval names it.
+      event.kind === 'request' && layout.clientMiddles.length > 0
+        ? null
+        : (uncoveredLabels[i] ?? placeEventLabel(markers, i, labelOf(event), layout, collisions)),
   }));
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
@@ -212,6 +216,16 @@ export function placeSpaceTimeElements(
   return { flights, events, timers, bands, bandLabel };
 }
 
+/** True if an earlier event has stored the same entry. Its label names the command, so this one can be short. */
+function isLaterCopy(
+  { event, index, term }: Extract<SpaceTimeNodeEvent, { kind: 'store' }>,
+  events: readonly SpaceTimeNodeEvent[],
+): boolean {
+  return events.some(
+    (one) => one.kind === 'store' && one.event < event && one.index === index && one.term === term,
+  );
+}
+
 /** Places the partition label at the visible start of the first band that is long enough. */
 function placeBandLabel(
   bands: readonly Box[],
@@ -227,38 +241,6 @@ function placeBandLabel(
     return { x, y: band.y + (band.height - height) / 2, width, height, text };
   }
   return null;
-}
-
-/** The line between two lanes, in px, or null if an end has no lane. */
-function lineOf(
-  flight: MessageFlight,
-  bands: readonly Box[],
-  layout: SpaceTimeLayout,
-  x: (position: number) => number,
-): { readonly line: LineSegment; readonly endsAtBand: boolean } | null {
-  const from = nodeLaneY(layout, flight.from);
-  const to = nodeLaneY(layout, flight.to);
-  if (from === null || to === null) return null;
-  const offset = (layout.thick / 2 + 2) * Math.sign(to - from);
-  const fullLine = {
-    from: { x: x(flight.sentAt), y: from + offset },
-    to: { x: x(flight.arrivesAt), y: to - offset },
-  };
-  if (reachesReceiver(flight)) return { line: fullLine, endsAtBand: false };
-  if (flight.byHand !== undefined) {
-    // The line ends at its last event, and visibly short of the receiver's lane.
-    const y = to - SHORT_OF_LANE_FRACTION * layout.pitch * Math.sign(to - from);
-    const line = { from: fullLine.from, to: { x: fullLine.to.x, y } };
-    const cutAt = flight.exchange.lost === 'cut' ? partitionCrossingFraction(line, bands) : null;
-    return { line: { ...line, to: pointAlongLine(line, cutAt ?? 1) }, endsAtBand: cutAt !== null };
-  }
-  const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
-  const atBand = partitionCrossingFraction(fullLine, bands);
-  const end = Math.min(fraction, atBand ?? (flight.lost ? LOST_AT_FRACTION : 1));
-  return {
-    line: { from: fullLine.from, to: pointAlongLine(fullLine, end) },
-    endsAtBand: end === atBand,
-  };
 }
 
 interface Marker {
@@ -278,7 +260,7 @@ function placeEventMarkers(
   return events.map((event) => {
     const before = last.get(event.node);
     const marker = placeEventMarker(event, layout, x(positionOf(event)));
-    if (event.kind === 'store') return marker;
+    if (event.kind === 'store' || event.kind === 'delete') return marker;
     const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
     const isTaken = before !== undefined && positionOf(before.event) === positionOf(event);
     const moved = isTaken ? movedTo(beside, marker) : marker;
@@ -292,7 +274,11 @@ function movedTo(x: number, { event, point, box }: Marker): Marker {
 }
 
 /** The markers that stand above (-1) or below (1) their lane, instead of on it. */
-const MARKER_SIDES: Partial<Record<SpaceTimeNodeEvent['kind'], number>> = { request: -1, store: 1 };
+const MARKER_SIDES: Partial<Record<SpaceTimeNodeEvent['kind'], number>> = {
+  request: -1,
+  delete: -1,
+  store: 1,
+};
 
 function placeEventMarker(event: SpaceTimeNodeEvent, layout: SpaceTimeLayout, x: number): Marker {
   const middle = nodeLaneY(layout, event.node) ?? 0;
@@ -412,10 +398,10 @@ function placeMainLabel(
   return null;
 }
 
-/** The places for a message's label: beside its glyph or, without a glyph, beside a visible part of its line. */
+/** The places for a message's label: beside its cross or its glyph, or else beside a visible part of its line. */
 function messageLabelPlaces(
   text: string,
-  { exchange }: MessageFlight,
+  { exchange, byHand }: MessageFlight,
   line: LineSegment,
   glyph: Point | null,
   layout: SpaceTimeLayout,
@@ -423,6 +409,14 @@ function messageLabelPlaces(
   if (text === '') return [];
   const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
   const width = textWidth(text, FONT_SIZE_EM * layout.em) + padding;
+  if (byHand === 'lost') {
+    const { x, y } = line.to;
+    return [
+      { x: x + 2 * padding, y: y - height / 2 },
+      { x: x + padding, y: y - height },
+      { x: x - 2 * padding - width, y: y - height / 2 },
+    ].map((corner) => ({ x: corner.x, y: corner.y, width, height, text }));
+  }
   const clearance = padding + (glyph === null ? 0 : glyphHalfWidth(exchange, layout));
   const fractions = glyph === null ? [0.5, 0.35, 0.65] : [0];
   return fractions.flatMap((fraction) => {

@@ -19,6 +19,7 @@ const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactElement>> =
   ),
   request: <path className="solid" d="M-10,-8H10L0,8Z" />,
   store: <rect className="entry" x="-9" y="-8" width="18" height="18" rx="3" />,
+  delete: <path className="cross" d="M-9,-10h18v18h-18ZM-9,8L9,-10" />,
   commit: (
     <>
       <circle className="solid" r="12" />

@@ -136,13 +136,14 @@ function flightClassNames(
     .join(' ');
 }
 
-function pathOf({ from, to }: LineSegment): string {
-  return `M${from.x},${from.y}L${to.x},${to.y}`;
+function pathOf({ from, to, control }: LineSegment): string {
+  const way = control === undefined ? 'L' : `Q${control.x},${control.y} `;
+  return `M${from.x},${from.y}${way}${to.x},${to.y}`;
 }
 
 /** Returns the transform that puts a shape at the end of a line, rotated in the line's direction. */
-function transformAtEnd({ from, to }: LineSegment): string {
-  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+function transformAtEnd({ from, to, control = from }: LineSegment): string {
+  const angle = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI;
   return `translate(${to.x},${to.y}) rotate(${angle})`;
 }
 

@@ -16,6 +16,12 @@ import { useElementSize } from '../../ui/use-element-size.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { sortLanesByPartitionSide } from './partition-barriers.js';
+import {
+  clientIntervalsOf,
+  type ClientInterval,
+} from '../../../teaching/explain/client-intervals.js';
+import { countClientLanes } from './client-interval-placement.js';
+import { ClientLanes } from './client-lanes.js';
 import { TimeAxis } from './time-axis.js';
 import { LaneEventMarkers } from './lane-events.js';
 import { usePanZoomHandlers } from './use-pan-zoom-handlers.js';
@@ -34,6 +40,7 @@ import {
 } from './element-placement.js';
 import {
   earliestTimeKeptInView,
+  lengthSinceLatestStart,
   windowWithOverdraw,
   quantizeRenderTime,
   windowAroundPlayhead,
@@ -71,9 +78,12 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
     const { events, settings } = state.moment.world;
     return axisOf(state.branch).hasSlot(events) ? 0 : settings.latency[1];
   });
+  const pastMs = useAppState(lengthSinceLatestStart);
+  const intervals = useMemo(() => clientIntervalsOf(branch), [branch]);
+  const clientLanes = useMemo(() => countClientLanes(intervals), [intervals]);
   const layout = useMemo(
-    () => ({ ...layOutSpaceTime(ids, size, textSize), latencyMs }),
-    [ids, size, textSize, latencyMs],
+    () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastMs }),
+    [ids, size, textSize, clientLanes, latencyMs, pastMs],
   );
   const [renderTime, setRenderTime] = useState(() =>
     quantizeRenderTime(playheadPosition(raftarium), false),
@@ -112,7 +122,7 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
       <div className="space-time-box" ref={box}>
         {size.width > 0 && (
           <DiagramBody
-            {...{ shown, drawn, traffic }}
+            {...{ shown, drawn, traffic, intervals }}
             layout={grouped}
             isOverview={isPicture && zoomedWindow !== null}
             renderTime={zoomedWindow === null ? renderTime : null}
@@ -130,6 +140,7 @@ interface DiagramProps {
   readonly shown: TimeWindow;
   readonly drawn: TimeWindow;
   readonly traffic: SpaceTimeData;
+  readonly intervals: readonly ClientInterval[];
   /** An overview shows all messages alike, instead of emphasising the current step. */
   readonly isOverview: boolean;
   /** The position for which the picture is drawn; null if the user looks at a part without the playhead. */
@@ -142,6 +153,7 @@ function DiagramBody({
   shown,
   drawn,
   traffic,
+  intervals,
   isOverview,
   renderTime,
   onRenderTime,
@@ -211,6 +223,11 @@ function DiagramBody({
   return (
     <div className="diagram" {...gestures} onDoubleClick={() => raftarium.setTimeWindow(null)}>
       <LaneNames layout={layout} servers={nodeView?.world.servers ?? servers} />
+      {layout.clientsBottom > 0 && (
+        <p className="clients-name" style={{ height: layout.clientsBottom }}>
+          {words.spaceTime.clients}
+        </p>
+      )}
       <div className="window" style={{ left: layout.namesWidth }}>
         <div className="drawing" ref={drawing}>
           <svg width={width} height={layout.height} aria-hidden="true">
@@ -253,6 +270,7 @@ function DiagramBody({
                 </text>
               ))}
             </g>
+            {nodeView === null && <ClientLanes {...{ intervals, layout, x, labelsLeft }} />}
             <MessageArrows
               flights={placement.flights}
               selected={selected}
@@ -285,13 +303,17 @@ function DiagramBody({
         <div
           className={`veil ${hasEffects ? 'thin' : ''}`}
           ref={veil}
-          style={{ height: layout.axisTop }}
+          style={{ top: layout.clientsBottom, height: layout.axisTop - layout.clientsBottom }}
         />
       </div>
       <div
         className="now"
         ref={playhead}
-        style={{ left: layout.namesWidth, height: layout.axisTop }}
+        style={{
+          left: layout.namesWidth,
+          top: layout.clientsBottom,
+          height: layout.axisTop - layout.clientsBottom,
+        }}
       >
         <svg viewBox="0 0 16 14" width="16" height="14" aria-hidden="true">
           <path d="M0,0H16V8L8,14L0,8Z" fill="currentColor" />

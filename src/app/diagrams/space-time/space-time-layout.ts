@@ -17,6 +17,9 @@ export interface SpaceTimeLayout {
   /** The centre line of each lane, in the order of `ids`. In a partition, that may not be from top to bottom. */
   readonly middles: readonly number[];
   readonly pitch: number;
+  /** The height of the bars in each lane for clients' requests, and the bottom of those lanes, which come first. */
+  readonly clientMiddles: readonly number[];
+  readonly clientsBottom: number;
   /** Thickness of a leader's lane; a follower's lane has `thin`. */
   readonly thick: number;
   readonly thin: number;
@@ -31,6 +34,8 @@ export interface SpaceTimeLayout {
   readonly axisTop: number;
   /** The time that a slow message takes, in ms. The picture spans several times as much. */
   readonly latencyMs?: number;
+  /** The length of the axis before the playhead that must be in view. */
+  readonly pastMs?: number;
 }
 
 /* All of these are in em. */
@@ -38,6 +43,9 @@ const NAME_WIDTHS_EM = { wide: 7.4, narrow: 4.8 };
 /** Minimum width of the picture for wide names. */
 const WIDE_LAYOUT_EM = 43;
 const AXIS_HEIGHT_EM = 2;
+const CLIENT_LANE_EM = 1.65;
+/** The lanes of clients take at most this fraction of the height. */
+const MAX_CLIENTS_FRACTION = 0.3;
 /** Maximum distance between lanes. More would only add empty space. */
 const MAX_PITCH_EM = 10.7;
 const MAX_LANE_THICKNESS_EM = 1.15;
@@ -51,18 +59,24 @@ const MAX_TOP_FRACTION = 0.12;
 /** Space below the last lane, as a fraction of the distance between lanes. */
 const BOTTOM_MARGIN_FRACTION = 0.4;
 
-/** Lays out a lane for each node. The size, in px, includes the names. */
+/** Lays out the lanes for clients that fit, and a lane for each node. The size, in px, includes the names. */
 export function layOutSpaceTime(
   ids: readonly NodeId[],
   { width, height }: Size,
   em: number,
+  clientLanes = 0,
 ): SpaceTimeLayout {
   const px = (length: number) => length * em;
   const hasWideNames = width >= px(WIDE_LAYOUT_EM);
   const namesWidth = px(hasWideNames ? NAME_WIDTHS_EM.wide : NAME_WIDTHS_EM.narrow);
   const axisTop = height - px(AXIS_HEIGHT_EM);
   const margin = Math.min(px(Math.min(3.1, 1.3 + 6.4 / ids.length)), MAX_TOP_FRACTION * height);
-  const top = ids.length === 1 ? axisTop / 2 : margin;
+  const clientCount = Math.min(
+    clientLanes,
+    Math.floor((MAX_CLIENTS_FRACTION * height) / px(CLIENT_LANE_EM)),
+  );
+  const clientsBottom = clientCount * px(CLIENT_LANE_EM);
+  const top = ids.length === 1 ? (clientsBottom + axisTop) / 2 : clientsBottom + margin;
   const pitch = Math.max(
     px(0.57),
     Math.min(px(MAX_PITCH_EM), (axisTop - top) / (ids.length - 1 + BOTTOM_MARGIN_FRACTION)),
@@ -77,6 +91,10 @@ export function layOutSpaceTime(
     ids,
     middles: ids.map((_, i) => top + i * pitch),
     pitch,
+    clientMiddles: Array.from({ length: clientCount }, (_, i) =>
+      px((i + 1) * CLIENT_LANE_EM - 0.3),
+    ),
+    clientsBottom,
     thick,
     thin: Math.max(px(0.21), thick * 0.4),
     timerHeight: Math.min(px(MAX_TIMER_HEIGHT_EM), pitch * BOTTOM_MARGIN_FRACTION - thick / 2),
@@ -92,7 +110,7 @@ export type LaneLayout = Pick<
   'ids' | 'middles' | 'thick' | 'thin' | 'timerHeight'
 >;
 
-/** The middle of a node's lane, or null for a client, which has none. */
+/** The middle of a node's lane, or null for a client. */
 export function nodeLaneY(
   { ids, middles }: Pick<SpaceTimeLayout, 'ids' | 'middles'>,
   id: NodeId,

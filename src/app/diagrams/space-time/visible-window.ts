@@ -1,9 +1,16 @@
 /* The times in this file are positions on the run's axis. Without events chosen by hand, they are in ms. */
-import type { TimeWindow } from '../../store/state/app-state.js';
+import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
+import type { AppState, TimeWindow } from '../../store/state/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 /** Em per ms. At this scale, a message of 10 to 25 ms is legible. */
 const EM_PER_MS = 0.25;
+/** The picture shrinks to this scale at most, in order to show the beginning of a write or an election. */
+const MIN_EM_PER_MS = 0.07;
+/** The part before the playhead grows in steps of this length, so that the scale does not change with every event. */
+const PAST_STEP_MS = 50;
+/** The number of a run's newest facts in which that beginning is looked for. */
+const MAX_FACTS_SEARCHED = 300;
 /** Minimum and maximum length of the visible part, in ms. */
 const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
 /** On a slow network, the visible part grows to this many latencies, so that a request and its reply fit. */
@@ -18,14 +25,35 @@ export const OVERDRAW_MS = 40;
 /** The part of the run around the playhead, in ms, unless the user zoomed in. */
 export function windowAroundPlayhead(
   time: number,
-  { width, em, latencyMs = 0 }: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs'>,
+  {
+    width,
+    em,
+    latencyMs = 0,
+    pastMs = 0,
+  }: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs'>,
 ): TimeWindow {
   const [min, max] = WINDOW_LENGTH_LIMITS_MS;
-  const span = Math.round(
-    Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em))),
-  );
+  const usual = Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em)));
+  const needed = pastMs / PAST_FRACTION;
+  const span = Math.round(needed <= width / (MIN_EM_PER_MS * em) ? Math.max(usual, needed) : usual);
   const from = Math.max(0, time - Math.round(span * PAST_FRACTION));
   return [from, from + span];
+}
+
+/** While the run is paused, returns how far the picture must reach back to hold the latest request or election. */
+export function lengthSinceLatestStart({
+  playing,
+  branch,
+  moment: { feed, world },
+}: AppState): number {
+  if (playing) return 0;
+  const start = feed
+    .slice(Math.max(1, feed.length - MAX_FACTS_SEARCHED))
+    .findLast(({ fact }) => fact.kind === 'client-asked' || fact.kind === 'election-started');
+  if (start === undefined) return 0;
+  const axis = axisOf(branch);
+  const length = axis.positionOf(world.time, world.events) - axis.positionOf(start.at, start.event);
+  return Math.ceil((length + 2 * SLOT_LENGTH) / PAST_STEP_MS) * PAST_STEP_MS;
 }
 
 /** The time for which the picture is drawn, in whole ms. */
@@ -37,7 +65,7 @@ export function quantizeRenderTime(time: number, playing: boolean): number {
 export function earliestTimeKeptInView(
   renderTime: number,
   playing: boolean,
-  layout: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs'>,
+  layout: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs'>,
 ): number {
   return windowAroundPlayhead(renderTime + (playing ? RENDER_STEP_MS : 1), layout)[0];
 }

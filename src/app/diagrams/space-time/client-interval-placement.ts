@@ -1,0 +1,66 @@
+import { max } from 'd3';
+import type { ClientInterval } from '../../../teaching/explain/client-intervals.js';
+import { textWidth } from '../../ui/text-width.js';
+import type { SpaceTimeLayout } from './space-time-layout.js';
+
+/** An interval's bar and text, in px. */
+export interface PlacedInterval {
+  readonly interval: ClientInterval;
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+  /** The text is missing if it has no room in the lane. */
+  readonly label: { readonly x: number; readonly text: string } | null;
+}
+
+const MAX_LANES = 4;
+const FONT_SIZE_EM = 0.93;
+/** The space between a bar or its text and the next one in the lane, in em. */
+const GAP_EM = 0.4;
+
+/** Returns the number of lanes for a run's requests. It does not depend on the visible part, so the lanes stay put. */
+export function countClientLanes(intervals: readonly ClientInterval[]): number {
+  const overlapping = max(
+    intervals,
+    ({ from }) => intervals.filter((one) => one.from <= from && from <= one.to).length,
+  );
+  // A second lane lets the text of a short request reach past the start of the next one.
+  return Math.min(MAX_LANES, Math.max(overlapping ?? 0, Math.min(2, intervals.length)));
+}
+
+/**
+ * Puts the visible requests into lanes, so that no two bars or texts overlap. A text stands above its bar, and stays to
+ * the right of `labelsLeft`. If there are too few lanes, stale reads and then the newest requests get them.
+ */
+export function placeClientIntervals(
+  intervals: readonly ClientInterval[],
+  { clientMiddles, em, width }: SpaceTimeLayout,
+  x: (position: number) => number,
+  textOf: (interval: ClientInterval) => string,
+  labelsLeft: number,
+): readonly PlacedInterval[] {
+  const taken = clientMiddles.map((): (readonly [number, number])[] => []);
+  function claimLane(left: number, right: number): number | undefined {
+    const gap = GAP_EM * em;
+    const lane = taken.findIndex((spans) =>
+      spans.every(([from, to]) => to + gap <= left || right + gap <= from),
+    );
+    taken[lane]?.push([left, right]);
+    return clientMiddles[lane];
+  }
+  const visible = intervals.filter(({ from, to }) => x(to) >= labelsLeft && x(from) <= width);
+  const placed = visible
+    .toReversed()
+    .toSorted((a, b) => Number(b.isStale) - Number(a.isStale))
+    .flatMap((interval): PlacedInterval | [] => {
+      const [left, right] = [x(interval.from), x(interval.to)];
+      const text = textOf(interval);
+      const textPx = textWidth(text, FONT_SIZE_EM * em, 'bold');
+      const textLeft = Math.max(labelsLeft, Math.min(left, width - textPx));
+      const y = claimLane(Math.min(left, textLeft), Math.max(right, textLeft + textPx));
+      if (y !== undefined) return { interval, left, right, y, label: { x: textLeft, text } };
+      const bareY = claimLane(left, right);
+      return bareY === undefined ? [] : { interval, left, right, y: bareY, label: null };
+    });
+  return placed.toSorted((a, b) => a.interval.from - b.interval.from);
+}
