@@ -173,7 +173,7 @@ function digitAction(raftarium: Raftarium, digit: number): (() => void) | null {
   const choose = tool?.actionForDigit?.(digit);
   if (choose != null) return choose;
   const id = moment.world.servers[digit - 1]?.id;
-  return id === undefined ? null : () => raftarium.select({ kind: 'node', id, isKept: true });
+  return id === undefined ? null : () => raftarium.select({ kind: 'node', id, by: 'key' });
 }
 
 function submitClientRequest(): void {

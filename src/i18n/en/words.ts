@@ -214,6 +214,9 @@ export const en = {
     ask: 'Why?',
     stillInFlight: (node: string) =>
       `The entries that ${node} has already sent are still on their way.`,
+    start: 'the start',
+    atTime: (ms: string) => `${ms} ms`,
+    watchFromStart: 'Watch from the start',
     dropFrom: (node: string) => `Drop ${node}’s messages`,
   },
 

@@ -197,6 +197,9 @@ export const zh: Words = {
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
     stillInFlight: (node) => `${node} 已经发出的条目仍在途中。`,
+    start: '开头',
+    atTime: (ms) => `第 ${ms} 毫秒`,
+    watchFromStart: '从头观看',
     dropFrom: (node) => `丢弃 ${node} 的消息`,
   },
 

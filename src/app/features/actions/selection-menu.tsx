@@ -56,7 +56,7 @@ function Menu({ selection, dismiss }: MenuProps) {
   /** Ends the selection after an action, so that yellow is left for the event. */
   function finish(): void {
     const { selection: selected, baseTab } = raftarium.store.getState();
-    const isKept = baseTab === 'inspect' || (selected !== null && 'isKept' in selected);
+    const isKept = baseTab === 'inspect' || (selected?.kind === 'node' && selected.by === 'key');
     if (isKept) dismiss();
     else raftarium.select(null);
   }

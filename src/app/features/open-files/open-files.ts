@@ -64,7 +64,9 @@ async function openParsedRun(
 
 /** Opens the run after `#run=` in a link. */
 export async function openRunLink(raftarium: Raftarium, text: string): Promise<boolean> {
-  return openParsedRun(raftarium, await decodeRunLink(text), null);
+  const isOpen = await openParsedRun(raftarium, await decodeRunLink(text), null);
+  if (isOpen) raftarium.offerToWatchFromStart();
+  return isOpen;
 }
 
 /** A file from the user, or something that can be read like one. */

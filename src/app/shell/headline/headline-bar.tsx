@@ -7,6 +7,8 @@ import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
+import { isSharedEnd } from '../../store/playback/shared-end.js';
+import { WatchFromStartButton } from './watch-from-start-button.js';
 import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
@@ -39,6 +41,9 @@ export function HeadlineBar() {
   const sender = useAppState((state) =>
     kind === 'run' ? senderOfDroppableMessages(state, isRecorded) : null,
   );
+  const offersToWatch = useAppState(
+    (state) => !state.playing && state.tool === null && isSharedEnd(state, state.moment),
+  );
   return (
     <section
       className={`headline-bar by-${kind === 'stop' && isBroken ? 'broken' : kind}`}
@@ -49,6 +54,7 @@ export function HeadlineBar() {
       </Suspense>
       <FastForwardNote />
       {sender !== null && <DropMessagesButton sender={sender} />}
+      {offersToWatch && sender === null && <WatchFromStartButton />}
       <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>

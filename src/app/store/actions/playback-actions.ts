@@ -20,6 +20,7 @@ import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/red
 import { startTimeSlice } from '../util/time-slicing.js';
 import { adjacentSpeed } from '../state/playback-speeds.js';
 import { pendingMakeLeaderAttempt } from './leader-attempt.js';
+import { isSharedEnd } from '../playback/shared-end.js';
 import { isUnscriptedPanic } from '../playback/unscripted-panic.js';
 
 const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
@@ -27,6 +28,7 @@ const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
   'panic',
   'question',
   'election-result',
+  'shared-end',
 ]);
 
 export function createPlaybackActions(controller: PlayheadController, viewActions: ViewActions) {
@@ -96,6 +98,8 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     if (question === 'after') return { moment, interruptedBy: 'question' };
     if (moment.world.events === attempt?.resultEvent)
       return { moment, interruptedBy: 'election-result' };
+    if (get().sharedEnd?.pauses && isSharedEnd(get(), moment))
+      return { moment, interruptedBy: 'shared-end' };
     return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
   }
 
@@ -173,6 +177,21 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       // possible now.
       if (get().playing) controller.publish();
       return () => void openMenus.delete(close);
+    },
+
+    /** Offers to watch a run from the start, if it was opened at its end and has no description of its own. */
+    offerToWatchFromStart(): void {
+      const { branch, moment, runDescription } = get();
+      const { events } = moment.world;
+      if (runDescription === null && events > 0 && events === branch.tip.world.events)
+        set({ sharedEnd: { branch: branch.id, events, pauses: false } });
+    },
+
+    watchFromStart(): void {
+      const { sharedEnd } = get();
+      controller.goToEvent(0);
+      set({ sharedEnd: sharedEnd && { ...sharedEnd, pauses: true }, selection: null });
+      play();
     },
 
     /** Continues playing from an earlier playhead of this branch. */

@@ -133,7 +133,7 @@ function showReplayedRun(
   if (hasDescription && events === 0) raftarium.showDescription();
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(document.says ?? null);
-  raftarium.select(selected === null ? null : { kind: 'node', id: selected });
+  raftarium.select(selected === null ? null : { kind: 'node', id: selected, by: 'saved-run' });
   return [];
 }
 

@@ -33,8 +33,11 @@ import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
-  /** `isKept` is set if a number key selected the node. It then stays selected after an action in its menu. */
-  | { readonly kind: 'node'; readonly id: NodeId; readonly isKept?: true }
+  /**
+   * A node that a number key selected stays selected after an action in its menu. A node that a saved run selected has
+   * no menu.
+   */
+  | { readonly kind: 'node'; readonly id: NodeId; readonly by?: 'key' | 'saved-run' }
   /** The clients beside a node. */
   | { readonly kind: 'clients'; readonly node: NodeId }
   /** The link between two nodes, in both directions. `from` is the first of the two. */
@@ -311,6 +314,12 @@ export interface RunState {
   /** The warnings from opening the run, such as ignored fields. They stay until the user dismisses them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
+  /** The end of the run at which a link opened. Playback pauses there once the user has chosen to watch the run. */
+  readonly sharedEnd: {
+    readonly branch: number;
+    readonly events: number;
+    readonly pauses: boolean;
+  } | null;
   readonly leaderAttempt: MakeLeaderAttempt | null;
   readonly undoHistory: UndoHistory;
 }

@@ -71,6 +71,7 @@ type InterruptionReason =
   | 'scenario-stop'
   | 'question'
   | 'election-result'
+  | 'shared-end'
   | 'violation'
   | 'panic'
   | 'time-slice';

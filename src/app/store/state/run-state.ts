@@ -16,6 +16,7 @@ export function createRunState(): RunState {
     timeWindow: null,
     loadNotes: null,
     senderNote: null,
+    sharedEnd: null,
     leaderAttempt: null,
     undoHistory: EMPTY_UNDO_HISTORY,
   };

@@ -1,0 +1,6 @@
+import type { Moment } from '../../../core/history/moment.js';
+import type { AppState } from '../state/app-state.js';
+
+/** Returns whether a moment of the current branch is the end of the run at which a link opened. */
+export const isSharedEnd = ({ sharedEnd, branch }: AppState, { world }: Moment): boolean =>
+  sharedEnd?.branch === branch.id && sharedEnd.events === world.events;
