@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { ConsoleApi } from '../../src/app/store/console-api.js';
+import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -41,9 +42,31 @@ test('A Space-time picture of a run by hand names every leader and every stored 
   const { leader, store } = words.spaceTime.events;
   for (const term of [1, 2, 3]) {
     expect(svg).toContain(leader(term));
-    expect(svg.split(store(term, `balance = ${term}50`)).length - 1).toBe(servers);
+    expect(svg).toContain(store(term, `balance = ${term}50`));
+    expect(svg.split(`>${words.spaceTime.copy(term)}<`).length - 1).toBe(servers - 1);
   }
   expect(svg).toContain(words.spaceTime.standstill('0'));
+});
+
+test('A saved picture shows Values if that is open, and no selection that the user has left', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun(7);
+  await app.advance(400);
+  await app.sendCommand('room = 21B');
+  await app.advance(300);
+  await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+  async function savePicture(): Promise<string> {
+    await app.openShare('picture');
+    const svg = await downloadWith(page, words.export.svg);
+    await page.keyboard.press('Escape');
+    return svg.toString();
+  }
+  const plain = await savePicture();
+  expect(plain).toContain(enStateMachine.applied);
+  await app.node('S2').click();
+  expect(await savePicture()).toBe(plain);
 });
 
 test('A saved picture is plain SVG, has all the text of its moment, and nothing outside its edges', async ({

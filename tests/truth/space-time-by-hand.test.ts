@@ -134,8 +134,8 @@ test('A clip starts and ends at the chosen events, and moves through each event 
       slotProgress ? events! + 1 : [],
     );
     expect([...new Set(approached)]).toEqual(chosen.slice(1).map(({ events }) => events));
-    expect(describeClipRange(axis, [from, to], enPictureExport.clip)).toBe(
-      `From event ${first.events} (at ${ms(first)} ms) to event ${last.events} (at ${ms(last)} ms).`,
+    expect(describeClipRange(page, [from, to], enPictureExport.clip, en)).toMatch(
+      /^From “.+” to “.+”\.$/,
     );
     const [start, end] = rangeMadeByHand(axis, to)!;
     const simultaneous = chosen.filter(({ time }) => time === last.time);

@@ -88,8 +88,8 @@ export const enLessonUi = {
     take: 'Try it',
     faulty: 'Students would notice these mistakes in your lesson:',
     shareAnyway: 'Share it anyway',
-    step: (number: number, from: string, to: string, action: string) =>
-      `Step ${number}, from ${from} ms to ${to} ms${action && `: ${action}`}`,
+    step: (number: number, start: string, action: string) =>
+      `Step ${number}, at ${start}${action && `: ${action}`}`,
     scenario: 'Make a scenario without questions',
     refusals: {
       'other-branch':

@@ -12,14 +12,7 @@ export const enPictureExport = {
   copied: 'Copied. Paste it into a slide.',
   failed: 'The export failed in this browser.',
   clip: {
-    /**
-     * Formats a video clip's range of simulated time. It is shown below the title, with the clip's speed, length and
-     * size.
-     */
-    range: (from: string, to: string) => `From ${from} to ${to} ms.`,
     between: (from: string, to: string) => `From ${from} to ${to}.`,
-    time: (ms: string) => `${ms} ms`,
-    event: (event: number, ms: string) => `event ${event} (at ${ms} ms)`,
     length: (seconds: string, size: string | null) =>
       `${seconds} s, ${size === null ? 'size …' : `about ${size} MB`}`,
     tooLong: (max: number) =>

@@ -75,8 +75,7 @@ export const zhLessonUi: LessonWords = {
     take: '试学一遍',
     faulty: '这节课有以下错误，学生上课时会遇到：',
     shareAnyway: '仍然分享',
-    step: (number, from, to, action) =>
-      `第 ${number} 步，从 ${from} 毫秒到 ${to} 毫秒${action && `：${action}`}`,
+    step: (number, start, action) => `第 ${number} 步，始于${start}${action && `：${action}`}`,
     scenario: '制作不带问题的场景',
     refusals: {
       'other-branch': '这节课的步骤在另一个分支上。请点击任意一步回到那个分支，再选择时刻。',

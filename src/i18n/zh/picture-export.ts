@@ -12,10 +12,7 @@ export const zhPictureExport: PictureExportWords = {
   copied: '已复制，可粘贴到幻灯片中。',
   failed: '这个浏览器无法生成这种文件。',
   clip: {
-    range: (from, to) => `从 ${from} 到 ${to} 毫秒。`,
-    between: (from, to) => `起点：${from}，终点：${to}。`,
-    time: (ms) => `${ms} 毫秒`,
-    event: (event, ms) => `第 ${event} 个事件（${ms} 毫秒）`,
+    between: (from, to) => `从${from}到${to}。`,
     length: (seconds, size) => `${seconds} 秒，${size === null ? '大小 …' : `约 ${size} MB`}`,
     tooLong: (max) => `短片会超过 ${max} 秒的上限。请缩短片段，或提高速度。`,
     from: '从此处开始',

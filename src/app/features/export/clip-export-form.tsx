@@ -28,7 +28,8 @@ const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
   const { clip: words, saved, failed } = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
-  const { playback } = useWords();
+  const pageWords = useWords();
+  const { playback } = pageWords;
   const speedOfRun = useAppState((state) => state.speed);
   const [speed = speedOfRun, setSpeed] = usePersistedDraft(
     choiceDraftKey<number>('clip.speed', PLAYBACK_SPEEDS),
@@ -88,7 +89,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const here = () => Math.round(playheadPosition(raftarium));
   return (
     <section className="stack">
-      <p>{describeClipRange(axis, [from, to], words)}</p>
+      <p>{describeClipRange(raftarium, [from, to], words, pageWords)}</p>
       <div className="row">
         <button
           type="button"

@@ -1,18 +1,19 @@
-import type { RunAxis, RunPoint } from '../../../core/history/run-axis.js';
+import { axisOf } from '../../../core/history/run-axis.js';
 import type { PictureExportWords } from '../../../i18n/en/picture-export.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { nameMoment } from '../../diagrams/headline/name-moment.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
-import { formatMs } from '../../ui/formatting.js';
+import type { Raftarium } from '../../store/store.js';
 
-/** Describes a part of the axis by the clock's times, and by the event's number where the clock stood still. */
+/** Describes a part of the current branch's axis by what happens at its two ends. */
 export function describeClipRange(
-  axis: RunAxis,
+  raftarium: Raftarium,
   [from, to]: TimeWindow,
-  words: PictureExportWords['clip'],
+  { between }: PictureExportWords['clip'],
+  words: Words,
 ): string {
-  const [start, end] = [axis.pointAt(from), axis.pointAt(to)];
-  if (start.events === undefined && end.events === undefined)
-    return words.range(formatMs(start.time), formatMs(end.time));
-  const describe = ({ time, events = 0 }: RunPoint): string =>
-    axis.hasSlot(events) ? words.event(events, formatMs(time)) : words.time(formatMs(time));
-  return words.between(describe(start), describe(end));
+  const branch = raftarium.branch();
+  const nameAt = (position: number): string =>
+    nameMoment(raftarium.runSource(), branch.id, axisOf(branch).pointAt(position), words);
+  return between(nameAt(from), nameAt(to));
 }

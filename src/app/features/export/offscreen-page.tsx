@@ -144,8 +144,11 @@ function copyRun(
   raftarium: Raftarium,
   { theme, language, subject: pictureView }: PictureOptions,
 ): Raftarium {
-  const { preferences, selection, causalChain, viewpoint, liveSource, view, tab, tool, modeStack } =
-    raftarium.store.getState();
+  const state = raftarium.store.getState();
+  const { preferences, causalChain, viewpoint, liveSource, view, logView, tab, tool, modeStack } =
+    state;
+  // Unless the user has opened Inspect, a selection is only left over from a menu.
+  const selection = state.baseTab === 'inspect' ? state.selection : null;
   const copy = createRaftarium(
     raftarium.run().origin,
     { ...preferences, theme, language },
@@ -156,7 +159,7 @@ function copyRun(
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
-  copy.store.setState({ selection, causalChain, viewpoint, view });
+  copy.store.setState({ selection, causalChain, viewpoint, view, logView });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
     const { name, lessonProgress } = tool;

@@ -17,6 +17,7 @@ import { useActiveStep } from '../lesson/use-active-step.js';
 import { LogQuestionSheet } from '../log-questions/lazy.js';
 import { RunIntroHeadline } from '../scenarios/run-intro-headline.js';
 import { useStopHeadline } from '../scenarios/stop-headline.js';
+import { StateMachineValuesView } from '../state-machine/lazy.js';
 import './picture-content.css';
 
 export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
@@ -69,13 +70,19 @@ export function PictureContent({
 }
 
 /**
- * Renders the run's logs. While a lesson question with its own figure is unanswered, renders that figure instead,
+ * Renders the run's logs, or its values if the page shows those. While a lesson question with its own figure is unanswered, renders that figure instead,
  * because the logs would reveal the answer.
  */
 function PictureLogs() {
   const current = useActiveStep();
   const figure = current?.phase === 'awaiting-answer' ? current.step.figure : undefined;
-  return figure === undefined ? <LogPanel isPicture /> : <QuestionLogsFigure rows={figure} />;
+  const showsValues = useAppState(({ logView }) => logView === 'values');
+  if (figure !== undefined) return <QuestionLogsFigure rows={figure} />;
+  return (
+    <Suspense fallback={<div aria-busy="true" />}>
+      {showsValues ? <StateMachineValuesView /> : <LogPanel isPicture />}
+    </Suspense>
+  );
 }
 
 function PictureHeadline() {

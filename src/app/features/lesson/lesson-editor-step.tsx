@@ -11,7 +11,7 @@ import {
 import { validateLessonStep } from '../../../teaching/scenarios/validate-lesson.js';
 import { useApp, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { formatMs } from '../../ui/formatting.js';
+import { nameMoment } from '../../diagrams/headline/name-moment.js';
 import {
   stopPointAtPlayhead,
   moveStepStartToPlayhead,
@@ -154,10 +154,17 @@ export function EditRejectionNotice({
 function useStepLegend(placed: EditorStep | undefined, index: number): string {
   const words = useLessonWords().make;
   const localize = useLocalizer();
+  const pageWords = useWords();
+  const { raftarium } = useApp();
   if (placed === undefined) return words.thisMoment;
-  const { start, range, step } = placed;
-  const end = Math.max(start.time, range.at);
-  return words.step(index + 1, formatMs(start.time), formatMs(end), localize(step.do ?? ''));
+  const { start, part, step } = placed;
+  const run = raftarium.run();
+  const branch = run.branches[part.view.branch] ?? raftarium.branch();
+  return words.step(
+    index + 1,
+    nameMoment(run, branch.id, start, pageWords),
+    localize(step.do ?? ''),
+  );
 }
 
 function StepProblems({ part, step, range }: EditorStep) {

@@ -2,7 +2,11 @@ import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { abbreviateStopPoint, toStopPoint } from '../../../core/history/stop-point.js';
+import {
+  abbreviateStopPoint,
+  toStopPoint,
+  type StopPoint,
+} from '../../../core/history/stop-point.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
@@ -19,7 +23,7 @@ import {
   useWords,
 } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
-import { formatMs } from '../../ui/formatting.js';
+import { nameMoment } from '../../diagrams/headline/name-moment.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ignoreStaleResults } from '../../ui/keep-latest-result.js';
@@ -261,6 +265,9 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const marks = Object.entries(draft.marks ?? {});
+  const pageWords = useWords();
+  const nameOf = ({ at, events }: StopPoint): string =>
+    nameMoment(raftarium.run(), raftarium.branch().id, { time: at, events }, pageWords);
   const latestEvent = () =>
     abbreviateStopPoint(stopPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
   return (
@@ -295,8 +302,7 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
               })
             }
           >
-            ({letter}) {formatMs(toStopPoint(mark).at)} ms{' '}
-            <Trash2 size={14} aria-label={words.unmark} />
+            ({letter}) {nameOf(toStopPoint(mark))} <Trash2 size={14} aria-label={words.unmark} />
           </button>
         ))}
       </p>
