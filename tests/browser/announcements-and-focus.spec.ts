@@ -179,11 +179,12 @@ for (const [locale, { modes, top }, aloud] of [
       const liveRegion = page.getByRole('status').first();
       for (const [name, selector, key] of [
         [modes.partition, '.acts > .partition', 'Enter'],
-        [modes.members, '.acts > .add-server', 'Enter'],
+        [modes.members, '.more-actions button.add-server', 'Enter'],
         [modes['by-hand'], '.transport .play', 'h'],
         [modes.predict, '.transport .play', 'g'],
         [top.present, '.to-present', 'Enter'],
       ] as const) {
+        if (name === modes.members) await page.locator('.acts > .more').press('Enter');
         await page.locator(selector).press(key);
         await expect(liveRegion).toContainText(aloud.state(name, true));
         await page.getByRole('button', { name: top.exit, exact: true }).press('Enter');

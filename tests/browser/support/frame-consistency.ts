@@ -66,7 +66,8 @@ export function recordFrames(): void {
       }),
       logs: namesOf('.log-row'),
       commits: all('.log-row').map((row) => row.querySelector('.log-commit')?.textContent ?? ''),
-      newest: textOf('.story [aria-current] time').replace(' ms', ''),
+      // A row does not repeat the time of the row above.
+      newest: all('.story-row:not(.is-coming) time').at(-1)?.textContent.replace(' ms', '') ?? '',
     });
     // The page has asked for the next frame already, so it draws first.
     requestAnimationFrame(recordFrame);
