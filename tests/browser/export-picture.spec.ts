@@ -170,6 +170,7 @@ test('A saved picture leaves room for an icon between two words', async ({ app, 
   await app.open('/scenario/figure-8/?play=no');
   await app.seek(463);
   await app.openShare('picture');
+  await page.getByLabel(words.export.subject).selectOption('log');
   const svg = (await downloadWith(page, words.export.svg)).toString();
   const lines = svg.split('</text>').map((line) => line.replaceAll(/<[^>]*>/g, '').trim());
   expect(lines).toEqual(expect.arrayContaining([words.page.log.match, words.page.log.next]));
