@@ -13,6 +13,7 @@ import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import {
   clientIntervalsOf,
+  findMissedWrite,
   type ClientInterval,
 } from '../../src/teaching/explain/client-intervals.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
@@ -75,6 +76,8 @@ test('A read is stale only if it misses a write that was confirmed before the re
     'GET owner: got bob',
     'DEL owner: waiting',
   ]);
+  const intervals = clientIntervalsOf(page.branch());
+  expect(findMissedWrite(intervals[3]!, intervals)).toBe(intervals[1]);
 });
 
 test('Automatic requests are left out once they would crowd the lanes', () => {

@@ -2,6 +2,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { axisOf } from '../../core/history/run-axis.js';
 import type { Branch } from '../../core/history/run-source.js';
 import { isStaleRead } from '../../core/history/stale-reads.js';
+import { parseKvCommand } from '../../core/kv/command.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
@@ -53,7 +54,7 @@ export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
     if (fact.kind !== 'client-answered' || request?.interval.answer !== null) continue;
     const { command, answer } = fact;
     const isStale =
-      command.startsWith('GET ') &&
+      isRead(command) &&
       'index' in answer &&
       isStaleRead(tip, { command, askedInEvent: request.event, ...answer });
     const to = axis.positionOf(at, event);
@@ -63,6 +64,28 @@ export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
     .map(({ interval }) => interval)
     .filter(({ call, answer }) => answer !== null || isPending(tip, call));
   return eventsByUser.size > 0 || intervals.some(({ isStale }) => isStale) ? intervals : [];
+}
+
+/** Returns the latest write of a read's key that was confirmed before the read was sent. */
+export function findMissedWrite(
+  read: ClientInterval,
+  intervals: readonly ClientInterval[],
+): ClientInterval | undefined {
+  return intervals.findLast(
+    ({ command, answer, to }) =>
+      !isRead(command) &&
+      keyOf(command) === keyOf(read.command) &&
+      answer !== null &&
+      'index' in answer &&
+      to <= read.from,
+  );
+}
+
+const isRead = (command: string): boolean => command.startsWith('GET ');
+
+function keyOf(command: string): string | null {
+  const parsed = parseKvCommand(command);
+  return parsed.ok ? parsed.command.key : null;
 }
 
 /** A request without an answer is no longer pending if a new cluster has replaced its server. */

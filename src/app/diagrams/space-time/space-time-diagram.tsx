@@ -78,8 +78,8 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
     const { events, settings } = state.moment.world;
     return axisOf(state.branch).hasSlot(events) ? 0 : settings.latency[1];
   });
-  const pastMs = useAppState(lengthSinceLatestStart);
   const intervals = useMemo(() => clientIntervalsOf(branch), [branch]);
+  const pastMs = useAppState((state) => lengthSinceLatestStart(state, intervals));
   const clientLanes = useMemo(() => countClientLanes(intervals), [intervals]);
   const layout = useMemo(
     () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastMs }),

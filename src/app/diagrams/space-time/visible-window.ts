@@ -1,5 +1,9 @@
 /* The times in this file are positions on the run's axis. Without events chosen by hand, they are in ms. */
 import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
+import {
+  findMissedWrite,
+  type ClientInterval,
+} from '../../../teaching/explain/client-intervals.js';
 import type { AppState, TimeWindow } from '../../store/state/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
@@ -40,19 +44,26 @@ export function windowAroundPlayhead(
   return [from, from + span];
 }
 
-/** While the run is paused, returns how far the picture must reach back to hold the latest request or election. */
-export function lengthSinceLatestStart({
-  playing,
-  branch,
-  moment: { feed, world },
-}: AppState): number {
+/**
+ * While the run is paused, returns how far the picture must reach back to hold the latest request or election. After a
+ * stale read, it also holds the write that the read missed.
+ */
+export function lengthSinceLatestStart(
+  { playing, branch, moment: { feed, world } }: AppState,
+  intervals: readonly ClientInterval[] = [],
+): number {
   if (playing) return 0;
   const start = feed
     .slice(Math.max(1, feed.length - MAX_FACTS_SEARCHED))
     .findLast(({ fact }) => fact.kind === 'client-asked' || fact.kind === 'election-started');
   if (start === undefined) return 0;
   const axis = axisOf(branch);
-  const length = axis.positionOf(world.time, world.events) - axis.positionOf(start.at, start.event);
+  const now = axis.positionOf(world.time, world.events);
+  const stale = intervals.findLast(
+    ({ isStale, to }) => isStale && to <= now && now - to < WINDOW_LENGTH_LIMITS_MS[0],
+  );
+  const missed = stale && findMissedWrite(stale, intervals);
+  const length = now - Math.min(axis.positionOf(start.at, start.event), missed?.from ?? Infinity);
   return Math.ceil((length + 2 * SLOT_LENGTH) / PAST_STEP_MS) * PAST_STEP_MS;
 }
 

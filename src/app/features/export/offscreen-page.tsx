@@ -16,6 +16,7 @@ import { captureDrawables } from './capture-element.js';
 import { PictureContent, type PictureView } from './picture-content.js';
 import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
 import { playheadPosition } from '../../diagrams/timeline/time-window.js';
+import { clientIntervalsOf } from '../../../teaching/explain/client-intervals.js';
 import { rangeMadeByHand } from './range-by-hand.js';
 
 export interface PictureOptions {
@@ -172,13 +173,21 @@ function copyRun(
 
 /** An overview's text shrinks until each event has 1 em, but not below this size. */
 const MIN_OVERVIEW_FONT_PX = 19;
+/** The room after the playhead for the text of a stale read, as a fraction of the part before it. */
+const STALE_READ_MARGIN = 0.35;
 
 /** Makes Space-time show everything that was done by hand up to the playhead, or the part that the user zoomed to. */
 function showPartMadeByHand(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
   const position = playheadPosition(copy);
   const range = rangeMadeByHand(axisOf(copy.branch()), position);
   if (range === null) return;
-  const withMargin = [range[0], position + 3 * SLOT_LENGTH] as const;
+  // The text of a stale read must not reach back over the write before it, or the two would seem to overlap.
+  const hasStaleRead = clientIntervalsOf(copy.branch()).some(({ isStale }) => isStale);
+  const margin = Math.max(
+    3 * SLOT_LENGTH,
+    hasStaleRead ? STALE_READ_MARGIN * (position - range[0]) : 0,
+  );
+  const withMargin = [range[0], position + margin] as const;
   const [from, to] = raftarium.store.getState().timeWindow ?? withMargin;
   copy.setTimeWindow([from, to]);
   const pxPerEvent = (PICTURE_SIZE_PX.width * SLOT_LENGTH) / (to - from);
