@@ -32,11 +32,13 @@ const displayAfter = (answer: TrackedClientResult['answer']) => {
 const remarksOf = (change: Partial<TrackedClientRequest>) =>
   clientStatusTextOptions({ ...waitingClient, ...change }, words);
 
-/** A bubble's text at each width. */
+/** The text of a bubble with one line, at each width. */
 const textsOf = (client: TrackedClientRequest) =>
-  range(2, 20).map((max) =>
-    clientBubbleLines(client, words, (lines) => lines.every(({ length }) => length <= max)).join(
-      ' ',
+  range(2, 20).flatMap((max) =>
+    clientBubbleLines(
+      client,
+      words,
+      ([line = '', ...more]) => more.length === 0 && line.length <= max,
     ),
   );
 
