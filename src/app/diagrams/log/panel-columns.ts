@@ -12,7 +12,13 @@ import {
   type CellWidths,
 } from './cell-layout.js';
 import { layOutFittedColumns } from './fitted-columns.js';
-import { CELL_WIDTH_EM, layOutColumns, type LogColumns } from './log-columns.js';
+import {
+  indexRangePixelBounds,
+  layOutColumns,
+  placeColumns,
+  type IndexRange,
+  type LogColumns,
+} from './log-columns.js';
 import { findImportantLogIndexes } from './log-landmarks.js';
 import type { CellHeight } from './row-layout.js';
 import { widthsWithStruckEntry } from './struck-layout.js';
@@ -42,7 +48,7 @@ const TOLERANCE_EM = 0.01;
 
 /**
  * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
- * visible is long, or there is room to show deleted entries beside their replacements at full size.
+ * visible is long, or a deleted entry stands beside its replacement.
  */
 export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpace): LogColumns {
   const { servers, mentioned, named = 0, strikes, opened } = content;
@@ -55,12 +61,14 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
   const textsAt = (index: number) =>
     [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) => textOf(one, index));
-  const replacedCount = newest.filter((index) => deletedAt(strikes, index).length > 0).length;
-  const widensReplaced =
-    replacedCount > 0 && (length + replacedCount) * CELL_WIDTH_EM.max * em <= width;
-  if (!widensReplaced && !indexes.some((index) => textsAt(index).some(isLongCommand))) {
+  if (!indexes.some((index) => textsAt(index).some(isLongCommand))) {
     const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
-    return layOutColumns(landmarks, width, em, opened, minCellEm);
+    return widenReplaced(
+      layOutColumns(landmarks, width, em, opened, minCellEm),
+      length,
+      strikes,
+      width,
+    );
   }
 
   const disputed = indexes.filter((index) => textsAt(index).length > 1);
@@ -89,6 +97,29 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   );
   const rivals = new Map(disputed.map((index) => [index, textsAt(index)]));
   return { ...columns, rivals, key: `${columns.key} ${JSON.stringify([...rivals])}` };
+}
+
+/**
+ * Doubles each column in which an entry was replaced, if there are enough empty columns to pay for that. The other
+ * columns keep their widths.
+ */
+function widenReplaced(
+  columns: LogColumns,
+  length: number,
+  strikes: readonly DeletionAnnotation[],
+  width: number,
+): LogColumns {
+  const isReplaced = ({ from, to }: IndexRange) =>
+    from === to && to <= length && deletedAt(strikes, to).length > 0;
+  const count = columns.ranges.filter(isReplaced).length;
+  // One empty column stays, for the next entry.
+  if (count === 0 || columns.ranges.filter(({ from }) => from > length).length <= count)
+    return columns;
+  return placeColumns(
+    columns.ranges.slice(0, -count),
+    (column) => (isReplaced(column) ? 2 : 1) * indexRangePixelBounds(columns, column).width,
+    width,
+  );
 }
 
 /** Returns the different entries that the logs have at an index. */
