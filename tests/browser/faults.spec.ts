@@ -95,6 +95,8 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.oneWay('S2', 'S1')),
   );
+  // The action has ended the selection.
+  await selectLink(app, 'S1', 'S2');
   await oneWay.getByRole('button', { name: words.faults.link.own }).click();
   await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
   await page.keyboard.press('Enter');
@@ -254,7 +256,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await app.openEmptyRun();
   await page.keyboard.press('h');
   const hand = page.getByRole('region', { name: words.faults.hand.title });
-  const { deliverThis, dropThis } = words.faults.hand;
+  const { deliverThis, dropThis, sends, confirms, heartbeat, entries } = words.faults.hand;
   const { append } = words.messageDescriptions;
   const pressFirst = (name: string) => hand.getByRole('button', { name }).first().click();
   await expect(hand).toContainText(words.faults.hand.noMessages);
@@ -271,9 +273,9 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
 
   await app.sendCommand('SET x = 5');
   await pressFirst(deliverThis(`S2 → S3, ${append.heartbeat}`));
-  await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
-  await pressFirst(deliverThis(`S2 → S3, ${append.entries(1)}`));
-  await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
+  await pressFirst(deliverThis(`S3 → S2, ${confirms(heartbeat)}`));
+  await pressFirst(deliverThis(`S2 → S3, ${sends(entries(1, 1))}`));
+  await pressFirst(deliverThis(`S3 → S2, ${confirms(entries(1, 1))}`));
   await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.heartbeat));

@@ -165,9 +165,10 @@ test.describe('The page attached to a real cluster', () => {
       // The former leader is now a follower.
       await app.actOnServer(leader, 'freeze');
       await app.actOnServer(leader, 'thaw');
+      await app.node(leader).click();
       await page.keyboard.press('t');
       await expect(page.getByRole('alert')).toContainText(words.attached.notices['only-simulated']);
-      await app.actOnServer(leader, 'crash');
+      await page.keyboard.press('k');
       await expect(app.node(leader)).toHaveAccessibleName(
         textPattern(words.page.roles.unreachable),
       );
