@@ -71,7 +71,7 @@ async function slowDown(page: Page): Promise<void> {
 
 /** Sends a write while the run plays, and steps through it. */
 async function timeTaps(page: Page): Promise<TapTimes> {
-  const tapSend = await prepareTap(page, 'Send x');
+  const tapSend = await prepareTap(page, 'Send');
   // This part of the button's name also matches the older releases that `--against` measures.
   const tapStep = await prepareTap(page, 'forward');
   await slowDown(page);
@@ -91,7 +91,7 @@ async function timeTaps(page: Page): Promise<TapTimes> {
 
 /** Plays a write and an election, and returns the durations of the slow frames. */
 async function timeSlowFrames(page: Page): Promise<readonly number[]> {
-  const tapSend = await prepareTap(page, 'Send x');
+  const tapSend = await prepareTap(page, 'Send');
   const tapCrash = await prepareTap(page, 'Crash leader');
   const raftarium = await page.evaluateHandle<ConsoleApi>('raftarium');
   await slowDown(page);
