@@ -80,7 +80,7 @@ test('The lecturer chooses a server beside the field, and its newest client is d
   await expect(page.locator('.client .person').first()).toBeVisible();
 });
 
-test('Values shows all of five servers at once', async ({ app, page }) => {
+test('Values shows all of five servers at once, beside their logs', async ({ app, page }) => {
   const lecture = new LectureByHand(app);
   await lecture.start(5);
   await lecture.write('room = 21B', 'guest = maria', 'price = 80');
@@ -90,6 +90,32 @@ test('Values shows all of five servers at once', async ({ app, page }) => {
     await expect(page.getByRole('listitem', { name: values.row(id) })).toBeInViewport({
       ratio: 0.99,
     });
+  await expect(app.entries('S5')).toHaveCount(3);
+  await expect(app.entries('S5').last()).toBeInViewport({ ratio: 0.99 });
+});
+
+test('Space-time takes the room of the logs, and holds a read together with the write that it missed', async ({
+  app,
+  page,
+}) => {
+  const lecture = new LectureByHand(app);
+  await lecture.start(5);
+  await lecture.write('guest = maria');
+  await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2']] })");
+  await lecture.timeOut('S3', 'election');
+  await lecture.settle();
+  await lecture.write('guest = tom');
+  await page.evaluate(
+    "raftarium.dispatch({ do: 'request', to: 'S1', command: 'GET guest', read: 'local' })",
+  );
+  await page.keyboard.press('v');
+  const picture = await boundingBoxOf(page.locator('.diagram'));
+  expect(picture.width).toBeGreaterThan(800);
+  const write = await boundingBoxOf(page.getByRole('img', { name: 'guest = tom: done' }));
+  const read = await boundingBoxOf(page.locator('.client-interval.stale text'));
+  expect(write.x).toBeGreaterThan(picture.x);
+  expect(read.x).toBeGreaterThan(write.x + write.width);
+  await expect(lecture.list.getByRole('button', { name: hand.deliverAll })).toBeInViewport();
 });
 
 test('Setup shows the election timeout together with its chart', async ({ app, page }) => {
