@@ -13,7 +13,7 @@ import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import {
   clientIntervalsOf,
-  findMissedWrite,
+  findRelatedRequests,
   type ClientInterval,
 } from '../../src/teaching/explain/client-intervals.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
@@ -77,7 +77,11 @@ test('A read is stale only if it misses a write that was confirmed before the re
     'DEL owner: waiting',
   ]);
   const intervals = clientIntervalsOf(page.branch());
-  expect(findMissedWrite(intervals[3]!, intervals)).toBe(intervals[1]);
+  // The first read was sent while the second write was open, and the second read after it.
+  const related = intervals.map((one) =>
+    findRelatedRequests(one, intervals).map((other) => intervals.indexOf(other)),
+  );
+  expect(related).toEqual([[], [], [0, 1], [1], [1], []]);
 });
 
 test('Automatic requests are left out once they would crowd the lanes', () => {

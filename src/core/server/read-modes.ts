@@ -32,7 +32,7 @@ export function supportsReadMode(mode: ReadMode, rules: Rules): boolean {
   return mode === 'lease' ? rules.readsByLease() : true;
 }
 
-function isRead(command: string): boolean {
+export function isRead(command: string): boolean {
   const parsed = parseKvCommand(command);
   return parsed.ok && parsed.command.do === 'GET';
 }

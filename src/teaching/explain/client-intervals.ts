@@ -4,6 +4,7 @@ import type { Branch } from '../../core/history/run-source.js';
 import { isStaleRead } from '../../core/history/stale-reads.js';
 import { parseKvCommand } from '../../core/kv/command.js';
 import type { NodeId } from '../../core/raft/node.js';
+import { isRead } from '../../core/server/read-modes.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
 /** A client's request, from its sending to its answer. Both are positions on the run's axis. */
@@ -66,22 +67,28 @@ export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
   return eventsByUser.size > 0 || intervals.some(({ isStale }) => isStale) ? intervals : [];
 }
 
-/** Returns the latest write of a read's key that was confirmed before the read was sent. */
-export function findMissedWrite(
-  read: ClientInterval,
+/**
+ * Returns the earlier requests that one needs in order to judge a request's result: those that were still open when it
+ * was sent and, for a read, the latest write of its key that was confirmed by then.
+ */
+export function findRelatedRequests(
+  request: ClientInterval,
   intervals: readonly ClientInterval[],
-): ClientInterval | undefined {
-  return intervals.findLast(
+): readonly ClientInterval[] {
+  const open = intervals.filter(({ call, to }) => call < request.call && request.from < to);
+  const write = intervals.findLast(
     ({ command, answer, to }) =>
       !isRead(command) &&
-      keyOf(command) === keyOf(read.command) &&
+      keyOf(command) === keyOf(request.command) &&
       answer !== null &&
       'index' in answer &&
-      to <= read.from,
+      to <= request.from,
   );
+  return write !== undefined && isRead(request.command) ? [write, ...open] : open;
 }
 
-const isRead = (command: string): boolean => command.startsWith('GET ');
+export const isAnsweredAtOnce = ({ from, to, answer }: ClientInterval): boolean =>
+  from === to && answer !== null;
 
 function keyOf(command: string): string | null {
   const parsed = parseKvCommand(command);

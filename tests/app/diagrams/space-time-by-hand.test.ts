@@ -55,7 +55,7 @@ describe('Space-time after a write by hand, of which one copy was dropped,', () 
       page.dispatch({ do: 'beat', node: 'S1' });
       settle(page);
     }
-    const pastMs = lengthSinceLatestStart(page.store.getState());
+    const pastMs = lengthSinceLatestStart(page.store.getState(), layout, []);
     const position = playheadPosition(page);
     expect(windowAroundPlayhead(position, layout)[0]).toBeGreaterThan(sentAt);
     expect(windowAroundPlayhead(position, { ...layout, pastMs })[0]).toBeLessThan(sentAt);

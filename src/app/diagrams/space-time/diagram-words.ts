@@ -5,6 +5,7 @@ import {
   reachesReceiver,
 } from '../../../teaching/explain/message-flights.js';
 import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
+import { isRead } from '../../../core/server/read-modes.js';
 import type { ClientInterval } from '../../../teaching/explain/client-intervals.js';
 import type { ClientStatusWords } from '../../../i18n/en/client-status.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -86,7 +87,7 @@ export function describeClientInterval(
       return answer.error === 'not-leader'
         ? words['not-leader'](answer.leader)
         : words[answer.error];
-    if (!command.startsWith('GET ')) return words.done;
+    if (!isRead(command)) return words.done;
     const result = answer.result === null ? words.noValue : `${words.got} ${answer.result}`;
     return isStale ? words.stale(result) : result;
   }

@@ -20,6 +20,13 @@ import { textWidth } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/messages/message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from '../stage/messages/messages-in-flight.js';
 import { placeCauseLabel } from './cause-label-placement.js';
+import {
+  isLaterCopy,
+  placeEventLabel,
+  placeEventMarkers,
+  placeMainLabel,
+} from './event-placement.js';
+import { FONT_SIZE_EM, LABEL_PADDING_EM, LINE_HEIGHT_EM, type PlacedLabel } from './labels.js';
 import { messageLineOf } from './message-lines.js';
 import { partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
@@ -27,11 +34,6 @@ import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from '.
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
 import { laneEventLabel, type SpaceTimeDiagramWords } from './diagram-words.js';
 import type { RunAxis } from '../../../core/history/run-axis.js';
-
-/** A text and the box that it fills, in px. */
-export interface PlacedLabel extends Box {
-  readonly text: string;
-}
 
 export interface PlacedMessage {
   readonly key: string;
@@ -74,9 +76,6 @@ export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: 
 const MAX_MESSAGES = 150;
 /** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
-/** Height of a line and size of the largest labels' font, in em. */
-const LINE_HEIGHT_EM = 1.15;
-const FONT_SIZE_EM = 0.93;
 /**
  * The minimum distance in em between a message's label and the centre of another message's glyph. A closer label would
  * seem to describe the wrong message.
@@ -87,8 +86,6 @@ const OTHER_GLYPH_DISTANCE_EM = 2;
  * of view.
  */
 const EDGE_MARGIN_EM = 1.5;
-/** Space around a label, in em. */
-const LABEL_PADDING_EM = 0.3;
 
 /** Removes refused and reset connections from the traffic, because a crashed server sends no message. */
 export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
@@ -103,7 +100,7 @@ export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
 
 /**
  * Positions everything in the diagram: first the event markers, which are fixed, then message glyphs, then labels.
- * Glyphs and labels stay to the right of `labelsLeft`, and partition bands are visible up to `bandsRight`, both in px.
+ * Glyphs and labels stay to the right of `labelsLeft`, and the run ends at `reachedX`, both in px.
  */
 export function placeSpaceTimeElements(
   traffic: SpaceTimeData,
@@ -111,7 +108,7 @@ export function placeSpaceTimeElements(
   x: (position: number) => number,
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
-  bandsRight = layout.width,
+  reachedX = layout.width,
   { partOf, causeLabel }: StepMessageHighlights = NO_STEP,
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
@@ -133,10 +130,14 @@ export function placeSpaceTimeElements(
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }
   const bands = partitionBarrierBoxes(traffic.partitions, layout, x);
+  const markers = placeEventMarkers(traffic, layout, x);
+  const markerBoxes = markers.map(({ box }) => box);
   const { partition, partitionShort } = words.spaceTime;
   const bandLabel =
     [partition, partitionShort]
-      .map((text) => placeBandLabel(bands, text, layout, [labelsLeft, Math.min(width, bandsRight)]))
+      .map((text) =>
+        placeBandLabel(bands, markerBoxes, text, layout, [labelsLeft, Math.min(width, reachedX)]),
+      )
       .find((label) => label !== null) ?? null;
   for (const box of bandLabel === null ? bands : [...bands, bandLabel]) collisions.addBox(box);
   const lines = shown.flatMap((flight) => {
@@ -147,8 +148,7 @@ export function placeSpaceTimeElements(
     if (part !== 'unrelated') collisions.addLine(drawn.line);
     return [{ flight, part, ...drawn }];
   });
-  const markers = placeEventMarkers(traffic, layout, x);
-  for (const { box } of markers) collisions.addBox(box);
+  for (const box of markerBoxes) collisions.addBox(box);
   // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
   const labelOf = (event: SpaceTimeNodeEvent): string =>
     event.kind === 'store' && isLaterCopy(event, traffic.events)
@@ -157,7 +157,7 @@ export function placeSpaceTimeElements(
   const mainLabels = markers.map(({ event, box }) =>
     traffic.axis.hasSlot(event.event) &&
     ['leader', 'store', 'delete', 'commit'].includes(event.kind)
-      ? placeMainLabel(event, box, labelOf(event), layout, collisions)
+      ? placeMainLabel(event, box, labelOf(event), layout, collisions, reachedX)
       : null,
   );
   const glyphs: (Point | null)[] = [];
@@ -169,13 +169,16 @@ export function placeSpaceTimeElements(
       endsAtBand || flight.byHand === 'lost' ? null : placeGlyph(flight, line, layout, collisions);
     glyphs.push(glyph);
     if (flight !== cause) continue;
-    const keepClear = markers.map(({ box }) => box);
+    const keepClear = [...markerBoxes];
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
   const uncoveredLabels = mainLabels.map((label) =>
     label && placedCauseLabel && boxesCollide(label, placedCauseLabel) ? null : label,
   );
+  // While the clock stands still, the pale future would cut a label in two.
+  const edgeOf = ({ event }: SpaceTimeNodeEvent): number =>
+    traffic.axis.hasSlot(event) ? reachedX : Infinity;
   const events = markers.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
@@ -184,15 +187,21 @@ export function placeSpaceTimeElements(
       // A request's own interval names it.
       event.kind === 'request' && layout.clientMiddles.length > 0
         ? null
-        : (uncoveredLabels[i] ?? placeEventLabel(markers, i, labelOf(event), layout, collisions)),
+        : (uncoveredLabels[i] ??
+          placeEventLabel(markers, i, labelOf(event), layout, collisions, edgeOf(event))),
   }));
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
     const glyph = glyphs[i] ?? null;
     // Label only one lost message. A partition's band has its own label.
     const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
+    // Among events chosen by hand, a message's name could be taken for that of its neighbours, or of an event.
     const text =
-      endsAtBand || repeatsLoss || part === 'unrelated' || part === 'cause'
+      isRoutineDelivery(flight) ||
+      endsAtBand ||
+      repeatsLoss ||
+      part === 'unrelated' ||
+      part === 'cause'
         ? ''
         : shortMessageLabel(flight, words.spaceTime);
     const otherGlyphs = glyphs.filter((other) => other !== null).filter((other) => other !== glyph);
@@ -216,19 +225,10 @@ export function placeSpaceTimeElements(
   return { flights, events, timers, bands, bandLabel };
 }
 
-/** True if an earlier event has stored the same entry. Its label names the command, so this one can be short. */
-function isLaterCopy(
-  { event, index, term }: Extract<SpaceTimeNodeEvent, { kind: 'store' }>,
-  events: readonly SpaceTimeNodeEvent[],
-): boolean {
-  return events.some(
-    (one) => one.kind === 'store' && one.event < event && one.index === index && one.term === term,
-  );
-}
-
-/** Places the partition label at the visible start of the first band that is long enough. */
+/** Places the partition label at the first place in a band where it is visible and covers no marker. */
 function placeBandLabel(
   bands: readonly Box[],
+  markers: readonly Box[],
   text: string,
   { em }: SpaceTimeLayout,
   [left, right]: readonly [number, number],
@@ -236,61 +236,25 @@ function placeBandLabel(
   const [height, padding] = [LINE_HEIGHT_EM * em, 2 * LABEL_PADDING_EM * em];
   const width = textWidth(text, FONT_SIZE_EM * em);
   for (const band of bands) {
-    const x = Math.max(left, band.x) + padding;
-    if (x + width > Math.min(right, band.x + band.width)) continue;
-    return { x, y: band.y + (band.height - height) / 2, width, height, text };
+    const start = Math.max(left, band.x);
+    const markerEnds = markers.map((box) => box.x + box.width).filter((end) => end > start);
+    for (const x of [start, ...markerEnds]) {
+      const label = { x: x + padding, y: band.y + (band.height - height) / 2, width, height, text };
+      const fits = label.x + width <= Math.min(right, band.x + band.width);
+      if (fits && !markers.some((box) => boxesCollide(box, label))) return label;
+    }
   }
   return null;
-}
-
-interface Marker {
-  readonly event: SpaceTimeNodeEvent;
-  readonly point: Point;
-  readonly box: Box;
-}
-
-/** Places the event markers. If two share a position and lane, the later marker moves beside the earlier one. */
-function placeEventMarkers(
-  { events, axis }: SpaceTimeData,
-  layout: SpaceTimeLayout,
-  x: (position: number) => number,
-): readonly Marker[] {
-  const last = new Map<string, Marker>();
-  const positionOf = ({ at, event }: SpaceTimeNodeEvent): number => axis.positionOf(at, event);
-  return events.map((event) => {
-    const before = last.get(event.node);
-    const marker = placeEventMarker(event, layout, x(positionOf(event)));
-    if (event.kind === 'store' || event.kind === 'delete') return marker;
-    const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
-    const isTaken = before !== undefined && positionOf(before.event) === positionOf(event);
-    const moved = isTaken ? movedTo(beside, marker) : marker;
-    last.set(event.node, moved);
-    return moved;
-  });
-}
-
-function movedTo(x: number, { event, point, box }: Marker): Marker {
-  return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
-}
-
-/** The markers that stand above (-1) or below (1) their lane, instead of on it. */
-const MARKER_SIDES: Partial<Record<SpaceTimeNodeEvent['kind'], number>> = {
-  request: -1,
-  delete: -1,
-  store: 1,
-};
-
-function placeEventMarker(event: SpaceTimeNodeEvent, layout: SpaceTimeLayout, x: number): Marker {
-  const middle = nodeLaneY(layout, event.node) ?? 0;
-  const side = MARKER_SIDES[event.kind] ?? 0;
-  const point = { x, y: middle + side * (layout.thick / 2 + 6 * layout.scale) };
-  return { event, point, box: boxCenteredAt(point, 26 * layout.scale, 26 * layout.scale) };
 }
 
 /** True if a message is drawn as a plain line: a heartbeat, or a positive reply to one. */
 export function isDrawnAsPlainLine(exchange: Exchange): boolean {
   return isHeartbeat(exchange) && (exchange.phase === 'request' || hasPositiveReply(exchange));
 }
+
+/** True if a message was delivered by hand in its turn, and is a request or a positive reply. */
+const isRoutineDelivery = ({ byHand, exchange }: MessageFlight): boolean =>
+  byHand === 'delivered' && (exchange.phase === 'request' || hasPositiveReply(exchange));
 
 /** Returns a message's glyph in the compact form that a crowded cluster diagram uses. */
 export const spaceTimeGlyphOf = (exchange: Exchange): MessageGlyph =>
@@ -326,74 +290,6 @@ function placeGlyph(
     if (!collisions.isFree(box)) continue;
     collisions.addBox(box);
     return point;
-  }
-  return null;
-}
-
-/**
- * Places an event's label above its lane. The label follows a marker that starts something, such as a leader's term,
- * and precedes a marker that ends something. If that space is taken, the label goes right above the marker or below the
- * lane. The label never covers another marker of the lane, because it would seem to describe that marker.
- */
-function placeEventLabel(
-  markers: readonly Marker[],
-  index: number,
-  text: string,
-  layout: SpaceTimeLayout,
-  collisions: CollisionMap,
-): PlacedLabel | null {
-  const { event, box: marker } = markers[index] as Marker;
-  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
-  const width = textWidth(text, FONT_SIZE_EM * layout.em, 'bold') + padding;
-  const middle = marker.y + marker.height / 2;
-  const above = middle - layout.thick / 2 - height - padding;
-  const at = (x: number, y: number) => ({ x, y, width, height, text });
-  const centre = marker.x + marker.width / 2 - width / 2;
-  const right = marker.x + marker.width + padding;
-  const left = marker.x - width - padding;
-  const startsPeriod = event.kind === 'leader' || event.kind === 'crash';
-  const over = (x: number) => at(x, marker.y - height);
-  const below = middle + layout.thick / 2 + padding;
-  const candidates = startsPeriod
-    ? [at(right, above), over(marker.x), over(centre), at(right, below)]
-    : [
-        at(left, above),
-        over(marker.x + marker.width - width),
-        over(centre),
-        at(right, above),
-        at(left, below),
-        at(right, below),
-      ];
-  const coversNoOtherMarker = (candidate: PlacedLabel) =>
-    !markers.some(
-      ({ event: other, point }, i) =>
-        i !== index &&
-        other.node === event.node &&
-        point.x > candidate.x &&
-        point.x < candidate.x + width,
-    );
-  return collisions.claimFirstFree(candidates.filter(coversNoOtherMarker));
-}
-
-/** Places a label that may cover lines. It takes the first free row beside its marker, within its own lane's space. */
-function placeMainLabel(
-  { kind }: SpaceTimeNodeEvent,
-  marker: Box,
-  text: string,
-  { em, pitch }: SpaceTimeLayout,
-  collisions: CollisionMap,
-): PlacedLabel | null {
-  const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
-  const side = MARKER_SIDES[kind] ?? -1;
-  const firstRow = side > 0 ? marker.y + marker.height + 1 : marker.y - height - 1;
-  for (let offset = 0; offset < pitch / 3; offset += height + 2) {
-    for (const alignment of [0, 0.5, 1]) {
-      const x = marker.x + alignment * (marker.width - width);
-      const label = { x, y: firstRow + side * offset, width, height, text };
-      if (!collisions.isFree(label)) continue;
-      collisions.addBox(label);
-      return label;
-    }
   }
   return null;
 }

@@ -8,12 +8,8 @@ import { boxCenterOf } from '../stage/geometry.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
-import {
-  isDrawnAsPlainLine,
-  spaceTimeGlyphOf,
-  type PlacedLabel,
-  type PlacedMessage,
-} from './element-placement.js';
+import { isDrawnAsPlainLine, spaceTimeGlyphOf, type PlacedMessage } from './element-placement.js';
+import type { PlacedLabel } from './labels.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { describeMessageFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
 

@@ -41,6 +41,7 @@ import {
 import {
   earliestTimeKeptInView,
   lengthSinceLatestStart,
+  pastFractionFor,
   windowWithOverdraw,
   quantizeRenderTime,
   windowAroundPlayhead,
@@ -79,12 +80,14 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
     return axisOf(state.branch).hasSlot(events) ? 0 : settings.latency[1];
   });
   const intervals = useMemo(() => clientIntervalsOf(branch), [branch]);
-  const pastMs = useAppState((state) => lengthSinceLatestStart(state, intervals));
   const clientLanes = useMemo(() => countClientLanes(intervals), [intervals]);
-  const layout = useMemo(
-    () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastMs }),
-    [ids, size, textSize, clientLanes, latencyMs, pastMs],
+  const pastFraction = pastFractionFor(intervals);
+  const frame = useMemo(
+    () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastFraction }),
+    [ids, size, textSize, clientLanes, latencyMs, pastFraction],
   );
+  const pastMs = useAppState((state) => lengthSinceLatestStart(state, frame, intervals));
+  const layout = useMemo(() => ({ ...frame, pastMs }), [frame, pastMs]);
   const [renderTime, setRenderTime] = useState(() =>
     quantizeRenderTime(playheadPosition(raftarium), false),
   );

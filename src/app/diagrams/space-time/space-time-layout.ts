@@ -36,6 +36,8 @@ export interface SpaceTimeLayout {
   readonly latencyMs?: number;
   /** The length of the axis before the playhead that must be in view. */
   readonly pastMs?: number;
+  /** The fraction of the visible part that lies before the playhead. */
+  readonly pastFraction?: number;
 }
 
 /* All of these are in em. */

@@ -1,7 +1,8 @@
 /* The times in this file are positions on the run's axis. Without events chosen by hand, they are in ms. */
 import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
 import {
-  findMissedWrite,
+  findRelatedRequests,
+  isAnsweredAtOnce,
   type ClientInterval,
 } from '../../../teaching/explain/client-intervals.js';
 import type { AppState, TimeWindow } from '../../store/state/app-state.js';
@@ -10,7 +11,7 @@ import type { SpaceTimeLayout } from './space-time-layout.js';
 /** Em per ms. At this scale, a message of 10 to 25 ms is legible. */
 const EM_PER_MS = 0.25;
 /** The picture shrinks to this scale at most, in order to show the beginning of a write or an election. */
-const MIN_EM_PER_MS = 0.07;
+const MIN_EM_PER_MS = 0.06;
 /** The part before the playhead grows in steps of this length, so that the scale does not change with every event. */
 const PAST_STEP_MS = 50;
 /** The number of a run's newest facts in which that beginning is looked for. */
@@ -21,36 +22,39 @@ const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
 const MIN_LATENCIES = 4;
 /** The fraction of the visible part that lies before the playhead. */
 const PAST_FRACTION = 0.81;
+/** That fraction in a run with a request that was answered at once, whose text begins at the playhead. */
+export const PAST_FRACTION_BEFORE_TEXT = 0.7;
 /** During playback, the picture is rendered again after this many simulated ms. In between, it only slides. */
 const RENDER_STEP_MS = 20;
 /** The picture extends this many ms beyond its edges, so it can be moved that far. */
 export const OVERDRAW_MS = 40;
 
+/** The part of the layout that decides which part of the run is visible. */
+type WindowLayout = Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs' | 'pastFraction'>;
+
 /** The part of the run around the playhead, in ms, unless the user zoomed in. */
 export function windowAroundPlayhead(
   time: number,
-  {
-    width,
-    em,
-    latencyMs = 0,
-    pastMs = 0,
-  }: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs'>,
+  { width, em, latencyMs = 0, pastMs = 0, pastFraction = PAST_FRACTION }: WindowLayout,
 ): TimeWindow {
   const [min, max] = WINDOW_LENGTH_LIMITS_MS;
   const usual = Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em)));
-  const needed = pastMs / PAST_FRACTION;
-  const span = Math.round(needed <= width / (MIN_EM_PER_MS * em) ? Math.max(usual, needed) : usual);
-  const from = Math.max(0, time - Math.round(span * PAST_FRACTION));
+  const span = Math.round(Math.max(usual, pastMs / pastFraction));
+  const from = Math.max(0, time - Math.round(span * pastFraction));
   return [from, from + span];
 }
 
+export const pastFractionFor = (intervals: readonly ClientInterval[]): number =>
+  intervals.some(isAnsweredAtOnce) ? PAST_FRACTION_BEFORE_TEXT : PAST_FRACTION;
+
 /**
- * While the run is paused, returns how far the picture must reach back to hold the latest request or election. After a
- * stale read, it also holds the write that the read missed.
+ * While the run is paused, returns how far the picture reaches back. It holds the latest request or election, and the
+ * requests that are related to it, as far as they fit.
  */
 export function lengthSinceLatestStart(
   { playing, branch, moment: { feed, world } }: AppState,
-  intervals: readonly ClientInterval[] = [],
+  { width, em, pastFraction = PAST_FRACTION }: WindowLayout,
+  intervals: readonly ClientInterval[],
 ): number {
   if (playing) return 0;
   const start = feed
@@ -59,12 +63,14 @@ export function lengthSinceLatestStart(
   if (start === undefined) return 0;
   const axis = axisOf(branch);
   const now = axis.positionOf(world.time, world.events);
-  const stale = intervals.findLast(
-    ({ isStale, to }) => isStale && to <= now && now - to < WINDOW_LENGTH_LIMITS_MS[0],
+  const latest = axis.positionOf(start.at, start.event);
+  const request = intervals.findLast(({ from }) => from === latest);
+  const related = request === undefined ? [] : findRelatedRequests(request, intervals);
+  const lengths = [latest, ...related.map(({ from }) => from)].map(
+    (from) => Math.ceil((now - from + 2 * SLOT_LENGTH) / PAST_STEP_MS) * PAST_STEP_MS,
   );
-  const missed = stale && findMissedWrite(stale, intervals);
-  const length = now - Math.min(axis.positionOf(start.at, start.event), missed?.from ?? Infinity);
-  return Math.ceil((length + 2 * SLOT_LENGTH) / PAST_STEP_MS) * PAST_STEP_MS;
+  const longest = (pastFraction * width) / (MIN_EM_PER_MS * em);
+  return Math.max(0, ...lengths.filter((length) => length <= longest));
 }
 
 /** The time for which the picture is drawn, in whole ms. */
@@ -76,7 +82,7 @@ export function quantizeRenderTime(time: number, playing: boolean): number {
 export function earliestTimeKeptInView(
   renderTime: number,
   playing: boolean,
-  layout: Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs'>,
+  layout: WindowLayout,
 ): number {
   return windowAroundPlayhead(renderTime + (playing ? RENDER_STEP_MS : 1), layout)[0];
 }

@@ -16,7 +16,8 @@ import { captureDrawables } from './capture-element.js';
 import { PictureContent, type PictureView } from './picture-content.js';
 import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
 import { playheadPosition } from '../../diagrams/timeline/time-window.js';
-import { clientIntervalsOf } from '../../../teaching/explain/client-intervals.js';
+import { clientIntervalsOf, isAnsweredAtOnce } from '../../../teaching/explain/client-intervals.js';
+import { PAST_FRACTION_BEFORE_TEXT } from '../../diagrams/space-time/visible-window.js';
 import { rangeMadeByHand } from './range-by-hand.js';
 
 export interface PictureOptions {
@@ -121,7 +122,7 @@ export async function openOffscreenPage(
     },
     async capture(clipFrame) {
       if (clipFrame !== undefined) showClipFrame(copy, clipFrame);
-      else if (options.subject === 'space-time') showPartMadeByHand(raftarium, copy, root);
+      else if (options.subject === 'space-time') choosePartOfSpaceTime(raftarium, copy, root);
       do await waitUntilDrawn();
       while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
       shrinkSheetToFit(root);
@@ -173,22 +174,20 @@ function copyRun(
 
 /** An overview's text shrinks until each event has 1 em, but not below this size. */
 const MIN_OVERVIEW_FONT_PX = 19;
-/** The room after the playhead for the text of a stale read, as a fraction of the part before it. */
-const STALE_READ_MARGIN = 0.35;
 
-/** Makes Space-time show everything that was done by hand up to the playhead, or the part that the user zoomed to. */
-function showPartMadeByHand(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
+/**
+ * Makes the picture of Space-time show the same part as the page. If the page shows the cluster, the picture shows
+ * everything that was done by hand up to the playhead.
+ */
+function choosePartOfSpaceTime(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
+  const { view, timeWindow } = raftarium.store.getState();
   const position = playheadPosition(copy);
   const range = rangeMadeByHand(axisOf(copy.branch()), position);
-  if (range === null) return;
-  // The text of a stale read must not reach back over the write before it, or the two would seem to overlap.
-  const hasStaleRead = clientIntervalsOf(copy.branch()).some(({ isStale }) => isStale);
-  const margin = Math.max(
-    3 * SLOT_LENGTH,
-    hasStaleRead ? STALE_READ_MARGIN * (position - range[0]) : 0,
-  );
-  const withMargin = [range[0], position + margin] as const;
-  const [from, to] = raftarium.store.getState().timeWindow ?? withMargin;
+  if (range === null || (view === 'space-time' && timeWindow === null)) return;
+  const end = clientIntervalsOf(copy.branch()).some(isAnsweredAtOnce)
+    ? range[0] + (position - range[0]) / PAST_FRACTION_BEFORE_TEXT
+    : position;
+  const [from, to] = timeWindow ?? [range[0], end + 3 * SLOT_LENGTH];
   copy.setTimeWindow([from, to]);
   const pxPerEvent = (PICTURE_SIZE_PX.width * SLOT_LENGTH) / (to - from);
   const fontPx = Number.parseFloat(getComputedStyle(root).fontSize);

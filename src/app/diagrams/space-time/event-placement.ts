@@ -1,0 +1,138 @@
+import type {
+  SpaceTimeData,
+  SpaceTimeNodeEvent,
+} from '../../../teaching/explain/space-time-data.js';
+import { textWidth } from '../../ui/text-width.js';
+import type { Box, Point } from '../stage/geometry.js';
+import { boxCenteredAt, type CollisionMap } from './collision-map.js';
+import { FONT_SIZE_EM, LABEL_PADDING_EM, LINE_HEIGHT_EM, type PlacedLabel } from './labels.js';
+import { nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
+
+interface Marker {
+  readonly event: SpaceTimeNodeEvent;
+  readonly point: Point;
+  readonly box: Box;
+}
+
+/** Places the event markers. If two share a position and lane, the later marker moves beside the earlier one. */
+export function placeEventMarkers(
+  { events, axis }: SpaceTimeData,
+  layout: SpaceTimeLayout,
+  x: (position: number) => number,
+): readonly Marker[] {
+  const last = new Map<string, Marker>();
+  const positionOf = ({ at, event }: SpaceTimeNodeEvent): number => axis.positionOf(at, event);
+  return events.map((event) => {
+    const before = last.get(event.node);
+    const marker = placeEventMarker(event, layout, x(positionOf(event)));
+    if (event.kind === 'store' || event.kind === 'delete') return marker;
+    const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
+    const isTaken = before !== undefined && positionOf(before.event) === positionOf(event);
+    const moved = isTaken ? movedTo(beside, marker) : marker;
+    last.set(event.node, moved);
+    return moved;
+  });
+}
+
+function movedTo(x: number, { event, point, box }: Marker): Marker {
+  return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
+}
+
+/** The markers that stand above (-1) or below (1) their lane, instead of on it. */
+const MARKER_SIDES: Partial<Record<SpaceTimeNodeEvent['kind'], number>> = {
+  request: -1,
+  delete: -1,
+  store: 1,
+};
+
+function placeEventMarker(event: SpaceTimeNodeEvent, layout: SpaceTimeLayout, x: number): Marker {
+  const middle = nodeLaneY(layout, event.node) ?? 0;
+  const side = MARKER_SIDES[event.kind] ?? 0;
+  const point = { x, y: middle + side * (layout.thick / 2 + 6 * layout.scale) };
+  return { event, point, box: boxCenteredAt(point, 26 * layout.scale, 26 * layout.scale) };
+}
+
+/**
+ * Places an event's label above its lane. The label follows a marker that starts something, such as a leader's term,
+ * and precedes a marker that ends something. If that space is taken, the label goes right above the marker or below the
+ * lane. The label never covers another marker of the lane, because it would seem to describe that marker.
+ * Nor does it cross `edgeX`.
+ */
+export function placeEventLabel(
+  markers: readonly Marker[],
+  index: number,
+  text: string,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+  edgeX: number,
+): PlacedLabel | null {
+  const { event, box: marker } = markers[index] as Marker;
+  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
+  const width = textWidth(text, FONT_SIZE_EM * layout.em, 'bold') + padding;
+  const middle = marker.y + marker.height / 2;
+  const above = middle - layout.thick / 2 - height - padding;
+  const at = (x: number, y: number) => ({ x, y, width, height, text });
+  const centre = marker.x + marker.width / 2 - width / 2;
+  const right = marker.x + marker.width + padding;
+  const left = marker.x - width - padding;
+  const startsPeriod = event.kind === 'leader' || event.kind === 'crash';
+  const over = (x: number) => at(x, marker.y - height);
+  const below = middle + layout.thick / 2 + padding;
+  const candidates = startsPeriod
+    ? [at(right, above), over(marker.x), over(centre), at(right, below)]
+    : [
+        at(left, above),
+        over(marker.x + marker.width - width),
+        over(centre),
+        at(right, above),
+        at(left, below),
+        at(right, below),
+      ];
+  const coversNoOtherMarker = (candidate: PlacedLabel) =>
+    !markers.some(
+      ({ event: other, point }, i) =>
+        i !== index &&
+        other.node === event.node &&
+        point.x > candidate.x &&
+        point.x < candidate.x + width,
+    );
+  const isOnOneSide = ({ x }: PlacedLabel) => x >= edgeX || x + width <= edgeX;
+  return collisions.claimFirstFree(candidates.filter(coversNoOtherMarker).filter(isOnOneSide));
+}
+
+/**
+ * Places a label that may cover lines. It takes the first free row beside its marker, within its own lane's space, and
+ * ends before `reachedX`, because the future is drawn pale.
+ */
+export function placeMainLabel(
+  { kind }: SpaceTimeNodeEvent,
+  marker: Box,
+  text: string,
+  { em, pitch }: SpaceTimeLayout,
+  collisions: CollisionMap,
+  reachedX: number,
+): PlacedLabel | null {
+  const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
+  const side = MARKER_SIDES[kind] ?? -1;
+  const firstRow = side > 0 ? marker.y + marker.height + 1 : marker.y - height - 1;
+  for (let offset = 0; offset < pitch / 3; offset += height + 2) {
+    for (const alignment of [0, 0.5, 1]) {
+      const x = Math.min(marker.x + alignment * (marker.width - width), reachedX - width - 2);
+      const label = { x, y: firstRow + side * offset, width, height, text };
+      if (!collisions.isFree(label)) continue;
+      collisions.addBox(label);
+      return label;
+    }
+  }
+  return null;
+}
+
+/** True if an earlier event has stored the same entry. Its label names the command, so this one can be short. */
+export function isLaterCopy(
+  { event, index, term }: Extract<SpaceTimeNodeEvent, { kind: 'store' }>,
+  events: readonly SpaceTimeNodeEvent[],
+): boolean {
+  return events.some(
+    (one) => one.kind === 'store' && one.event < event && one.index === index && one.term === term,
+  );
+}
