@@ -9,62 +9,91 @@ import {
   type KvParseResult,
 } from '../../../core/kv/command.js';
 
-/** Parses a typed request. A text that the state machine can read keeps that meaning, so `x+=1` sets the key `x+`. */
+/** Parses a typed request. A semicolon or full stop at its end is dropped, unless it is the whole key or value. */
 export function parseTypedRequest(typed: string): KvParseResult {
   const text = toHalfWidth(typed).trim();
-  const parsed = parseKvCommand(text);
-  if (parsed.ok) return parsed;
-  const statement = text.replace(/\s*[;；。]$/, '');
-  const [verb = '', ...operands] =
-    splitOperation(statement) ?? splitCall(statement) ?? splitWords(statement);
+  const parsed = parseStatement(text.replace(/\s*[;；。]$/, ''));
+  const withEnd = parseStatement(text);
+  return !parsed.ok && withEnd.ok ? withEnd : parsed;
+}
+
+function parseStatement(text: string): KvParseResult {
+  if (text === '') return { ok: false, error: 'empty' };
+  const [verb = '', ...operands] = splitCall(text) ?? splitOperation(text) ?? splitWords(text);
   const command = toCommandText(verb, operands);
-  if (command === null) return parsed;
+  if (command === null) return { ok: false, error: 'unknown-verb' };
   const areWords = operands.length <= 2 && operands.every(isWord);
-  if (areWords) return parseKvCommand(command);
-  return parsed.error === 'unknown-verb' ? { ok: false, error: 'extra' } : parsed;
+  return areWords && !isQuotedPhrase(operands)
+    ? parseKvCommand(command)
+    : { ok: false, error: 'extra' };
 }
 
 /** A verb, followed by its operands. */
 type RequestParts = readonly string[];
 
-/** False for an operand with leftover syntax, such as a bracket, an operator or a quote that was never closed. */
-const isWord = (operand: string): boolean =>
-  !/^$|[\s=←→<＜>＞()（）,，、;；"“”]|^['‘`]|^--|[:：]$/.test(unquoted(operand));
+/** A key or value can contain punctuation, but neither a space, an equals sign nor a second assignment. */
+const isWord = (operand: string): boolean => !/^$|[\s=]|[;；,，].+(?:←|<-)/.test(operand);
+
+/** True for the two halves of `"a b"`. */
+const isQuotedPhrase = ([key = '', value = '']: RequestParts): boolean =>
+  /^["“][^"”]+$/.test(key) && /^[^"“]+["”]$/.test(value);
 
 const unquoted = (text: string): string => text.replace(/^["'“”‘’`](.*)["'“”‘’`]$/, '$1');
 
 /** Matches an assignment's operator. `x <--3` is left out, because it could assign either 3 or -3. */
 const ASSIGN = String.raw`\s*(?:[←⟵≔]|[<＜《]-(?!-)|[:：]?=)\s*`;
-const KEY = String.raw`(?<key>(?![+-])\S*?[^\s+*/-])`;
+const KEY = String.raw`(?<key>(?![+-])[^\s=]*?[^\s=+*/<-])`;
+/** Matches an assignment such as `user = user-1`, whose value is a name and not a subtraction. */
+const NAME_WITH_NUMBER = String.raw`(?<name>\S{2,}?)\s*=\s*\k<name>-\d+$`;
 const OPERATIONS: readonly RegExp[] = [
   String.raw`${KEY}\s*(?<sign>[+-])=\s*(?<value>.*)`, // x += 1
-  String.raw`${KEY}${ASSIGN}\k<key>\s*(?<sign>[+-])\s*(?<value>\d+)`, // x ← x + 1
-  String.raw`${KEY}${ASSIGN}(?<value>.*)`, // x ← 3
+  String.raw`(?!${NAME_WITH_NUMBER})${KEY}${ASSIGN}\k<key>\s*(?<sign>[+-])\s*(?<value>\d+)`, // x ← x + 1
+  String.raw`${KEY}${ASSIGN}(?<value>[^=]*)`, // x ← 3
+  String.raw`(?<key>[^\s=]+)\s*=\s*(?<value>.*)`, // C++ = 3
   String.raw`${KEY}\s*(?<sign>[+-])\k<sign>`, // x++
   String.raw`(?<sign>[+-])\k<sign>${KEY}`, // ++x
 ].map((source) => new RegExp(`^${source}$`));
 
+/** Matches the verb in `SET x += 1`. In `put = 1` it is the key, and in `SET sign ++` the signs are the value. */
+const VERB_BEFORE_OPERATION = new RegExp(
+  String.raw`^(?:SET|PUT|WRITE)(?!${ASSIGN})\s+(?!\S+\s+[^\s\p{L}\d=]+$)`,
+  'iu',
+);
+
+/** Matches `x*=2` and `x<=3`, whose operators the store does not have. */
+const UNKNOWN_OPERATION = /^\p{L}[\p{L}\w-]*[*/<>!%]=/u;
+
 /** Splits a request that is written with an operator. Returns null for any other text. */
 function splitOperation(text: string): RequestParts | null {
-  const operation = text.replace(/^(?:SET|PUT|WRITE)\s+/i, '');
+  if (UNKNOWN_OPERATION.test(text)) return null;
+  const operation = text.replace(VERB_BEFORE_OPERATION, '');
   const groups = OPERATIONS.map((form) => form.exec(operation)?.groups).find(Boolean);
   const { key, sign, value } = groups ?? {};
   // In `GET = 5`, the key is missing.
-  if (key === undefined || /^(?:SET|ADD|GET|DEL)$/i.test(key)) return null;
+  if (key === undefined || (operation === text && /^(?:SET|ADD|GET|DEL)$/i.test(key))) return null;
   const verb = sign === undefined ? 'SET' : sign === '+' ? 'INCRBY' : 'DECRBY';
   return value === '' ? [verb, key] : [verb, key, value ?? '1'];
 }
 
 /** Splits a call such as `put("a", 1)`. Only here are quotes removed, because `SET` and `GET` keep them. */
 function splitCall(text: string): RequestParts | null {
-  const [, verb, list = ''] = /^(\w+)\s*[(（]\s*(.*?)\s*[)）]$/.exec(text) ?? [];
+  const [, verb, list = ''] = /^(\w+)\s*[(（]\s*([^()（）]*?)\s*[)）]$/.exec(text) ?? [];
   if (verb === undefined) return null;
-  return list === '' ? [verb] : [verb, ...list.split(/\s*[,，、]\s*/).map(unquoted)];
+  return list === '' ? [verb] : [verb, ...list.split(/\s*[,，、=]\s*/).map(unquoted)];
 }
 
-/** Splits `PUT a 1`, `PUT a, 1` or `INCR x by 2`. */
-const splitWords = (text: string): RequestParts =>
-  text.replace(/^((?:INC|DEC)\w*\s+\S+)\s+by\s/i, '$1 ').split(/\s*[,，、]\s*|\s+/);
+/** Matches the key and value in `a 1`, `a = 1`, `a, 1`, `a: 1` or `a by 1`. */
+const KEY_AND_VALUE =
+  /^([^\s=]+?)(?:\s*=\s*|[:：]\s+|\s*[,，、]\s+|\s+[,，、]|\s+by\s+(?=-?\d)|\s+)(\S.*)$/i;
+
+/** Splits a verb from the words after it. In `PUT a,1`, only the comma can separate the key from the value. */
+function splitWords(text: string): RequestParts {
+  const [, verb = '', rest = ''] = /^([^\s=,，]*)[,，]?\s*(.*?)\s*=?$/s.exec(text) ?? [];
+  if (rest === '' || rest.startsWith('=')) return [verb];
+  const takesValue = !/^(?:GET|DEL)/.test(toCommandText(verb, [rest]) ?? '');
+  const pair = KEY_AND_VALUE.exec(rest) ?? (takesValue ? /^(.+?)[,，、](.+)$/.exec(rest) : null);
+  return [verb, ...(pair?.slice(1) ?? [rest])];
+}
 
 /** Writes a request with one of the state machine's four verbs. Returns null if its verb is unknown. */
 function toCommandText(verb: string, [key = '', value]: readonly string[]): string | null {
