@@ -10,7 +10,7 @@ import { isStatementAboutCluster } from './log-remarks.js';
 import { areConsecutiveNumbers, wordsOf, type Row } from './log-rows.js';
 
 const COMMAND_LABEL =
-  /^[\s,;|]*(?:[a-z]\d )?(?:(?:command|cmd|op|operation|value)s?\b|命令) *[:=]?/i;
+  /^[\s,;|]*(?:[a-z]\d(?: |(?=命令)))?(?:(?:command|cmd|op|operation|value)s?\b|命令) *[:=]?/i;
 const EMPTY_FIRST_CELL = /^(?:[,;]|\| *\|)/;
 const VERB = '(?:set|put|write) ';
 const STARTS_WITH_VERB = new RegExp(String.raw`^\W*${VERB}`, 'i');

@@ -24,7 +24,7 @@ export const ASSIGNMENT_COMMAND_REGEX = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-
 /** Matches a command after a term: the `add` in `1(add)`, `1:add` and `(1, add)`. */
 const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
 /** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
-export const RAFT_KEYWORD_REGEX = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
+export const RAFT_KEYWORD_REGEX = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机)`;
 const COMMAND = new RegExp(
   `(?!${RAFT_KEYWORD_REGEX})(?:${ASSIGNMENT_COMMAND_REGEX}|${WORDS_AFTER_TERM})`,
   'giu',

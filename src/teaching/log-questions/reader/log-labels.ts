@@ -2,18 +2,33 @@
 
 const anyOf = (...sources: readonly string[]) => `(?:${sources.join('|')})`;
 const whole = (source: string) => new RegExp(`^${source}$`, 'iu');
-const END_OF_WORD = String.raw`(?!\p{L})`;
+/** Chinese puts no space between words, so a keyword may be followed directly by another one, or by a name. */
+const END_OF_WORD = String.raw`(?:(?!\p{L})|(?=的?(?:日志|任期|当前))|(?<=\p{Script=Han})(?=[a-z]))`;
 
-export const SERVER_KEYWORD_PATTERN = anyOf('server', 'node', 'peer', 'replica', '服务器', '节点');
+export const SERVER_KEYWORD_PATTERN = anyOf(
+  'server',
+  'node',
+  'peer',
+  'replica',
+  '服务器',
+  '节点',
+  '副本',
+);
+export const LOG_KEYWORD_PATTERN = anyOf('log', 'entries', '日志', '条目');
 export const INDEX_KEYWORD_PATTERN = anyOf(
   '(?:log )?(?:index(?:es)?|indices|idx)',
-  '(?:日志)?索引',
+  '(?:日志 ?)?索引',
 );
-export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导者');
-export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '宕机');
-export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期');
+export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
+export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
+export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期号?');
+const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
 /** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
-const FOLLOWER_WORD = anyOf(String.raw`(?<!^)follower|follower(?! ?\d| [a-z]\b)`, '跟随者');
+const FOLLOWER_WORD = anyOf(
+  `(?<!^)${FOLLOWER_KEYWORD_PATTERN}`,
+  String.raw`follower(?! ?\d| [a-z]\b)`,
+  String.raw`[跟追]随者(?!\d| \d+ *(?:[:=\t(]|的?日志)| ?[a-z]\b)`,
+);
 
 const ROLE = anyOf(LEADER_KEYWORD_PATTERN, CRASHED_KEYWORD_PATTERN, FOLLOWER_WORD) + END_OF_WORD;
 /** Matches a server's current term, as in `for term 8` or `(term 8)`, but not the first entry in `S1 terms: 1 1 2`. */
@@ -33,13 +48,16 @@ export const TRAILING_ROLES_REGEX = new RegExp(
   String.raw` *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
   'iu',
 );
+/** Matches the end of `Leader log` and `领导者的日志`. */
+const LOG_AFTER_NAME = String.raw`(?: log| ?的?日志)`;
 /** Matches the words after the name in `S1 log:`, `S1.log =` and `S1 candidate:`. */
-const WORDS_AFTER_NAME = String.raw`[ .](?:log|terms?)${END_OF_WORD}(?! \d+:)|(?: \p{L}{2,})+(?= *:)`;
+const WORDS_AFTER_NAME = String.raw`(?:[ .](?:log|terms?)|[ .]?的?(?:日志|任期))${END_OF_WORD}(?! \d+:)|(?:(?: \p{L}{2,})+|候选[人者])(?= *:)`;
 
+const END_OF_NAME = String.raw`(?:(?![\p{L}\d])|(?=的?(?:日志|任期)|候选|${ROLE}))`;
 /** Matches names such as `Server 2` and `Node b`. */
-const WORD_AND_ID = String.raw`${SERVER_KEYWORD_PATTERN} ?(?:#?\d+|[a-z])(?![\p{L}\d])`;
+const WORD_AND_ID = String.raw`${SERVER_KEYWORD_PATTERN} ?(?:#?\d+|[a-z])${END_OF_NAME}`;
 /** Matches names such as `S1` and `log1`, but not the term `t1`. */
-const NUMBERED_WORD = String.raw`(?!t\d)[a-z]+\d+(?![\p{L}\d])`;
+const NUMBERED_WORD = String.raw`(?!t\d)(?:[a-z]+|${FOLLOWER_KEYWORD_PATTERN}|日志)\d+${END_OF_NAME}`;
 /** Matches list letters such as `(a)`, `a)` and `a.`. */
 const LIST_LETTER = String.raw`[([]?[a-z][)\].]`;
 /** Matches a single-letter name such as `A`, but not the article in `A quiz`. */
@@ -57,10 +75,11 @@ const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
 const LABELS = [
   String.raw`(?<name>${SERVER_NAME})(?:[.)](?=[\s:,]|$))?${ROLES}(?:${WORDS_AFTER_NAME})?`,
   String.raw`[([](?<name>${WORD_AND_ID}|${NUMBERED_WORD})[)\]]${ROLES}`,
-  String.raw`\(?${ROLE}\)? \(??(?<name>${SERVER_NAME})\)?${ROLES}(?= *[:=]|[\s,]+(?:[\d[-]|empty)|(?<=follower.*)[\s,]*$)`,
+  String.raw`\(?${ROLE}\)?(?: |(?<=\p{Script=Han}))\(??(?<name>${SERVER_NAME})\)?${ROLES}(?= *[:=]|[\s,]+(?:[\d[-]|empty)|(?<=${FOLLOWER_KEYWORD_PATTERN}.*)[\s,]*$)`,
+  String.raw`任期 ?\d+ ?的 ?${ROLE}`,
   `(?<name>${KEYWORD})(?!${REST_OF_NAME})`,
-  String.raw`\(?${ROLE}\)?${ROLES}(?: log(?= *[:=]))?`,
-  String.raw`(?<name>(?:follower|backup) \d)(?=,)`,
+  String.raw`\(?${ROLE}\)?${ROLES}(?:${LOG_AFTER_NAME}(?= *[:=]))?`,
+  String.raw`(?<name>(?:follower|backup|备份) \d)(?=,)`,
   String.raw`(?<name>${WORDS}(?: \d+)?)(?: ?(?=\()${ROLES})?(?= *[:=\t])`,
   String.raw`(?<name>${WORDS})(?: ?(?=\()${ROLES})?(?=,)`,
   String.raw`(?<name>\d+)(?= *:(?:\s|$))`,
@@ -93,14 +112,23 @@ export function splitOffLabel(text: string): LabelledText {
 }
 
 export const matchesWholeText = (word: string, text: string): boolean => whole(word).test(text);
+/** Matches anywhere except between two Latin letters. */
+const WORD_EDGE = '(?!(?<=[a-z])[a-z])';
 export const containsKeyword = (word: string, text: string): boolean =>
-  new RegExp(`(?<![a-z])${word}(?![a-z])`, 'iu').test(text);
+  new RegExp(`${WORD_EDGE}${word}${WORD_EDGE}`, 'iu').test(text);
 export const isServerName = (name: string): boolean => matchesWholeText(SERVER_NAME, name);
 const FOLLOWER = whole(FOLLOWER_WORD);
 export const isFollower = (label: string): boolean => FOLLOWER.test(label);
 
 const KNOWN_WORDS = new RegExp(
-  anyOf(ROLE, 'follower', OWN_TERM, TERM_KEYWORD_PATTERN, 'log', 'empty', 'none'),
+  anyOf(
+    ROLE,
+    FOLLOWER_KEYWORD_PATTERN,
+    OWN_TERM,
+    TERM_KEYWORD_PATTERN,
+    'log|的?日志|的',
+    'empty|none|空',
+  ),
   'giu',
 );
 /** The words of a label that the answers do not use: `slow` in `S1 (leader, slow)`. */

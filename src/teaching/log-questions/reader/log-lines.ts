@@ -12,7 +12,7 @@ const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
 const INVISIBLE = /\p{Cf}/gu;
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
 /** Matches a trailing full stop or semicolon, except the cell separator in `S2;`. */
-const FULL_STOP = /(?<=[\d\])-])(?:[.。]|(?<!^[a-su-z][a-z-]*\d);) *$/i;
+const FULL_STOP = /(?<=[\d\])-])(?:[.。]|(?<!^(?!t)\p{L}[\p{L}-]*\d);) *$/iu;
 const BULLET = /^\s*(?:[*•◦▪‣+>]\s+|(?:[-–—]|\d[.)]) +(?=\p{L}[^,\t]*[:\d]|\([a-z]))/u;
 
 function withoutMarkup(text: string): string {
@@ -30,7 +30,7 @@ function withoutMarkup(text: string): string {
     .replaceAll(INVISIBLE, '')
     .replaceAll(CONTROL_CHARACTER, '\uFFFD')
     .replaceAll('、', ',')
-    .replace(/\((?:empty|none)\) *$/i, ' -')
+    .replace(/\((?:empty|none|空)\) *$/i, ' -')
     .replace(FULL_STOP, '')
     .replace(BULLET, '');
 }

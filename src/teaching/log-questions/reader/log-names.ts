@@ -132,7 +132,10 @@ const nameOf = ({ name, label }: Row) =>
   name.replace(NUMBER_AS_NAME, 'S$1') || (FIRST_WORD.exec(label)?.[0] ?? '');
 
 export const isRoleName = (name: string): boolean =>
-  matchesWholeText('(?:[lfc]|follower|candidate|primary|master|backup|跟随者|候选人)', name);
+  matchesWholeText(
+    '(?:[lfc]|follower|candidate|primary|master|backup|[跟追]随者|候选[人者]|[主从]节点|备份)',
+    name,
+  );
 /** True if a row's name matches its position, such as `S2` or `B` in the second row. */
 const fitsPlace = ({ name }: Row, server: number) =>
   [`${server + 1}`, 'abcdefg'[server]].includes(normalizeServerLabel(name));

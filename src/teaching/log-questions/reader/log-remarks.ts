@@ -42,10 +42,22 @@ const BRACKETED_REMARK = new RegExp(
   String.raw`${AFTER_ENTRY}(?:[\s,]+|(?=\(\p{Script=Han}))[([]${REMARK_TEXT}(?<remark>[^()[\]]*)[)\]][\s,]*$`,
   'iu',
 );
-/** The forms of a remark after the last entry. Brackets come last, because they can also hold a command. */
+/** Words that may stand for entries: numbers, placeholders and Raft's own kinds of entry. */
+const ENTRY_WORD =
+  'one|two|three|four|five|six|seven|eight|nine|ten|twice|times|etc|and|then|or|no-?op|nil|null|none|empty|snap(?:shot)?|config|terms?';
+/** Matches a word that is no entry. A number counts only in `2 entries`, and a single letter only as an article. */
+const PLAIN_WORD = String.raw`(?!(?:${ENTRY_WORD})(?:\W*$|\W+\w*\d))(?:(?:\p{L}{2}|\p{Script=Han})[\p{L}'-]*|s\d|a(?= \p{L}{2})|\d+ ?(?:entr(?:y|ies)|[条个]\p{L}*))`;
+const CHINESE_NUMBERS = String.raw`[一二三四五六七八九十\s,]+$|等等|空操作|快照`;
+/** Matches plain words after the entries, as in `1 1 2 longest log`. */
+const BARE_REMARK = new RegExp(
+  String.raw`(?<=^[\d\s,t[\]-]*[\d\]-])(?:[\s,:]+(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
+  'iu',
+);
+/** The forms of a remark after the last entry. Brackets and bare words come last, because they can also be commands. */
 export const TRAILING_REMARK_FORMS: readonly (readonly RegExp[])[] = [
   [MARKED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK],
+  [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK],
 ];
 /** Matches a mention of the leader or of a term that says nothing about the row's own server. */
 const MENTION =
@@ -145,7 +157,7 @@ export function splitOffTrailingRemarks(
     // The rows that tell a follower's number from its first term were compared before the remark was removed.
     if (/^follower \d+[ ,]+\d/i.test(log.text)) throw new LogParseError('no-name', log);
     // Different single words after the same entries may be commands, which would make the logs impossible.
-    if (form === BRACKETED_REMARK && !text.includes(' ')) {
+    if (form !== MARKED_REMARK && !text.includes(' ')) {
       if ((wordAfterEntries.get(body.trim()) ?? text) !== text)
         throw new LogParseError('unclear-commands', log);
       wordAfterEntries.set(body.trim(), text);

@@ -4,9 +4,10 @@
  * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
  * 3. Parse the logs as one table, with their names and settings.
  * If that fails, the text is read again without the remarks after its logs, with pairs as entries (log-pairs.ts),
- * or with named entries (log-named-entries.ts).
+ * with named entries (log-named-entries.ts), or as a block for each server (log-blocks.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
+import { withBlocksAsRows } from './log-blocks.js';
 import { findDifferentCommands, readLogs } from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
@@ -56,8 +57,20 @@ export function parseLogs(text: string): ParsedLogs {
     const line = text.slice(0, text.indexOf(entry)).split('\n').length;
     return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
-  if ('problem' in parsed) return readWithVariablesAsNames(text) ?? named ?? parsed;
+  if ('problem' in parsed)
+    return readWithVariablesAsNames(text) ?? named ?? readBlocks(lines) ?? parsed;
   return named !== null && 'question' in named ? named : parsed;
+}
+
+/** Reads a block of rows for each server. Returns null if the text has no blocks. */
+function readBlocks(lines: readonly Line[]): ParsedLogs | null {
+  try {
+    const rows = withBlocksAsRows(lines);
+    return rows && readWithoutPointers(rows);
+  } catch (error) {
+    if (error instanceof LogParseError) return { problem: error.problem };
+    throw error;
+  }
 }
 
 /**

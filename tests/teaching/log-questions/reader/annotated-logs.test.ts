@@ -120,6 +120,29 @@ describe('A remark after the last entry', () => {
     expect(read(`S1: 1(a) 2(b)\nS2: 1(a) ${remark}\nS3: -`)).toBe('1 2 | 1 | -; remark-skipped');
   });
 
+  it.each([
+    'longest log',
+    'slow',
+    ', missed 2 entries',
+    '-> same as S3',
+    'a bit behind',
+    '最长',
+    '少 2 条',
+  ])('is skipped with a note when it is the bare words %j', (remark) => {
+    expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; remark-skipped');
+  });
+
+  it.each(['x', 'two', 'and 3', 'then 3 later', 'no-op', 'etc', 'twice', 'add 3 mov', '三'])(
+    'is refused if it could be entries, as %j could',
+    (remark) => {
+      expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toMatch(/ in line 1$/);
+    },
+  );
+
+  it('is refused if different words follow the same entries, because they may be commands', () => {
+    expect(read('S1: 1 add\nS2: 1 mov\nS3: -')).toMatch(/ in line \d$/);
+  });
+
   it('does not turn a term into a follower’s number', () => {
     expect(read('leader 1, 1\nfollower 1\nfollower 1, 1 <- slow')).toBe('no-name in line 3');
   });
@@ -130,7 +153,7 @@ describe('A remark after the last entry', () => {
     );
   });
 
-  it.each(['<- old leader', '(offline)', '# now in term 4', '<- 已宕机'])(
+  it.each(['<- old leader', '(offline)', '# now in term 4', '<- 旧领导者', 'was leader'])(
     'is refused if it could change the answers, as %j could',
     (remark) => {
       expect(read(`S1: 1\nS2: 1 1 ${remark}\nS3: 1`)).toBe('after-terms in line 2');
@@ -317,5 +340,64 @@ describe('Lines that point at an entry', () => {
     'committed',
   ])('refuses %j, which may say more', (line) => {
     expect(read(withLine(line))).toMatch(/in line 2$/);
+  });
+});
+
+it.each([
+  ['Leader: 1 2 2\nFollower1: 1 2\nFollower2: 1', '领导者: 1 2 2\n跟随者1: 1 2\n跟随者2: 1'],
+  ['Leader: 1 2\nFollower 1: 1 2\nFollower 2: 1', '领导者：1 2\n跟随者 1：1 2\n跟随者 2：1'],
+  ['Leader log: 1 2 2\nFollower log: 1 2', 'Leader 日志: 1 2 2\nFollower 日志: 1 2'],
+  ['Leader log: 1 2 2\nFollower log: 1 2', '领导者的日志: 1 2 2\n跟随者日志: 1 2'],
+  ['Follower A: 1\nFollower B: 1 2\nLeader: 1 2', '跟随者A: 1\n跟随者B: 1 2\n领导者: 1 2'],
+  ['Follower S1: 1\nLeader S2: 1 2\nDown S3: 1', '跟随者S1: 1\n领导者S2: 1 2\n宕机S3: 1'],
+  ['S1 leader: 1 2\nS2 follower: 1\nS3 candidate: 1', 'S1领导者: 1 2\nS2跟随者: 1\nS3候选人: 1'],
+  ['S1 log: 1 2\nS2 terms: 1\nS3: (empty)', 'S1日志: 1 2\nS2任期: 1\nS3: (空)'],
+  ['leader for term 8 1 4\n(a) 1\n(b) 1 4', '任期 8 的领导者 1 4\n(a) 1\n(b) 1 4'],
+  ['S1: 1 (term 1) 2 (term 1)', 'S1: 1 (任期 1) 2 (任期 1)'],
+  ['node-1;1\nnode-2;\nnode-3;2', '节点-1;1\n节点-2;\n节点-3;2'],
+  ['Replica 1: 1\nReplica 2: 1 2\ncrashed: Replica 1', '副本 1: 1\n副本 2: 1 2\n已宕机: 副本 1'],
+])('The labels of %j are read alike in %j', (english, chinese) => {
+  const [expected, actual] = [english, chinese].map((text) => ({ ...questionOf(text), names: [] }));
+  expect(actual).toEqual(expected);
+});
+
+describe('A block of rows for each server', () => {
+  const blocks = (form: string, names = ['S1', 'S2', 'S3']) =>
+    [
+      ['1 2 3', '1 2 2'],
+      ['1 2', '1 2'],
+      ['1', '1'],
+    ]
+      .map(
+        ([indexes = '', terms = ''], i) =>
+          `${names[i]}\n${form.replace('I', indexes).replace('T', terms)}`,
+      )
+      .join('\n');
+
+  it.each([
+    '  index: I\n  term:  T',
+    'term: T',
+    'terms T\nidx I\n',
+    '索引：I\n任期：T',
+    '- index: [I]\n- log: [T]',
+  ])('is read in the form %j', (form) => {
+    expect(formatLogs(questionOf(blocks(form)))).toBe('1 2 2 | 1 2 | 1');
+    expect(formatLogs(questionOf(blocks(form, ['## S1', '## S2 (leader):', '## S3'])))).toBe(
+      '1 2 2 | 1 2 | 1 | leader: S2',
+    );
+  });
+
+  it('has a current term beside its log, and may be empty', () => {
+    const text = 'S1\n term: 3\n log: 1 2\nS2\n term: 2\n log: 1\nS3\n term: 1\n log: -';
+    expect(questionOf(text)).toMatchObject({ logs: [[1, 2], [1], []], currentTerms: [3, 2, 1] });
+  });
+
+  it.each([
+    ['starts at another index', 'S1\nindex: 1 2\nterm: 1 1\nS2\nindex: 2\nterm: 1', 5],
+    ['skips an index', 'S1\nindex: 1 3\nterm: 1 1\nS2\nindex: 1\nterm: 1', 2],
+    ['has more terms than indexes', 'S1\nindex: 1\nterm: 1 1\nS2\nindex: 1\nterm: 1', 2],
+    ['may give only current terms', 'S1\nterm: 2\nS2\nterm: 1', 4],
+  ])('is refused if it %s', (_, text, line) => {
+    expect(read(text)).toMatch(new RegExp(` in line ${line}$`));
   });
 });

@@ -336,7 +336,7 @@ describe('parseLogs', () => {
     ['1 1 2\nAssume S2 fails', 'not-a-log', 2],
     ['x=1\nx=2\ny=1', 'unclear-commands', 1],
     ['A: 1\nB: 1\nC: 1\nx=2', 'unclear-commands', 4],
-    ['S1: 1 1 2 candidate', 'after-terms', 1],
+    ['S1: 1 1 2 old leader', 'after-terms', 1],
     ['[[null,1,2],[1,1],[1,3]]', 'several-lists', 1],
     ['S1: 1 2\nx←1 y←1 z←1', 'unclear-commands', 2],
     ['S1,1,2\n,leader,down', 'unclear-empty-log', 2],
