@@ -199,6 +199,7 @@ export const runLinkCodec = objectCodec({
     capabilities: arrayCodec(capabilityCodec),
     members: nodeListCodec,
     leader: nodeCodec,
+    generated: asIs,
   }),
   agenda: deltaListCodec(commandCodec(['at']), 'at'),
   branches: arrayCodec(

@@ -1,9 +1,11 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createWorld } from '../../src/api/simulation.js';
 import { openRunDocument, toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { editsOfRun, mapRunEdits } from '../../src/core/history/run-commands.js';
 import { fileVersionOfRun } from '../../src/core/history/run-file-json.js';
+import { Run } from '../../src/core/history/run.js';
+import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { formatRunFile, parseRunFile } from '../../src/formats/run-file.js';
@@ -68,6 +70,17 @@ it('keeps the earlier meaning when the run is shared again as a link or a file',
     EARLIER_OUTCOME,
   );
   expect(outcomeOf(open(parseRunFile(formatRunFile(document), 0)))).toEqual(EARLIER_OUTCOME);
+});
+
+it('plays no event while it reads a file, and settles the meaning before any replay or saving', async () => {
+  const next = vi.spyOn(Run.prototype, 'next');
+  const read = await decodeRunLink(EARLIER_LINK);
+  expect(next).not.toHaveBeenCalled();
+  next.mockRestore();
+  if (!read.ok) throw new Error('the link is invalid');
+  expect(outcomeOf(open(parseRunFile(formatRunFile(read.value), 0)))).toEqual(EARLIER_OUTCOME);
+  const replayed = SavedRunReplayer.of(read.value.run).run.toData();
+  expect(editsOfRun(replayed).at(-1)).toEqual({ 'first-match': '1 * ledBefore' });
 });
 
 it.each(['1', '1 * ledBefore'])('recognizes the meaning %s in a file of version 2', (text) => {

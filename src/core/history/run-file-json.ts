@@ -10,15 +10,18 @@ import {
   checkEventLimit,
   originValidatorFor,
   RUN_FILE_DEFAULTS,
-  type SavedPlaybackPosition,
 } from './run-validators.js';
+import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import {
   CLOCK_SKIP_VERSION,
   skipsClock,
   withExplicitClockRule,
   withImplicitClockRule,
 } from './forced-timer-versions.js';
-import { dependsOnFirstMatchMeaning, withExplicitFirstMatch } from './first-match-versions.js';
+import { dependsOnFirstMatchMeaning, withAmbiguityMarked } from './first-match-versions.js';
+import { settleFirstMatch } from './saved-run-replayer.js';
+import { withGeneratedMark } from './script-timing.js';
+import { runGeneratorToEnd } from '../util/progress-generators.js';
 import { editsOfRun, timedCommandsOf } from './run-commands.js';
 import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
@@ -70,10 +73,11 @@ function withoutDefaults<T extends object>(
  * precision of 0.001 ms. `minVersion` is the version that the file's other fields need.
  */
 export function toRunFileJson(
-  run: RunData,
+  data: RunData,
   view: SavedPlaybackPosition,
   minVersion: number = FIRST_RUN_FILE_VERSION,
 ): object {
+  const run = runGeneratorToEnd(settleFirstMatch(data));
   const version = Math.max(minVersion, fileVersionOfRun(run));
   const saved = withImplicitClockRule(run, version);
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
@@ -172,6 +176,7 @@ function canonicalOrigin({
   settings,
   disks = [],
   leader,
+  generated,
   agenda = [],
 }: Origin): Origin {
   const changed = withoutDefaults(DEFAULT_SETTINGS, { ...DEFAULT_SETTINGS, ...settings });
@@ -184,6 +189,7 @@ function canonicalOrigin({
     settings: changed,
     disks,
     ...(leader !== undefined && { leader }),
+    ...(generated !== undefined && { generated }),
     agenda,
   };
   return {
@@ -215,9 +221,9 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);
   checkView(view, branches);
-  const origin = canonicalOrigin({ seed, edits, ...cluster, agenda });
+  const origin = canonicalOrigin(withGeneratedMark({ seed, edits, ...cluster, agenda }));
   const run = withExplicitClockRule({ origin, branches }, value.raftarium);
-  return { run: withExplicitFirstMatch(run, view, value.raftarium), view };
+  return { run: withAmbiguityMarked(run, view, value.raftarium), view };
 };
 
 /** Rejects anything that is not a run, or has a newer version. */

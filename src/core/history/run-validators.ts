@@ -62,19 +62,7 @@ import { formatUntrustedName, suggestNameForError, findSimilarName } from './did
 import type { BranchData } from './run.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import { withOptionalLeaderField } from './leader-field-validator.js';
-
-/** The position in a run that its user was looking at. */
-export interface SavedPlaybackPosition {
-  /** The position of the branch in the run's list. */
-  readonly branch: number;
-  /** The number of events before the saved position. */
-  readonly events: number;
-  /** The playhead's time in ms, which can be fractional between events. */
-  readonly time: number;
-  /** Simulated ms per real ms. */
-  readonly speed: number;
-  readonly selected: NodeId | null;
-}
+import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
 /** Defaults for omitted fields. */
 export const RUN_FILE_DEFAULTS = {
@@ -255,6 +243,7 @@ export const originValidatorFor = (fileVersion: number) =>
         fileVersion,
         withOptionalMembersField(
           objectValidator({
+            generated: validatorWithDefault(undefined, booleanValidator),
             nodes: validatorWithDefault(
               RUN_FILE_DEFAULTS.cluster.nodes,
               integerRangeValidator(...SETTING_LIMITS.nodes),

@@ -8,6 +8,7 @@
  */
 import type { TimedCommand } from '../simulation/command.js';
 import { nextEventAt, type Origin } from '../simulation/world.js';
+import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import type { UserCommandAtEvent, Branch, RunSource } from './run-source.js';
 import {
   findActionAfter,
@@ -38,6 +39,11 @@ export interface RunData {
   readonly origin: Origin;
   /** The branches, with parents before their children. Only the first has no parent. */
   readonly branches: readonly BranchData[];
+  /**
+   * The saved view of an older file whose line `first-match` has two possible meanings. `settleFirstMatch` needs it to
+   * choose one.
+   */
+  readonly ambiguousAt?: SavedPlaybackPosition;
 }
 
 export interface BranchData {

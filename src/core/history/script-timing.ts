@@ -14,7 +14,7 @@ interface ScriptTiming {
   readonly timeoutAfterScript: NumberRange;
 }
 
-/** The timings of generated runs, in ms. Saved runs are recognized by these settings, so they must not change. */
+/** The timings of generated runs, in ms. Saved runs name no timeout for afterwards, so these must not change. */
 export const SCRIPT_TIMINGS = {
   /** For Show how, and for the cases of `raftarium check`. */
   forcedElections: {
@@ -31,21 +31,42 @@ export const SCRIPT_TIMINGS = {
 const isSameRange = (a: NumberRange, b: NumberRange | undefined): boolean =>
   a[0] === b?.[0] && a[1] === b[1];
 
+const findTiming = ({ settings = {} }: Origin): ScriptTiming | undefined =>
+  Object.values(SCRIPT_TIMINGS).find(
+    (timing) =>
+      isSameRange(timing.settings.latency, settings.latency) &&
+      isSameRange(timing.settings.electionTimeout, settings.electionTimeout),
+  );
+
+/**
+ * Adds the mark `generated` to a run from a release that did not write it. The timings alone could be an author's, so
+ * the seed and the script's opening must be those of a generator too.
+ */
+export function withGeneratedMark(origin: Origin): Origin {
+  const { seed, generated, agenda: [first] = [] } = origin;
+  const timing = findTiming(origin);
+  if (generated !== undefined || seed !== 1 || first === undefined || timing === undefined)
+    return origin;
+  const { at, command } = first;
+  const startsElection = command.do === 'partition' || command.do === 'time-out';
+  const firstElectionAt = timing === SCRIPT_TIMINGS.stickyLeader ? 10 : 40;
+  const startsCheck =
+    command.do === 'configure' && isSameRange([400, 500], command.settings.electionTimeout);
+  const isGenerated = (at === firstElectionAt && startsElection) || (at === 0 && startsCheck);
+  return isGenerated ? { ...origin, generated: true } : origin;
+}
+
 /**
  * Returns the election timeout with which a user continues a generated run from `world`. Returns null if the current
  * timeout should stay: the run is not generated, or the timeout has been replaced already.
  */
 export function findTimeoutAfterScript(
-  { settings = {}, agenda = [] }: Origin,
+  origin: Origin,
   { actions }: Branch,
   world: World,
 ): NumberRange | null {
-  const timeout = Object.values(SCRIPT_TIMINGS).find(
-    (timing) =>
-      isSameRange(timing.settings.latency, settings.latency) &&
-      isSameRange(timing.settings.electionTimeout, settings.electionTimeout),
-  )?.timeoutAfterScript;
-  if (timeout === undefined || agenda.length === 0) return null;
+  const timeout = findTiming(origin)?.timeoutAfterScript;
+  if (timeout === undefined || origin.generated !== true) return null;
   const isChosen = actionsBefore(actions, world.events).some(
     ({ timed: { command } }) => command.do === 'configure' && 'electionTimeout' in command.settings,
   );

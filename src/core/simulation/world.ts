@@ -123,6 +123,8 @@ export interface Origin {
   readonly disks?: readonly InitialDisk[];
   /** The server that starts as leader of the term on its disk. The disks must pass `findInitialLeaderProblem`. */
   readonly leader?: NodeId;
+  /** True if a program wrote the agenda, and chose the timeouts only to keep other elections from starting. */
+  readonly generated?: boolean | undefined;
   readonly agenda?: readonly TimedCommand[];
 }
 

@@ -48,6 +48,7 @@ export function createModelCluster(
     capabilities,
     edits,
     settings: { latency: [MODEL_LATENCY_MS, MODEL_LATENCY_MS], electionTimeout },
+    ...(hasLeaderStickiness(correct) && { generated: true }),
     ...(voters < nodes && { members: Array.from({ length: voters }, (_, i) => `S${i + 1}`) }),
   };
   return { origin, world: createWorld(origin), rules: withEdits(correct, edits, nodes), correct };

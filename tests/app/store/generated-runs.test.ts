@@ -4,6 +4,8 @@ import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { branchDisplayName } from '../../../src/app/ui/branch-name.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { formatRunFile, parseRunFile } from '../../../src/formats/run-file.js';
+import { SCRIPT_TIMINGS } from '../../../src/core/history/script-timing.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import { playsOf } from '../../../src/node/check/cases/case.js';
@@ -33,6 +35,12 @@ const longestTimerOf = (page: Raftarium): number =>
     ),
   );
 
+function open(page: Raftarium, file: string): void {
+  const parsed = parseRunFile(file, file.length);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  openRunDocument(page, parsed.value);
+}
+
 describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
   it.each<[string, (page: Raftarium) => void]>([
     [
@@ -49,6 +57,16 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
     page.seekBy(2000);
     expect(longestTimerOf(page)).toBeLessThan(1000);
     expect(findLeader(worldOf(page))).not.toBeNull();
+  });
+
+  it.each([
+    ['with the mark', (text: string) => text],
+    ['by a release without the mark', (text: string) => text.replace(/,\s*"generated": true/, '')],
+  ])('a file that was saved %s gets short timers too', async (_how, convert) => {
+    const page = await pageWith(makeRun);
+    open(page, convert(formatRunFile(toRunDocument(page))));
+    page.dispatch({ do: 'heal-all' });
+    expect(longestTimerOf(page)).toBeLessThan(1000);
   });
 
   it('a timeout that the user chooses stays', async () => {
@@ -80,3 +98,28 @@ it('A run keeps the long timeouts that its author chose', async () => {
   page.dispatch({ do: 'kill', node: 'S1' });
   expect(worldOf(page).settings).toMatchObject(settings);
 });
+
+it.each([
+  ['Show how', SCRIPT_TIMINGS.forcedElections.settings, 10, {}],
+  ['a counterexample', SCRIPT_TIMINGS.stickyLeader.settings, 0, {}],
+  [
+    'Show how, and says that it is not generated',
+    SCRIPT_TIMINGS.forcedElections.settings,
+    40,
+    { generated: false },
+  ],
+])(
+  'A teacher’s file keeps its timeouts, although it has the timings of %s',
+  async (_, settings, at, mark) => {
+    const file = {
+      raftarium: 1,
+      seed: 1,
+      cluster: { settings, ...mark },
+      agenda: [{ at, do: 'time-out', node: 'S1' }],
+    };
+    const page = await pageWith((one) => open(one, JSON.stringify(file)));
+    open(page, formatRunFile(toRunDocument(page)));
+    page.dispatch({ do: 'kill', node: 'S1' });
+    expect(worldOf(page).settings).toMatchObject(settings);
+  },
+);

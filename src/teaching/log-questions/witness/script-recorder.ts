@@ -20,7 +20,7 @@ export class ScriptRecorder {
   }
 
   get origin(): Origin {
-    return { ...this.#start, agenda: this.#agenda };
+    return { ...this.#start, generated: true, agenda: this.#agenda };
   }
 
   do(command: SimulationCommand): void {
