@@ -223,3 +223,8 @@ it('no test, benchmark or script passes an async function to waitForFunction', (
     .filter((file) => /\.waitForFunction\(\s*async\b/.test(readFileSync(file, 'utf8')));
   expect(callers).toEqual([]);
 });
+
+it('only browser-address.ts changes the history, because Safari can refuse such a change', () => {
+  const writers = files.filter((file) => /\.(?:replace|push)State\(/.test(codeOf(file)));
+  expect(writers).toEqual([]);
+});

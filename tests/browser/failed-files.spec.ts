@@ -147,3 +147,22 @@ for (const [what, file] of [
     await expect(page.locator('.start-failed:lang(zh) button')).toBeInViewport();
   });
 }
+
+test('A link whose file is missing stays in the address until its notice is dismissed', async ({
+  app,
+  page,
+}) => {
+  await page.route('/own.json', (route) => route.fulfill({ status: 404 }));
+  await page.goto('/?play=no#trace=/own.json');
+  await expect(page.getByRole('button', { name: words.page.missing.again })).toBeVisible();
+  await expect(page).toHaveURL(/#trace=/);
+  await page.getByRole('alert').getByRole('button').last().click();
+  await expect(page).not.toHaveURL(/#trace=/);
+  await page.waitForFunction(() => 'raftarium' in window);
+  await app.advance(600);
+  await app.sendCommand('mine = 1');
+  await app.advance(100);
+  await page.reload();
+  await expect(app.entries('S1').last()).toContainText('mine');
+  await expect(page.locator('.banner')).toHaveCount(0);
+});

@@ -2,6 +2,7 @@ import { countActivePageModes } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { openRunFromUrl } from './open-url.js';
 import { scenarioNameInUrl } from '../urls/page-urls.js';
+import { tryWriteHistory } from '../store/util/browser-address.js';
 
 /** The state stored with an entry in the browser's history. */
 interface HistoryEntry {
@@ -30,14 +31,14 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
   let initialDepth = Math.max(0, countActivePageModes({ ...store.getState(), sheet: null }) - at);
   // The index of the last history entry that belongs to a mode. Any later entries belong to menus.
   let lastModeEntry = at;
-  history.replaceState({ at }, '');
+  tryWriteHistory('replaceState', { at });
 
   function addEntries(): void {
     const depth = countActivePageModes(store.getState());
     initialDepth = Math.min(initialDepth, depth);
     lastModeEntry = Math.max(lastModeEntry, depth - initialDepth);
     const needed = depth - initialDepth + openMenus().length;
-    while (at < needed) history.pushState({ at: ++at }, '');
+    while (at < needed && tryWriteHistory('pushState', { at: at + 1 })) at++;
   }
   addEntries();
   // Add history entries only when the number of modes changes. Leaving a mode takes several state updates, and the
@@ -55,7 +56,9 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
       at++;
       lastModeEntry = at;
       // Tag the entry as ours only after `hashchange`, whose handler ignores tagged entries.
-      window.addEventListener('hashchange', () => history.replaceState({ at }, ''), { once: true });
+      window.addEventListener('hashchange', () => tryWriteHistory('replaceState', { at }), {
+        once: true,
+      });
       return;
     }
     ({ at } = state);

@@ -16,6 +16,7 @@ import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from '.
 import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
+import { replaceAddress } from '../store/util/browser-address.js';
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
@@ -64,14 +65,19 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
 }
 
 /**
- * Removes a link that has been read from the address, since the run will soon differ from it. The link stays if its
- * files did not arrive. An iframe always keeps its URL, because it has no other copy of the run.
+ * Removes a link that has been read from the address, since the run will soon differ from it. If its files did
+ * not arrive, it stays as long as Try again is offered. An iframe always keeps its URL, because it has no other copy of
+ * the run.
  */
 function removeLinkFromAddress(raftarium: Raftarium, readHash: string): void {
   const { pathname, search, hash } = window.location;
-  if (isEmbedded() || hasUnfetchedFile(raftarium)) return;
-  if (hash === readHash && hasRunLinkInAddress())
-    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
+  if (isEmbedded() || hash !== readHash || !hasRunLinkInAddress()) return;
+  if (!hasUnfetchedFile(raftarium)) return replaceAddress(`${pathname}${search}`);
+  const stopWaiting = raftarium.store.subscribe(() => {
+    if (hasUnfetchedFile(raftarium)) return;
+    stopWaiting();
+    removeLinkFromAddress(raftarium, readHash);
+  });
 }
 
 /**
@@ -119,5 +125,5 @@ function showScenarioInUrl(raftarium: Raftarium): void {
   url.search = window.location.search;
   if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
     url.searchParams.delete(LESSON_URL_PARAM);
-  window.history.replaceState(window.history.state, '', url);
+  replaceAddress(url);
 }

@@ -17,6 +17,7 @@ import {
   parsePlaylistHash,
   type PlaylistItem,
 } from './playlist.js';
+import { replaceAddress } from '../../store/util/browser-address.js';
 
 /** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
 export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
@@ -140,7 +141,7 @@ async function openItem(
   // Include the path and query, because a bare hash would be resolved against the page's base URL and lose them.
   const { pathname, search } = window.location;
   const url = `${pathname}${search}${formatPlaylistHash({ items, at })}`;
-  window.history.replaceState(window.history.state, '', url);
+  replaceAddress(url);
 }
 
 /**

@@ -1,3 +1,5 @@
+import { replaceAddress } from '../../store/util/browser-address.js';
+
 const STORAGE_KEY = 'raftarium.presenting';
 
 export function wasPresentingBeforeReload(): boolean {
@@ -20,5 +22,5 @@ export function savePresenterMode(presenting: boolean): void {
   const url = new URL(window.location.href);
   if (presenting || !url.searchParams.has('present')) return;
   url.searchParams.delete('present');
-  window.history.replaceState(null, '', url);
+  replaceAddress(url);
 }

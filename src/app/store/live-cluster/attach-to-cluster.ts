@@ -5,6 +5,7 @@ import { ClusterAttachment } from './cluster-attachment.js';
 import { fetchNodeInfo } from './http-requests.js';
 import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
 import { queryLocalNetworkPermission } from './local-network-permission.js';
+import { replaceAddress } from '../util/browser-address.js';
 
 /** Maximum time to wait for the first data before showing the nodes, in ms. */
 const FIRST_DATA_TIMEOUT_MS = 10_000;
@@ -55,11 +56,7 @@ export async function attachToCluster(
   raftarium.attachLiveSource(attachment);
   const { pathname, search } = window.location;
   const originList = [...knownOrigins, ...silentOrigins].join(',');
-  window.history.replaceState(
-    window.history.state,
-    '',
-    `${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`,
-  );
+  replaceAddress(`${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`);
   return null;
 }
 

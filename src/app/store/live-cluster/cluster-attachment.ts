@@ -28,6 +28,7 @@ import { NodeConnection } from './node-connection.js';
 import { faultRequestsFor, type LiveFaultName } from './fault-requests.js';
 import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
 import { LiveEventRecorder } from './event-recorder.js';
+import { replaceAddress } from '../util/browser-address.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
 export type LiveActionError =
@@ -189,8 +190,7 @@ export class ClusterAttachment implements LiveClusterSource {
     for (const connection of this.#connections) connection.close();
     // Remove the nodes from the URL, so that a reload does not reconnect.
     const { pathname, search, hash } = window.location;
-    if (hash.startsWith(ATTACH_HASH_PREFIX))
-      window.history.replaceState(window.history.state, '', pathname + search);
+    if (hash.startsWith(ATTACH_HASH_PREFIX)) replaceAddress(pathname + search);
   }
 
   dispatch(command: SimulationCommand): void {
