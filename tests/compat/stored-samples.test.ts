@@ -1,12 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { loadLessonProgress } from '../../src/app/features/lesson/progress-storage.js';
-import { buildLessonResult } from '../../src/app/features/lesson/submit-result.js';
+import { expect, it } from 'vitest';
 import { latestAttempt } from '../../src/app/features/log-questions/exercise-attempts.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import type { ValidationResult } from '../../src/core/history/json-validators.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';
@@ -14,39 +10,14 @@ import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { COURSE_EXAM_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
 import homework from '../app/features/homework-samples.json';
-import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { documentOf, installSamplesOf, progressIn } from './stored-samples.js';
 
 /* Files, results and browser storage of release 579c74b1. Every later release must read them in the same way. */
 
-const readSample = (name: string): string =>
-  readFileSync(`tests/compat/stored-579c74b1/${name}`, 'utf8');
-
-function documentOf(read: ValidationResult<ScenarioDocument>): ScenarioDocument {
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.value;
-}
-
-function progressIn(read: ValidationResult<ScenarioDocument>): object {
-  const lesson = documentOf(read).runDescription!;
-  return { ...loadLessonProgress(lesson), ...scoreLessonResult(buildLessonResult(lesson, String)) };
-}
-
-beforeEach(() => {
-  const stored = JSON.parse(readSample('browser-storage.json')) as Record<
-    string,
-    Record<string, string>
-  >;
-  for (const [name, items] of Object.entries(stored))
-    vi.stubGlobal(name, new MemoryStorage(Object.entries(items)));
-});
-
-afterEach(() => void vi.unstubAllGlobals());
+const readSample = installSamplesOf('579c74b1');
 
 it.each([
   ['a file', () => readSample('run-version-6.json')],
