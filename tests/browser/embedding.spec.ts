@@ -370,7 +370,7 @@ test.describe('When files do not arrive', () => {
         isBlocked ? route.abort() : route.continue(),
       );
       await page.goto(await serve(element('lesson="leader"')));
-      expect(await callElement(page)).toContain('could be loaded');
+      expect(await callElement(page)).toMatch(/^Raftarium could not be loaded/);
       isBlocked = false;
       await page.frameLocator('iframe').locator('.start-failed button').click();
       await expect.poll(() => callElement(page)).toBe('done');

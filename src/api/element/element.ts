@@ -275,9 +275,10 @@ export class RaftariumRun extends BaseElement {
       ...rest
     } = Object(data) as Record<string, unknown>;
     // The frame explains what is wrong with a lesson's file or with its own files, so it stays in view.
-    if (typeof notLoaded === 'string')
-      this.#fail(notLoadedMessage(notLoaded), notLoaded.includes('://'));
-    else if (kind === 'ready') {
+    if (typeof notLoaded === 'string') {
+      const reason = kind === 'refused' ? String(why) : notLoadedMessage(notLoaded);
+      this.#fail(reason, notLoaded.includes('://'));
+    } else if (kind === 'ready') {
       this.#resetConnection();
       this.#failure = null;
     }

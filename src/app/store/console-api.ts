@@ -61,33 +61,24 @@ const plainWorld = memoize((world: World): PlainWorld => ({
   servers: world.servers.map(plainServer),
 }));
 
-export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
+export function createConsoleApi({
+  forPrograms: page,
+}: Pick<Raftarium, 'forPrograms'>): ConsoleApi {
   /** Unfinished calls of `advance` and `seek`. */
   let pendingCalls = 0;
 
-  /**
-   * Returns whether all events up to `time` have been played. Comparing times is not enough: a time slice can end
-   * between two events of the same ms, and a recording can end earlier.
-   */
-  function hasReached(time: number): boolean {
-    const [run, { id }, playhead] = [raftarium.run(), raftarium.branch(), raftarium.playhead()];
-    const until = Math.min(time, run.endTimeOf(id));
-    return playhead.time >= until && run.nextAt(id, playhead.moment) > until;
-  }
-
   /** Advances the run to a time, in time slices. If one slice is enough, the work finishes synchronously. */
   async function advanceTo(time: number): Promise<void> {
-    const { events } = raftarium.playhead().moment.world;
+    const { events } = page.playhead().moment.world;
     pendingCalls++;
     try {
       for (;;) {
-        raftarium.advanceTowards(time);
-        const playhead = raftarium.playhead();
-        if (raftarium.store.getState().liveSource !== null || hasReached(time)) return;
+        if (page.advanceTowards(time)) return;
+        const playhead = page.playhead();
         if (playhead.moment.world.events > events + MAX_EVENTS_PER_CALL)
           throw new RangeError(`at most ${MAX_EVENTS_PER_CALL} events at once`);
         await yieldToBrowser();
-        if (raftarium.playhead() !== playhead) return;
+        if (page.playhead() !== playhead) return;
       }
     } finally {
       pendingCalls--;
@@ -95,23 +86,23 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
   }
 
   return {
-    play: () => raftarium.play(),
-    pause: () => raftarium.pause(),
+    play: page.play,
+    pause: page.pause,
     advance(ms) {
-      return advanceTo(raftarium.playhead().time + validateDuration(ms));
+      return advanceTo(page.playhead().time + validateDuration(ms));
     },
     seek(ms) {
-      raftarium.seekTime(validateDuration(ms));
+      page.seekTime(validateDuration(ms));
       return advanceTo(ms);
     },
-    span: () => [0, Math.max(raftarium.branch().tip.world.time, raftarium.playhead().time)],
+    span: () => [0, Math.max(page.branch().tip.world.time, page.playhead().time)],
     dispatch(command) {
       if (pendingCalls > 0) {
         throw new Error(
           'The run is still advancing. Wait for it first: await raftarium.advance(ms), or await raftarium.seek(ms).',
         );
       }
-      const nodes = raftarium.playhead().moment.world.servers.length;
+      const nodes = page.playhead().moment.world.servers.length;
       const parsed = tryValidate((ctx) => commandValidatorFor(nodes)(command, '', ctx));
       const problems = parsed.ok
         ? (parsed.ignored ?? []).map((field) => ({ kind: 'unknown', ...field }) as const)
@@ -122,10 +113,10 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
           `A command looks like { do: 'kill', node: 'S1' }. ${sentences.join(' ')}`,
         );
       }
-      raftarium.dispatchAll([parsed.value], { keepsTimers: true });
-      return raftarium.playhead().moment.world.event;
+      page.dispatch(parsed.value);
+      return page.playhead().moment.world.event;
     },
-    world: () => plainWorld(raftarium.playhead().moment.world),
+    world: () => plainWorld(page.playhead().moment.world),
   };
 }
 

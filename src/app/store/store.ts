@@ -13,6 +13,7 @@ import { PlayheadController } from './playback/playhead-controller.js';
 import { createViewActions } from './actions/view-actions.js';
 import type { Playhead } from './state/playhead.js';
 import { createPlaybackActions } from './actions/playback-actions.js';
+import { createProgramAccess } from './actions/program-access.js';
 import type { Preferences } from './state/preferences.js';
 import type { AppState } from './state/app-state.js';
 import { createSeekActions } from './actions/seek-actions.js';
@@ -73,6 +74,8 @@ export function createRaftarium(
 
     /** The current branch, including events that are not published yet. */
     branch: (): Branch => controller.latestBranch,
+
+    forPrograms: createProgramAccess(controller, actions),
 
     ...actions,
     ...createUndoActions(controller, recorder),

@@ -18,7 +18,7 @@ const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
  */
 export function servePostMessageApi(
   parentWindow: Window,
-  raftarium: Raftarium,
+  { store }: Pick<Raftarium, 'store'>,
   api: ConsoleApi,
   notLoaded: string | null,
 ): void {
@@ -34,7 +34,7 @@ export function servePostMessageApi(
 
   async function handleMessage(message: unknown): Promise<void> {
     // reveal.js sends this to the frames of a slide when the slide is left.
-    if (message === 'slide:stop') raftarium.pause();
+    if (message === 'slide:stop') api.pause();
     const { raftarium: name, with: argument, id } = Object(message) as Record<string, unknown>;
     if (name === undefined) return;
     const call = ALLOWED_CALLS.find((allowed) => allowed === name);
@@ -42,7 +42,7 @@ export function servePostMessageApi(
       if (call === undefined)
         throw new TypeError(`Unknown call. Known calls: ${ALLOWED_CALLS.join(', ')}.`);
       await (api[call] as (argument: unknown) => unknown)(argument);
-      post({ raftarium: 'done', id, ...describeState(raftarium.store.getState()) });
+      post({ raftarium: 'done', id, ...describeState(store.getState()) });
     } catch (error) {
       post({
         raftarium: 'refused',
@@ -55,13 +55,13 @@ export function servePostMessageApi(
   window.addEventListener('message', ({ source, data }) => {
     if (source === parentWindow) void handleMessage(data);
   });
-  raftarium.store.subscribe((state, before) => {
+  store.subscribe((state, before) => {
     if (state.moment !== before.moment || state.playing !== before.playing)
       post({ raftarium: 'moment', ...describeState(state) });
   });
   post({
     raftarium: 'ready',
-    ...describeState(raftarium.store.getState()),
+    ...describeState(store.getState()),
     ...(notLoaded !== null && { notLoaded: decodeIfEncoded(notLoaded) }),
   });
 }

@@ -38,25 +38,29 @@ const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'cluster',
 ]);
 
-export interface DispatchOptions {
-  /** True if a generated run keeps its script's timers, so that a program gets only the commands that it sends. */
-  readonly keepsTimers?: boolean;
+/** What the page does for a person in addition to a command. A program gets none of it. */
+interface Conveniences {
+  /** True if a generated run first gets ordinary timers. */
+  readonly restoresTimers?: boolean;
+  /** True if the result is published later, after an animation. */
+  readonly defersResult?: boolean;
 }
 
-/**
- * Adds a command at the playhead, and returns its branch and the moment before it. A generated run first gets ordinary
- * timers.
- */
+const FOR_PEOPLE: Conveniences = { restoresTimers: true };
+
+/** Adds a command at the playhead, and returns its branch and the moment before it. */
 function addCommand(
   run: Run,
   start: Branch,
   playhead: Playhead,
   command: SimulationCommand,
-  { keepsTimers = false }: DispatchOptions = {},
+  { restoresTimers = false }: Conveniences,
 ): { readonly branch: Branch; readonly before: Moment } {
   const at = Math.floor(playhead.time);
   let [branch, moment] = [start, playhead.moment];
-  const preparation = keepsTimers ? [] : commandsToRestoreTimers(run.origin, branch, moment.world);
+  const preparation = restoresTimers
+    ? commandsToRestoreTimers(run.origin, branch, moment.world)
+    : [];
   for (const next of preparation) {
     branch = run.addAction(branch.id, moment, { at, command: next });
     moment = branch.tip;
@@ -78,12 +82,7 @@ export function createCommandActions(
    * run always branches, so that the script can continue unchanged afterwards. `spanLength` is the number of commands
    * that the user's action has had so far.
    */
-  function carryOut(
-    command: SimulationCommand,
-    publishes = true,
-    options?: DispatchOptions,
-    spanLength = 1,
-  ): void {
+  function carryOut(command: SimulationCommand, conveniences: Conveniences, spanLength = 1): void {
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
@@ -103,7 +102,7 @@ export function createCommandActions(
       targetBranch,
       playhead,
       command,
-      options,
+      conveniences,
     );
     const moment = nextBranch.tip;
     const forked = nextBranch.id !== branch.id;
@@ -124,23 +123,20 @@ export function createCommandActions(
       set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
     }
     controller.recordMoment(moment, before);
-    if (publishes) controller.publish();
+    if (conveniences.defersResult !== true) controller.publish();
     if (forked) controller.publishBranches();
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
   /**
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
-   * where possible. In a paused run, delivered messages travel before the diagrams show the result, as in a step.
+   * where possible.
    */
-  function dispatchAll(commands: readonly SimulationCommand[], options?: DispatchOptions): void {
-    if (commands.length === 0) return;
+  function carryOutAll(commands: readonly SimulationCommand[], conveniences: Conveniences): void {
     if (get().isAnimatingStep) controller.publish();
-    const origin = controller.playhead;
-    const travels = !get().playing && commands.some((command) => command.do === 'deliver');
     recorder.asOneAction(commands, () => {
       const attempt = cancelMakeLeaderAttempt(controller);
-      for (const [i, command] of commands.entries()) carryOut(command, !travels, options, i + 1);
+      for (const [i, command] of commands.entries()) carryOut(command, conveniences, i + 1);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
@@ -150,6 +146,14 @@ export function createCommandActions(
       if (stopPolicy.pausesAtElectionResult && pendingMakeLeaderAttempt(controller) === null)
         controller.pause();
     });
+  }
+
+  /** Carries out a person's commands. In a paused run, delivered messages travel before the diagrams show the result. */
+  function dispatchAll(commands: readonly SimulationCommand[]): void {
+    if (commands.length === 0) return;
+    const origin = controller.playhead;
+    const travels = !get().playing && commands.some((command) => command.do === 'deliver');
+    carryOutAll(commands, { ...FOR_PEOPLE, defersResult: travels });
     if (travels && !tryAnimateFrom(origin)) controller.publish();
   }
 
@@ -159,10 +163,10 @@ export function createCommandActions(
     const plan = planToElectServer(
       moment.world,
       node,
-      (command) => addCommand(run.copy(), branch, playhead, command).branch.tip.world,
+      (command) => addCommand(run.copy(), branch, playhead, command, FOR_PEOPLE).branch.tip.world,
     );
     const first = plan?.first ?? commandToCampaign(moment.world, node);
-    carryOut(first);
+    carryOut(first, FOR_PEOPLE);
     const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
     if (isTakenByLesson) return;
     scheduleMakeLeaderAttempt(
@@ -177,6 +181,9 @@ export function createCommandActions(
 
   return {
     dispatchAll,
+
+    /** Carries out exactly this command, and publishes its result at once. */
+    dispatchExactly: (command: SimulationCommand): void => carryOutAll([command], {}),
 
     /**
      * Tries to make a simulated server the leader. If the server cannot win, it runs for election once and loses. A

@@ -7,7 +7,7 @@
  * the store, which is throttled, so the store's moment can be a few events behind.
  */
 import type { Moment } from '../../../core/history/moment.js';
-import type { QuestionPauseTiming } from '../state/app-state.js';
+import type { MakeLeaderAttempt, QuestionPauseTiming } from '../state/app-state.js';
 import { isNextEventPast } from '../../../core/history/stop-point.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
@@ -56,6 +56,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     viewActions.restoreTabIfPresenting();
     stops.pausesAtNextStop = false;
     stops.pausesAtElectionResult = false;
+    stops.isPlayedByProgram = false;
     if (controller.isLingering) controller.advanceWait(Infinity);
     set({ playing: true, span: null, pausedWhileHidden: false });
   }
@@ -73,6 +74,16 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       if (!timings.has(before)) timings.set(before, get().tool?.stopAt?.(before) ?? null);
       return timings.get(before) ?? null;
     };
+  }
+
+  /** Returns why playback should pause for someone who watches it. Add new reasons here, so that programs are spared. */
+  function findPauseForPeople(
+    moment: Moment,
+    attempt: MakeLeaderAttempt | null,
+  ): 'panic' | 'election-result' | 'shared-end' | null {
+    if (isUnscriptedPanic(get(), moment)) return 'panic';
+    if (moment.world.events === attempt?.resultEvent) return 'election-result';
+    return get().sharedEnd?.pauses && isSharedEnd(get(), moment) ? 'shared-end' : null;
   }
 
   /**
@@ -94,12 +105,9 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     const isSafe = controller.recordMoment(moment, before);
     const isExplained = stop?.title !== undefined && stops.endsAtStop;
     if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
-    if (isUnscriptedPanic(get(), moment)) return { moment, interruptedBy: 'panic' };
     if (question === 'after') return { moment, interruptedBy: 'question' };
-    if (moment.world.events === attempt?.resultEvent)
-      return { moment, interruptedBy: 'election-result' };
-    if (get().sharedEnd?.pauses && isSharedEnd(get(), moment))
-      return { moment, interruptedBy: 'shared-end' };
+    const reason = stops.isPlayedByProgram ? null : findPauseForPeople(moment, attempt);
+    if (reason !== null) return { moment, interruptedBy: reason };
     return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
   }
 

@@ -16,6 +16,8 @@ export class ScenarioStopPausePolicy {
   pausesAtNextStop = false;
   /** True after Make leader in a paused run, until the next Play. */
   pausesAtElectionResult = false;
+  /** True after a program's `play()`, until the next Play. */
+  isPlayedByProgram = false;
   readonly #options: ScenarioStopOptions;
 
   constructor(options: ScenarioStopOptions) {

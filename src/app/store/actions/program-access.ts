@@ -1,0 +1,57 @@
+import type { Branch } from '../../../core/history/run-source.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import type { Playhead } from '../state/playhead.js';
+
+/**
+ * The only way into the store for the console, frames and the element. Programs have no version, so these functions
+ * must keep their behaviour: they animate nothing, add no command, and return with the result published.
+ */
+export interface ProgramAccess {
+  readonly play: () => void;
+  readonly pause: () => void;
+  readonly dispatch: (command: SimulationCommand) => void;
+  readonly seekTime: (time: number) => void;
+  /** Advances for one time slice. Returns true if nothing is left to play before that time. */
+  readonly advanceTowards: (time: number) => boolean;
+  readonly playhead: () => Playhead;
+  readonly branch: () => Branch;
+}
+
+interface Actions extends Pick<ProgramAccess, 'play' | 'seekTime'> {
+  readonly advanceTowards: (time: number) => void;
+  readonly dispatchExactly: ProgramAccess['dispatch'];
+  readonly finishStepAnimation: () => void;
+}
+
+export function createProgramAccess(
+  controller: PlayheadController,
+  actions: Actions,
+): ProgramAccess {
+  /**
+   * Returns whether all events up to `time` have been played. Comparing times is not enough: a time slice can end
+   * between two events of the same ms, and a recording can end earlier.
+   */
+  function hasReached(time: number): boolean {
+    const { run, latestBranch, playhead } = controller;
+    const until = Math.min(time, run.endTimeOf(latestBranch.id));
+    return playhead.time >= until && run.nextAt(latestBranch.id, playhead.moment) > until;
+  }
+
+  return {
+    play() {
+      actions.finishStepAnimation();
+      actions.play();
+      controller.stopPolicy.isPlayedByProgram = true;
+    },
+    pause: () => controller.pause(),
+    dispatch: actions.dispatchExactly,
+    seekTime: actions.seekTime,
+    advanceTowards(time) {
+      actions.advanceTowards(time);
+      return controller.store.getState().liveSource !== null || hasReached(time);
+    },
+    playhead: () => controller.playhead,
+    branch: () => controller.latestBranch,
+  };
+}

@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import type { RaftariumRun } from '../../src/api/element/element.js';
+import { createWorld, type WorldOptions } from '../../src/api/simulation.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
+import type { Origin } from '../../src/core/simulation/world.js';
+import { encodeRunLink } from '../../src/formats/run-link.js';
+import { parseCall, parseTranscripts } from '../compat/transcript.js';
+import { expect, test } from './support/fixtures.js';
+
+/* `tests/compat` shows that the package plays each transcript as recorded. The element must answer each call alike. */
+
+test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+type Call = ReturnType<typeof parseCall>;
+
+function answersOfPackage(options: object, calls: readonly Call[]): object {
+  let world = createWorld(options as WorldOptions);
+  const answers = calls.map(({ name, fields }) => {
+    world =
+      name === 'advance'
+        ? world.advance(Number(fields['ms']))
+        : world.dispatch({ do: name, ...fields });
+    return { events: world.events, leader: world.leader };
+  });
+  const servers = world.servers.map(({ currentTerm, commitIndex, data }) => ({
+    node: { currentTerm, commitIndex },
+    machine: data,
+  }));
+  return { answers, servers };
+}
+
+/** Runs in the page. */
+async function answersOfElement([link, calls]: readonly [string, readonly Call[]]) {
+  const run = document.createElement('raftarium-run') as RaftariumRun;
+  run.setAttribute('run', link);
+  document.body.replaceChildren(run);
+  const answers = [];
+  for (const { name, fields } of calls) {
+    const { events, leader } = await (name === 'advance'
+      ? run.advance(Number(fields['ms']))
+      : run.dispatch({ do: name, ...fields }));
+    answers.push({ events, leader });
+  }
+  const frame = run.shadowRoot!.querySelector('iframe')!.contentWindow as unknown as {
+    raftarium: { world: () => { servers: unknown } };
+  };
+  return { answers, servers: frame.raftarium.world().servers };
+}
+
+for (const file of ['commands', 'editable-lines']) {
+  test(`With normal motion, the element answers the transcripts of ${file} as the package does`, async ({
+    page,
+  }) => {
+    test.setTimeout(600_000);
+    await page.route('**/course.html', (route) =>
+      route.fulfill({ contentType: 'text/html', body: '<script src="/element.js"></script>' }),
+    );
+    await page.goto('/course.html');
+    const text = readFileSync(`tests/compat/transcripts/${file}.txt`, 'utf8');
+    for (const { subject, program } of parseTranscripts(text)) {
+      const [start, ...calls] = program.map(parseCall);
+      const link = await encodeRunLink({
+        run: { origin: start!.fields as unknown as Origin, branches: [RUN_FILE_DEFAULTS.branch] },
+        view: RUN_FILE_DEFAULTS.view,
+      });
+      const actual = await page.evaluate(answersOfElement, [`#run=${link}`, calls] as const);
+      expect.soft(actual, subject).toMatchObject({ ...answersOfPackage(start!.fields, calls) });
+    }
+  });
+}
