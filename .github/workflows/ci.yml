@@ -10,7 +10,8 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    # `test:all` takes about an hour on the two cores of a private repository's runner.
+    timeout-minutes: 120
     strategy:
       matrix:
         # The page does not depend on the version of Node.js, so the browser tests run only once.
@@ -30,12 +31,15 @@ jobs:
           cache: false
       # The tests with a real etcd are skipped without it.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
+      # The runner has Chromium and Firefox. The tests install WebKit only as root, and skip it if it is missing.
+      - if: matrix.script == 'test:all'
+        run: sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm run ${{ matrix.script }}
 
   quick-test:
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:

@@ -12,7 +12,8 @@ permissions:
 jobs:
   publish:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    # `test:all` takes about an hour on the two cores of a private repository's runner.
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -25,6 +26,8 @@ jobs:
           cache: false
       # The tests with a real etcd are skipped without it.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
+      # The runner has Chromium and Firefox. The tests install WebKit only as root, and skip it if it is missing.
+      - run: sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm run test:all
       - name: The tag is the version of package.json
