@@ -89,7 +89,8 @@ export class WalReader {
     const { descriptor } = this.#file;
     const length = Math.max(0, fstatSync(descriptor).size - this.#offset);
     const rest = readBytes(descriptor, this.#offset, length);
-    const isDamaged = (this.isStuck && this.#findNextFile() !== undefined) || !isUnfinished(rest);
+    const isDamaged =
+      (this.isStuck && this.#findNextFile() !== undefined) || !isUnfinished(rest, this.#offset);
     // A running member may have written more since the last reading, in which case there is a record to read now.
     return isDamaged && this.read().next().done === true;
   }
@@ -143,21 +144,39 @@ const MAX_PREFIX_BYTES = 14;
 /** No record is longer than the size at which etcd starts a new file. */
 const MAX_RECORD_BYTES = 64_000_000;
 
-/** Returns true if the rest of a file has only zeros, or the beginning of one record followed by zeros. */
-function isUnfinished(rest: Buffer): boolean {
+/** The smallest unit that a disk writes. After a power loss, any sector of the last write may still be empty. */
+const SECTOR_BYTES = 512;
+
+/**
+ * Returns true if the rest of a file, which starts at `offset`, has only zeros, or one partly written record followed
+ * by zeros. Such a record lacks its end or a sector.
+ */
+function isUnfinished(rest: Buffer, offset: number): boolean {
   const writtenBytes = lengthWithoutZeros(rest) - HEADER_BYTES;
   if (writtenBytes <= 0) return true;
   const size = Number(BigInt.asUintN(56, rest.readBigUInt64LE()));
-  if (writtenBytes >= size || size > MAX_RECORD_BYTES) return false;
-  if (writtenBytes <= MAX_PREFIX_BYTES) return true;
+  if (writtenBytes > size || size > MAX_RECORD_BYTES) return false;
+  const written = rest.subarray(HEADER_BYTES, HEADER_BYTES + writtenBytes);
+  const intactBytes = lengthBeforeEmptySector(written, offset + HEADER_BYTES);
+  if (intactBytes === size) return false;
+  if (intactBytes <= MAX_PREFIX_BYTES) return true;
   // A damaged size can reach beyond all later records too. The length of the record's data then disagrees with it.
   try {
-    const record = new ProtobufFields(Buffer.concat([rest.subarray(HEADER_BYTES)], size));
+    const record = new ProtobufFields(Buffer.concat([written], size));
     return size - record.bytes(3).length <= MAX_PREFIX_BYTES;
   } catch (error) {
     if (error instanceof ProtobufError) return false;
     throw error;
   }
+}
+
+/** Returns the number of bytes before the first sector that has only zeros. `offset` is their position in the file. */
+function lengthBeforeEmptySector(bytes: Buffer, offset: number): number {
+  for (let next = -(offset % SECTOR_BYTES); next < bytes.length; next += SECTOR_BYTES) {
+    const start = Math.max(0, next);
+    if (bytes.subarray(start, next + SECTOR_BYTES).every((byte) => byte === 0)) return start;
+  }
+  return bytes.length;
 }
 
 /** Returns the number of bytes before the zeros at the end. It skips whole blocks, because there can be 64 MB. */

@@ -26,6 +26,9 @@ function writeCluster() {
   return { root, first, second, folder, file, bytes: readFileSync(file) };
 }
 
+/** Returns the length of a file from `writeWal` without the 64 zeros that follow its records. */
+const writtenLengthOf = (file: string): number => readFileSync(file).length - 64;
+
 async function judge(...args: readonly string[]) {
   const lines: string[] = [];
   const print = (line: string) => lines.push(line);
@@ -74,6 +77,35 @@ describe('raftarium judge with etcd’s data directories', () => {
     }
     writeFileSync(file, Buffer.from(bytes).fill(0, bytes.lastIndexOf('two')));
     expect(await judge(root)).toMatchObject({ code: 0 });
+  });
+
+  it('exits with 0 if any one sector inside the last record was not written', async () => {
+    const { root, folder } = writeCluster();
+    // The padding moves the start of the last record through every position in a sector.
+    for (let padding = 0; padding < 512; padding += 8) {
+      const earlier = [identityRecord(3), ...records, putRecord(3, 1, 'p'.repeat(padding))];
+      const start = writtenLengthOf(writeWal(folder, earlier));
+      const file = writeWal(folder, [...earlier, putRecord(4, 1, 'v'.repeat(1600))]);
+      const bytes = readFileSync(file);
+      for (const sector of [0, 1, 2].map((i) => 512 * (Math.ceil((start + 8) / 512) + i))) {
+        writeFileSync(
+          file,
+          Buffer.from(bytes).fill(0, sector, Math.min(sector + 512, bytes.length)),
+        );
+        expect([padding, sector, (await judge(root)).code]).toEqual([padding, sector, 0]);
+      }
+    }
+  });
+
+  it.each([
+    ['are followed by another record', 512, [stateRecord(1, 3)]],
+    ['do not fill a sector', 520, []],
+  ])('exits with 2 if zeros inside a record %s', async (_, start, later) => {
+    const { root, folder } = writeCluster();
+    const long = putRecord(3, 1, 'v'.repeat(1600));
+    const file = writeWal(folder, [identityRecord(3), ...records, long, ...later]);
+    writeFileSync(file, readFileSync(file).fill(0, start, start + 512));
+    expect(await judge(root)).toMatchObject({ code: 2 });
   });
 
   it.each([
