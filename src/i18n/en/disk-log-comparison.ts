@@ -31,7 +31,7 @@ export const enDiskLogComparison: DiskLogComparisonWords = {
   damaged: (name) =>
     `${name}’s log has a damaged or incomplete record. Nothing after that record was read.`,
   unreadable: (folder) =>
-    `No log could be read in ${folder}. Check that it has one, and that you have permission to read it.`,
+    `No log could be read in ${folder}. Check that it has one, and that you have permission to read it. If this member was started with --wal-dir, pass that folder instead.`,
   notCompared: 'Nothing was compared, because no index was found in more than one log.',
   alone: 'To compare logs, pass the other members’ data directories too.',
   agree: (first, last) =>

@@ -7,7 +7,8 @@ export const zhDiskLogComparison: DiskLogComparisonWords = {
   member: (name, term, first, last) =>
     `${name}：任期 ${term}，${last < first ? (last === 0 ? '没有条目' : `到索引 ${last} 为止的快照`) : entries(first, last)}`,
   damaged: (name) => `${name} 的日志中有一条损坏或不完整的记录，之后的内容没有读取。`,
-  unreadable: (folder) => `无法读取 ${folder} 中的日志。请确认其中有日志，而且你有读取权限。`,
+  unreadable: (folder) =>
+    `无法读取 ${folder} 中的日志。请确认其中有日志，而且你有读取权限。如果这个成员启动时使用了 --wal-dir，请改为指定那个目录。`,
   notCompared: '没有进行比较，因为没有哪个索引同时出现在两份日志中。',
   alone: '要比较日志，请同时指定其他成员的数据目录。',
   agree: (first, last) =>

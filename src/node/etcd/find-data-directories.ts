@@ -5,17 +5,22 @@ import { listWalFiles, walFolderOf } from './wal-reader.js';
 
 /**
  * Finds the members' data directories at `path`, which may belong to one member or to a whole cluster. It includes the
- * directories that cannot be read, so that no member is left out silently.
+ * directories that cannot be read, so that no member is left out silently. If there are neither data directories nor
+ * recordings, it looks for folders that were given to etcd as `--wal-dir`.
  */
 export function findEtcdDataDirectories(path: string): readonly string[] {
   const folder = resolve(path);
   if (basename(folder) === 'member' && hasLog(dirname(folder))) return [dirname(folder)];
+  const grandparent = dirname(dirname(folder));
+  if (folder === walFolderOf(grandparent) && hasLog(grandparent)) return [grandparent];
   if (mayBeDataDirectory(folder)) return [folder];
   const names = listFolder(folder);
-  const members = names.map((name) => join(folder, name)).filter(mayBeDataDirectory);
+  const paths = names.map((name) => join(folder, name)).toSorted();
+  const members = paths.filter(mayBeDataDirectory);
   // A folder of recordings can contain an unreadable folder too.
   const files = names.map((name) => ({ name, size: statOf(join(folder, name))?.size ?? 0 }));
-  return members.some(hasLog) || selectRecordings(files).length === 0 ? members.toSorted() : [];
+  if (!members.some(hasLog) && selectRecordings(files).length > 0) return [];
+  return members.length > 0 ? members : [folder, ...paths].filter(hasLog);
 }
 
 const hasLog = (folder: string) => listWalFiles(folder).length > 0;

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c } from './crc32c.js';
 import { ProtobufError, ProtobufFields } from './protobuf.js';
@@ -56,7 +56,7 @@ export class WalReader {
   #offset = 0;
   #checksum = 0;
 
-  /** `folder` is the member's data directory. */
+  /** `folder` is the member's data directory, or its `--wal-dir`. */
   constructor(folder: string) {
     this.#folder = folder;
   }
@@ -70,7 +70,7 @@ export class WalReader {
       if (this.#file !== null) yield* this.#readRecords(this.#file.descriptor);
       if (name === undefined || this.isStuck) return;
       this.close();
-      this.#file = { name, descriptor: openSync(join(walFolderOf(this.#folder), name), 'r') };
+      this.#file = { name, descriptor: openSync(join(findWalFolder(this.#folder), name), 'r') };
       this.#offset = 0;
     }
   }
@@ -197,10 +197,14 @@ function readBytes(file: number, from: number, length: number): Buffer {
 
 export const walFolderOf = (folder: string) => join(folder, 'member', 'wal');
 
-/** Returns the sorted names of the WAL files in a member's data directory, or none if it does not exist yet. */
+/** Returns the log's folder inside a data directory. Without one, `folder` itself may be a member's `--wal-dir`. */
+const findWalFolder = (folder: string): string =>
+  existsSync(walFolderOf(folder)) ? walFolderOf(folder) : folder;
+
+/** Returns the sorted names of the WAL files in a data directory or `--wal-dir`, or none if it does not exist yet. */
 export function listWalFiles(folder: string): readonly string[] {
   try {
-    return readdirSync(walFolderOf(folder))
+    return readdirSync(findWalFolder(folder))
       .filter((name) => WAL_FILE_NAME.test(name))
       .toSorted();
   } catch {

@@ -1,5 +1,5 @@
-import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { enDiskLogComparison as words } from '../../../src/i18n/en/disk-log-comparison.js';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
@@ -155,6 +155,40 @@ describe('raftarium judge with etcd’s data directories', () => {
     rmSync(file);
     writeWal(second, [identityRecord(2), putRecord(1, 1, 'other')]);
     expect(await judge(root)).toMatchObject({ code: 1 });
+  });
+});
+
+describe('raftarium judge with members that were started with --wal-dir', () => {
+  /** Moves each member's log out of its data directory, into a folder of its own in `logs`. */
+  function writeClusterWithWalDirs() {
+    const { first, second, folder } = writeCluster();
+    const logs = createTempFolder();
+    const walDirs = [first, second, folder].map((member) => {
+      const walDir = join(logs, basename(member));
+      renameSync(join(member, 'member', 'wal'), walDir);
+      mkdirSync(join(member, 'member', 'snap'));
+      return walDir;
+    });
+    return { folder, logs, walDirs };
+  }
+
+  it('compares the logs when it is given their folders, or the folder that contains those', async () => {
+    const { logs, walDirs } = writeClusterWithWalDirs();
+    for (const args of [walDirs, [logs]]) {
+      const { code, lines } = await judge(...args);
+      expect([code, ...lines.slice(3)]).toEqual([0, words.agree(1, 2)]);
+    }
+  });
+
+  it('asks for the log’s folder when it is given the data directory', async () => {
+    const { code, lines } = await judge(writeClusterWithWalDirs().folder);
+    expect([code, lines[0]]).toEqual([2, expect.stringContaining('--wal-dir')]);
+  });
+
+  it('does not compare a data directory with its own log folder', async () => {
+    const { folder, file } = writeCluster();
+    const { code, lines } = await judge(folder, dirname(file));
+    expect([code, lines.at(-1)]).toEqual([2, words.alone]);
   });
 });
 
