@@ -146,3 +146,9 @@ export function createNodeClient(url: string): NodeClient {
     state: async () => (await call('/state')).body as NodeStateResponse,
   };
 }
+
+/** Returns the first of these ports that is free. */
+export async function findFreePortAmong(ports: readonly number[]): Promise<number> {
+  for (const port of ports) if (await areEndpointsFree(consecutiveEndpoints(port, 1))) return port;
+  throw new Error(`The ports ${ports.join(', ')} are all in use.`);
+}

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
+import { warnIfBrowsersBlock } from '../http/blocked-ports.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
@@ -20,10 +21,9 @@ export async function serveBuiltPage(folder: string, port: number) {
   const { fetch } = createPageRoutes(folder);
   for (let candidatePort = port; ; candidatePort++) {
     try {
-      return {
-        server: await listenAt(fetch, candidatePort),
-        url: new URL(`http://localhost:${candidatePort}/`),
-      };
+      const server = await listenAt(fetch, candidatePort);
+      warnIfBrowsersBlock(candidatePort);
+      return { server, url: new URL(`http://localhost:${candidatePort}/`) };
     } catch (error) {
       const { code = '' } = error as NodeJS.ErrnoException;
       if (code === 'EADDRINUSE' && candidatePort < port + MAX_PORT_ATTEMPTS) continue;

@@ -2,6 +2,7 @@ import { createServer, type Server } from 'node:http';
 import { hostname } from 'node:os';
 import { getRequestListener } from '@hono/node-server';
 import type { AllowedOriginsAndHosts } from './access-control.js';
+import { warnIfBrowsersBlock } from './blocked-ports.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { createNodeRoutes } from './routes.js';
 import { PersistentStateStore } from './persistent-state-store.js';
@@ -60,6 +61,7 @@ export async function startHttpNode(
     printError(httpNodeTexts.disk.failed(data ?? '', error));
     onExit(1);
   };
+  warnIfBrowsersBlock(port);
   const urls = reachableUrls({ host: listen.host, port });
   const address = isWildcardAddress(listen.host) ? undefined : urls[0];
   const storedAddress = disk?.saved.node.log.configured?.configuration.addresses?.[settings.id];

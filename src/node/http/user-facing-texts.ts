@@ -111,6 +111,8 @@ export const httpNodeTexts = {
     `--page must be an http: or https: address, like http://localhost:5173, not “${text}”.`,
   filePage:
     'Warning: --page names a file. Any website can pose as a file, so any website that finds the ports can control these servers.',
+  blockedPort: (port: number) =>
+    `Warning: browsers refuse to connect to port ${port}. To use this server from a browser, choose another port.`,
   badCapability: (text: string) =>
     `“${text}” is not a capability. Choose from ${CAPABILITY_NAMES.join(', ')}.`,
   incompatible: 'Choose either joint-consensus or single-server.',

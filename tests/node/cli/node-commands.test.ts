@@ -6,7 +6,12 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkStoredPorts } from '../../../src/node/http/cluster-folder.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
-import { createNodeClient, reserveEndpoints, buildCli } from '../../support/real-processes.js';
+import {
+  createNodeClient,
+  findFreePortAmong,
+  reserveEndpoints,
+  buildCli,
+} from '../../support/real-processes.js';
 import { createTempFolder, InProcessCluster } from '../http/in-process-cluster.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
@@ -158,6 +163,15 @@ describe('raftarium cluster', () => {
     child.kill('SIGINT');
     expect(await exited).toMatchObject({ code: 0, err: '' });
     await Promise.all(urls.map(waitUntilDown));
+  });
+
+  it('warns about a port that browsers block, and still starts', async () => {
+    const port = await findFreePortAmong([6000, 6566, 10_080]);
+    const args = ['cluster', '--nodes=1', `--port=${port}`];
+    const { child, said, ended } = await start([await buildCli(), ...args]);
+    await expect.poll(() => said.out).toContain(`#attach=http://127.0.0.1:${port}`);
+    child.kill('SIGINT');
+    expect(await ended).toMatchObject({ code: 0, err: `${httpNodeTexts.blockedPort(port)}\n` });
   });
 
   it('kills a node when its name is typed, and restarts it when it is typed again', async () => {

@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { serveBuiltPage } from '../../../src/node/cli/serve-page.js';
-import { reserveEndpoints } from '../../support/real-processes.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
+import { findFreePortAmong, reserveEndpoints } from '../../support/real-processes.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 
 it.each(Object.entries(enScenarios.recorded.descriptions))(
@@ -19,3 +20,14 @@ it.each(Object.entries(enScenarios.recorded.descriptions))(
     expect(await response.text()).toBe(`<title>${title} · Raftarium</title>`);
   },
 );
+
+it('warns when it serves the page on a port that browsers block', async () => {
+  const folder = createTempFolder();
+  writeFileSync(join(folder, 'index.html'), '');
+  const port = await findFreePortAmong([6665, 6666, 6667, 6668, 6669]);
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  const { server, url } = await serveBuiltPage(folder, port);
+  onTestFinished(() => void server.close());
+  expect(write).toHaveBeenCalledWith(`${httpNodeTexts.blockedPort(Number(url.port))}\n`);
+});
