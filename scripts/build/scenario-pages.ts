@@ -60,7 +60,7 @@ export const scenarioPagesPlugin: Plugin = {
     const { outDir } = config.build;
     return () =>
       middlewares.use(({ url = '' }, response, next) => {
-        const { pathname, search } = new URL(url, 'file:');
+        const { pathname, search } = new URL(`http://localhost${url}`);
         if (!pathname.endsWith('/') && existsSync(join(outDir, pathname, 'index.html'))) {
           response.writeHead(302, { location: `${basename(pathname)}/${search}` }).end();
           return;

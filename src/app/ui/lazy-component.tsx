@@ -75,7 +75,7 @@ export function LoadFailedNotice() {
   const [isOffline, setOffline] = useState(false);
   async function retry(): Promise<void> {
     // Check that the server is reachable first, because reloading while offline would lose the page.
-    const isReachable = await fetch(window.location.pathname, {
+    const isReachable = await fetch(window.location.origin + window.location.pathname, {
       method: 'HEAD',
       cache: 'no-store',
     }).then(

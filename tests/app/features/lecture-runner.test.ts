@@ -68,7 +68,7 @@ describe('A lecture', () => {
 
   beforeEach(() => {
     vi.stubGlobal('document', { querySelector: () => null });
-    const location = { pathname: '/', search: '?lang=zh' };
+    const location = new URL('https://raftarium.example/?lang=zh');
     vi.stubGlobal('window', { history: { replaceState }, location });
   });
 
@@ -243,6 +243,14 @@ describe('A lecture', () => {
     // With the options of its link.
     expect(address.search).toBe('?lang=zh');
     expect(reloaded.store.getState().lecture?.at).toBe(1);
+  });
+
+  it('stays on the same site when the page’s path starts with two slashes', async () => {
+    const location = new URL('https://raftarium.example//raft/');
+    vi.stubGlobal('window', { history: { replaceState }, location });
+    await openLectureFromHash(newPage(), LINK);
+    const address = new URL(replaceState.mock.lastCall?.[2] ?? '', location);
+    expect([address.origin, address.pathname]).toEqual([location.origin, '//raft/']);
   });
 
   it('reports a misspelled item in its link, and opens the other items', async () => {

@@ -137,10 +137,9 @@ async function openItem(
   const opensAtEnd = direction === -1 && !isComparison(item);
   if (opensAtEnd) showSummary(raftarium, items, at);
   else setLecturePosition(raftarium, items, at);
-  // Include the path and query, because a bare hash would be resolved against the page's base URL and lose them.
-  const { pathname, search } = window.location;
-  const url = `${pathname}${search}${formatPlaylistHash({ items, at })}`;
-  window.history.replaceState(window.history.state, '', url);
+  // Pass a whole URL, because a bare hash would be resolved against the page's base URL and lose the path and query.
+  const { href } = new URL(formatPlaylistHash({ items, at }), window.location.href);
+  window.history.replaceState(window.history.state, '', href);
 }
 
 /**
