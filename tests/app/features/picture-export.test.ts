@@ -7,6 +7,7 @@ import type {
   DrawableTextLine,
 } from '../../../src/app/features/export/drawable.js';
 import { formatSvg } from '../../../src/app/features/export/format-svg.js';
+import { paintOnCanvas } from '../../../src/app/features/export/paint-canvas.js';
 
 const ink = { color: '#14171b', opacity: 1 };
 const shape: DrawablePath = {
@@ -110,3 +111,25 @@ test('The default clip range is centred on the playhead, stays within the run, a
   expect(clipRangeAround(9000, 9000, 1 / 50)).toEqual([8800, 9000]);
   expect(clipRangeAround(60, 100, 1)).toEqual([0, 100]);
 });
+
+test.each([30, 60])(
+  'A canvas without letter spacing fits a text of %i px to its width on the page',
+  (width) => {
+    let matrix = { scale: 1, left: 0 };
+    const saved: (typeof matrix)[] = [];
+    const edges: number[] = [];
+    const context = {
+      save: () => saved.push(matrix),
+      restore: () => (matrix = saved.pop()!),
+      scale: () => undefined,
+      transform: (...[a = 1, , , , e = 0]: number[]) =>
+        (matrix = { scale: matrix.scale * a, left: matrix.left + matrix.scale * e }),
+      measureText: () => ({ width }),
+      fillText: (_: string, x: number) =>
+        edges.push(...[x, x + width].map((edge) => matrix.left + matrix.scale * edge)),
+    };
+    const runs = [textRun, { ...textRun, x: 60, end: 75 }];
+    paintOnCanvas(context as unknown as CanvasRenderingContext2D, [{ ...textLine, runs }], 1);
+    expect(edges).toEqual([5, 50, 60, 75]);
+  },
+);

@@ -1,5 +1,5 @@
 import { toCssFont } from './capture-styles.js';
-import type { Drawable, PaintColor, DrawableTextLine } from './drawable.js';
+import type { Drawable, PaintColor, DrawableTextLine, StyledTextRun } from './drawable.js';
 
 type CanvasContext = CanvasRenderingContext2D;
 
@@ -42,12 +42,26 @@ export function paintOnCanvas(
 function paintTextLine(context: CanvasContext, { y, runs }: DrawableTextLine): void {
   for (const run of runs) {
     context.font = toCssFont(run);
-    context.letterSpacing = '0px';
-    const extraWidth = run.end - run.x - context.measureText(run.text).width;
-    context.letterSpacing = `${extraWidth / run.text.length}px`;
     context.fillStyle = toHexColor(run.paint);
-    context.fillText(run.text, run.x, y);
+    // A canvas has no letter spacing before Safari 18.4.
+    const paint = 'letterSpacing' in context ? paintSpacedRun : paintStretchedRun;
+    paint(context, run, y);
   }
+}
+
+function paintSpacedRun(context: CanvasContext, run: StyledTextRun, y: number): void {
+  context.letterSpacing = '0px';
+  const extraWidth = run.end - run.x - context.measureText(run.text).width;
+  context.letterSpacing = `${extraWidth / run.text.length}px`;
+  context.fillText(run.text, run.x, y);
+}
+
+function paintStretchedRun(context: CanvasContext, run: StyledTextRun, y: number): void {
+  const { width } = context.measureText(run.text);
+  context.save();
+  context.transform(width > 0 ? (run.end - run.x) / width : 1, 0, 0, 1, run.x, y);
+  context.fillText(run.text, 0, 0);
+  context.restore();
 }
 
 function toHexColor({ color, opacity }: PaintColor): string {
