@@ -141,6 +141,33 @@ test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   expect(frameCount).toBe(13);
 });
 
+test('Stopping a video closes its encoder', async ({ app, page }) => {
+  await app.openEmptyRun(7);
+  await app.advance(1000);
+  // Holding the encoders keeps the garbage collector from closing them.
+  await page.evaluate(`
+    window.encoders = [];
+    window.VideoEncoder = class extends VideoEncoder {
+      configure(config) {
+        encoders.push(this);
+        super.configure(config);
+      }
+    };
+    undefined;
+  `);
+  const countOpenEncoders = (): Promise<number> =>
+    page.evaluate("encoders.filter(({ state }) => state !== 'closed').length");
+  await app.openShare('clip');
+  const { clip } = words.export;
+  await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('20× slower');
+  await page.getByRole('combobox', { name: clip.format }).selectOption(clip.formats.video);
+  await page.getByRole('button', { name: clip.make }).click();
+  await expect.poll(countOpenEncoders).toBeGreaterThan(0);
+  await page.getByRole('button', { name: clip.stop, exact: true }).click();
+  await expect(page.getByRole('button', { name: clip.make })).toBeVisible();
+  await expect.poll(countOpenEncoders).toBe(0);
+});
+
 /** The file that a button downloads. */
 async function downloadWith(page: Page, button: string): Promise<Buffer> {
   const download = page.waitForEvent('download');

@@ -1,6 +1,6 @@
 import type { Raftarium } from '../../store/store.js';
 import type { ClipFrame } from './clip-timing.js';
-import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
+import type { ClipEncoderFactory, VideoClipEncoder } from './video-clip-encoder-types.js';
 import { openOffscreenPage, type PictureOptions } from './offscreen-page.js';
 
 /** For each format: frames per second, width in px, file extension, and its encoder, which is loaded on demand. */
@@ -42,13 +42,14 @@ export async function recordClip(
   const { width, rate, load } = CLIP_FORMATS[format];
   const createEncoder = await load();
   const page = await openOffscreenPage(raftarium, options);
+  let encoder: VideoClipEncoder | undefined;
   try {
     const { canvas, draw } = page.createCanvas(width);
     const drawFrame = async (frame: ClipFrame | undefined) => {
       signal.throwIfAborted();
       draw(await page.capture(frame));
     };
-    const encoder = await createEncoder(canvas, rate, (fraction) =>
+    encoder = await createEncoder(canvas, rate, (fraction) =>
       drawFrame(frames[Math.round(fraction * (frames.length - 1))]),
     );
     for (const [i, frame] of frames.entries()) {
@@ -60,6 +61,9 @@ export async function recordClip(
       onProgress?.((i + 1) / frames.length);
     }
     return await encoder.finish();
+  } catch (error) {
+    await encoder?.cancel?.();
+    throw error;
   } finally {
     page.close();
   }

@@ -3,6 +3,8 @@ export interface VideoClipEncoder {
   /** Adds the frame that is on the canvas. */
   readonly add: () => void | Promise<void>;
   readonly finish: () => Promise<Blob>;
+  /** Releases the browser's encoder, if it uses one, when the clip will not be finished. */
+  readonly cancel?: () => Promise<void>;
 }
 
 /** Creates an encoder for frames drawn on a canvas. `drawFrameAt` draws the frame at a position from 0 to 1. */

@@ -30,5 +30,6 @@ export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSe
       await output.finalize();
       return new Blob([target.buffer ?? new ArrayBuffer()], { type: 'video/mp4' });
     },
+    cancel: () => output.cancel(),
   };
 };
