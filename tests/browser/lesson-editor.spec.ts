@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -123,4 +124,20 @@ test('The editor says at once that a recording cannot become a lesson', async ({
   await page.getByRole('button', { name: words.page.sheets.make }).click();
   await expect(app.sheet().getByText(make.notFromRecording)).toBeVisible();
   await expect(app.sheet().getByRole('textbox')).toHaveCount(0);
+});
+
+test('The editor advises saving a file, and that file contains an unfinished draft', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await app.openDoor('lessons');
+  await app.sheet().getByRole('button', { name: words.page.sheets.make }).click();
+  await app.sheet().getByLabel(make.ask).fill('What now?');
+  await expect(app.sheet().getByText(make.saveFile)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await app.openShare('file');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: words.share.save }).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('What now?');
 });

@@ -83,6 +83,8 @@ export const enLessonUi = {
       'A recording cannot become a lesson, because a lesson replays a simulation. Open a simulated run, and then return to this editor.',
     notFromLive:
       'A run of real servers cannot become a lesson, because a lesson replays a simulation. Open a simulated run, and then return to this editor.',
+    saveFile:
+      'Safari may delete your draft if you do not use this page for seven days. To keep your work, close the editor, choose Share, then File, and click “Save as file”.',
     draft: 'Your latest draft',
     continueDraft: 'Continue the draft',
     take: 'Try it',

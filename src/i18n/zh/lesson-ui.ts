@@ -71,6 +71,8 @@ export const zhLessonUi: LessonWords = {
     notFromLive:
       '课程只能重放模拟，因此连接真实服务器时无法编写课程。请先打开一次模拟，再回到这里。',
     draft: '你最新的草稿',
+    saveFile:
+      '如果连续七天没有使用这个页面，Safari 可能会删除草稿。要保留你写的内容，请关闭编辑器，选择“分享”中的“文件”，再点击“保存为文件”。',
     continueDraft: '继续编辑草稿',
     take: '试学一遍',
     faulty: '这节课有以下错误，学生上课时会遇到：',

@@ -210,6 +210,7 @@ function LessonFields() {
         <summary>{steps.length === 0 ? words.scenario : words.description}</summary>
         <DescriptionFields draft={draft} />
       </details>
+      <p className="note">{words.saveFile}</p>
     </>
   );
 }
