@@ -15,8 +15,7 @@ const WITHOUT_PROCESSES = `
   syncBuiltinESMExports();
 `;
 
-// On Windows, Chrome is found without starting a process.
-it.skipIf(process.platform === 'win32').each([
+it.each([
   ['', ''],
   ['https://example.org/raft', 'Links will be shown without pictures: no browser was found.\n'],
 ])(

@@ -1,11 +1,8 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { formatCurlCommand } from '../../../src/app/features/inspector/curl-command.js';
 
-// Windows has no `sh`, or that of Git, which gets its arguments by other rules of quoting.
-const hasShell = process.platform !== 'win32' && spawnSync('sh', ['-c', 'true']).status === 0;
-
-it.runIf(hasShell).each([
+it.each([
   ['S2', "SET x = it's"],
   ["S2; echo '$(echo a)'", 'SET x = $(echo b) `echo c`\u009B'],
   ['\u001B[2J\nS2', 'GET x'],

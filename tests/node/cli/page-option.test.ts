@@ -22,7 +22,7 @@ async function watchExample(page: string) {
   return (origin: string) => fetch(`${url}/state`, { headers: { origin } });
 }
 
-describe.skipIf(process.platform === 'win32')('--page', () => {
+describe('--page', () => {
   it.each([
     ['cluster', 'about:blank', []],
     ['cluster', 'file:///raftarium.html', []],

@@ -22,7 +22,7 @@ function runNpm(cwd: string, ...args: readonly string[]): string {
   return stdout + stderr;
 }
 
-describe.skipIf(process.platform === 'win32')('the folder of relative paths', () => {
+describe('the folder of relative paths', () => {
   it.each([
     ['check -- sh server.sh', 'the student’s server'],
     ['judge run.txt', 'neither a saved run nor'],
