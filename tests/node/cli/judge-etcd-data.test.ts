@@ -26,6 +26,19 @@ function writeCluster() {
   return { root, first, second, folder, file, bytes: readFileSync(file) };
 }
 
+/** Moves each member's log out of its data directory, into a folder of its own in `logs`. */
+function writeClusterWithWalDirs() {
+  const { first, second, folder } = writeCluster();
+  const logs = createTempFolder();
+  const walDirs = [first, second, folder].map((member) => {
+    const walDir = join(logs, basename(member));
+    renameSync(join(member, 'member', 'wal'), walDir);
+    mkdirSync(join(member, 'member', 'snap'));
+    return walDir;
+  });
+  return { folder, logs, walDirs };
+}
+
 /** Returns the length of a file from `writeWal` without the 64 zeros that follow its records. */
 const writtenLengthOf = (file: string): number => readFileSync(file).length - 64;
 
@@ -159,19 +172,6 @@ describe('raftarium judge with etcd’s data directories', () => {
 });
 
 describe('raftarium judge with members that were started with --wal-dir', () => {
-  /** Moves each member's log out of its data directory, into a folder of its own in `logs`. */
-  function writeClusterWithWalDirs() {
-    const { first, second, folder } = writeCluster();
-    const logs = createTempFolder();
-    const walDirs = [first, second, folder].map((member) => {
-      const walDir = join(logs, basename(member));
-      renameSync(join(member, 'member', 'wal'), walDir);
-      mkdirSync(join(member, 'member', 'snap'));
-      return walDir;
-    });
-    return { folder, logs, walDirs };
-  }
-
   it('compares the logs when it is given their folders, or the folder that contains those', async () => {
     const { logs, walDirs } = writeClusterWithWalDirs();
     for (const args of [walDirs, [logs]]) {
