@@ -16,7 +16,7 @@ import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from '.
 import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
-import { replaceAddress } from '../store/util/browser-address.js';
+import { replaceAddress, replaceHash } from '../store/util/browser-address.js';
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
@@ -70,9 +70,8 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
  * the run.
  */
 function removeLinkFromAddress(raftarium: Raftarium, readHash: string): void {
-  const { pathname, search, hash } = window.location;
-  if (isEmbedded() || hash !== readHash || !hasRunLinkInAddress()) return;
-  if (!hasUnfetchedFile(raftarium)) return replaceAddress(`${pathname}${search}`);
+  if (isEmbedded() || window.location.hash !== readHash || !hasRunLinkInAddress()) return;
+  if (!hasUnfetchedFile(raftarium)) return replaceHash('');
   const stopWaiting = raftarium.store.subscribe(() => {
     if (hasUnfetchedFile(raftarium)) return;
     stopWaiting();

@@ -1,5 +1,5 @@
-import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { enDiskLogComparison as words } from '../../../src/i18n/en/disk-log-comparison.js';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
@@ -25,6 +25,22 @@ function writeCluster() {
   const file = writeWal(folder, [identityRecord(3), ...records]);
   return { root, first, second, folder, file, bytes: readFileSync(file) };
 }
+
+/** Moves each member's log out of its data directory, into a folder of its own in `logs`. */
+function writeClusterWithWalDirs() {
+  const { first, second, folder } = writeCluster();
+  const logs = createTempFolder();
+  const walDirs = [first, second, folder].map((member) => {
+    const walDir = join(logs, basename(member));
+    renameSync(join(member, 'member', 'wal'), walDir);
+    mkdirSync(join(member, 'member', 'snap'));
+    return walDir;
+  });
+  return { folder, logs, walDirs };
+}
+
+/** Returns the length of a file from `writeWal` without the 64 zeros that follow its records. */
+const writtenLengthOf = (file: string): number => readFileSync(file).length - 64;
 
 async function judge(...args: readonly string[]) {
   const lines: string[] = [];
@@ -76,6 +92,35 @@ describe('raftarium judge with etcd’s data directories', () => {
     expect(await judge(root)).toMatchObject({ code: 0 });
   });
 
+  it('exits with 0 if any one sector inside the last record was not written', async () => {
+    const { root, folder } = writeCluster();
+    // The padding moves the start of the last record through every position in a sector.
+    for (let padding = 0; padding < 512; padding += 8) {
+      const earlier = [identityRecord(3), ...records, putRecord(3, 1, 'p'.repeat(padding))];
+      const start = writtenLengthOf(writeWal(folder, earlier));
+      const file = writeWal(folder, [...earlier, putRecord(4, 1, 'v'.repeat(1600))]);
+      const bytes = readFileSync(file);
+      for (const sector of [0, 1, 2].map((i) => 512 * (Math.ceil((start + 8) / 512) + i))) {
+        writeFileSync(
+          file,
+          Buffer.from(bytes).fill(0, sector, Math.min(sector + 512, bytes.length)),
+        );
+        expect([padding, sector, (await judge(root)).code]).toEqual([padding, sector, 0]);
+      }
+    }
+  });
+
+  it.each([
+    ['are followed by another record', 512, [stateRecord(1, 3)]],
+    ['do not fill a sector', 520, []],
+  ])('exits with 2 if zeros inside a record %s', async (_, start, later) => {
+    const { root, folder } = writeCluster();
+    const long = putRecord(3, 1, 'v'.repeat(1600));
+    const file = writeWal(folder, [identityRecord(3), ...records, long, ...later]);
+    writeFileSync(file, readFileSync(file).fill(0, start, start + 512));
+    expect(await judge(root)).toMatchObject({ code: 2 });
+  });
+
   it.each([
     ['a changed entry', (bytes: Buffer) => bytes.write('X', bytes.indexOf('one'))],
     ['a changed last entry', (bytes: Buffer) => bytes.write('X', bytes.indexOf('two'))],
@@ -123,6 +168,27 @@ describe('raftarium judge with etcd’s data directories', () => {
     rmSync(file);
     writeWal(second, [identityRecord(2), putRecord(1, 1, 'other')]);
     expect(await judge(root)).toMatchObject({ code: 1 });
+  });
+});
+
+describe('raftarium judge with members that were started with --wal-dir', () => {
+  it('compares the logs when it is given their folders, or the folder that contains those', async () => {
+    const { logs, walDirs } = writeClusterWithWalDirs();
+    for (const args of [walDirs, [logs]]) {
+      const { code, lines } = await judge(...args);
+      expect([code, ...lines.slice(3)]).toEqual([0, words.agree(1, 2)]);
+    }
+  });
+
+  it('asks for the log’s folder when it is given the data directory', async () => {
+    const { code, lines } = await judge(writeClusterWithWalDirs().folder);
+    expect([code, lines[0]]).toEqual([2, expect.stringContaining('--wal-dir')]);
+  });
+
+  it('does not compare a data directory with its own log folder', async () => {
+    const { folder, file } = writeCluster();
+    const { code, lines } = await judge(folder, dirname(file));
+    expect([code, lines.at(-1)]).toEqual([2, words.alone]);
   });
 });
 

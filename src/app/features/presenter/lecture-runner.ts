@@ -17,7 +17,7 @@ import {
   parsePlaylistHash,
   type PlaylistItem,
 } from './playlist.js';
-import { replaceAddress } from '../../store/util/browser-address.js';
+import { replaceHash } from '../../store/util/browser-address.js';
 
 /** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
 export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
@@ -138,10 +138,7 @@ async function openItem(
   const opensAtEnd = direction === -1 && !isComparison(item);
   if (opensAtEnd) showSummary(raftarium, items, at);
   else setLecturePosition(raftarium, items, at);
-  // Include the path and query, because a bare hash would be resolved against the page's base URL and lose them.
-  const { pathname, search } = window.location;
-  const url = `${pathname}${search}${formatPlaylistHash({ items, at })}`;
-  replaceAddress(url);
+  replaceHash(formatPlaylistHash({ items, at }));
 }
 
 /**

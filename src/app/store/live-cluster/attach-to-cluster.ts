@@ -5,7 +5,7 @@ import { ClusterAttachment } from './cluster-attachment.js';
 import { fetchNodeInfo } from './http-requests.js';
 import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
 import { queryLocalNetworkPermission } from './local-network-permission.js';
-import { replaceAddress } from '../util/browser-address.js';
+import { replaceHash } from '../util/browser-address.js';
 
 /** Maximum time to wait for the first data before showing the nodes, in ms. */
 const FIRST_DATA_TIMEOUT_MS = 10_000;
@@ -54,9 +54,8 @@ export async function attachToCluster(
   for (const origin of silentOrigins) void attachment.pollAddress(origin);
   await attachment.waitForFirstData(FIRST_DATA_TIMEOUT_MS);
   raftarium.attachLiveSource(attachment);
-  const { pathname, search } = window.location;
   const originList = [...knownOrigins, ...silentOrigins].join(',');
-  replaceAddress(`${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`);
+  replaceHash(`${ATTACH_HASH_PREFIX}${originList}`);
   return null;
 }
 

@@ -28,7 +28,7 @@ import { NodeConnection } from './node-connection.js';
 import { faultRequestsFor, type LiveFaultName } from './fault-requests.js';
 import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
 import { LiveEventRecorder } from './event-recorder.js';
-import { replaceAddress } from '../util/browser-address.js';
+import { replaceHash } from '../util/browser-address.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
 export type LiveActionError =
@@ -189,8 +189,7 @@ export class ClusterAttachment implements LiveClusterSource {
     clearInterval(this.#timer);
     for (const connection of this.#connections) connection.close();
     // Remove the nodes from the URL, so that a reload does not reconnect.
-    const { pathname, search, hash } = window.location;
-    if (hash.startsWith(ATTACH_HASH_PREFIX)) replaceAddress(pathname + search);
+    if (window.location.hash.startsWith(ATTACH_HASH_PREFIX)) replaceHash('');
   }
 
   dispatch(command: SimulationCommand): void {

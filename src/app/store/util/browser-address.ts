@@ -30,3 +30,11 @@ export function replaceAddress(url: string | URL): void {
     if (window.location.href === href) replaceAddress(url);
   }, RETRY_MS);
 }
+
+/**
+ * Replaces the part of the address after `#`. It passes a whole URL, because a bare hash would be resolved against the
+ * page's base URL, and a path that starts with two slashes would name another host.
+ */
+export function replaceHash(hash: string): void {
+  replaceAddress(Object.assign(new URL(window.location.href), { hash }).href);
+}
