@@ -74,6 +74,7 @@ export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: 
 
 /** Maximum number of messages that can be told apart. Those handled by hand do not count, since each has its own room. */
 const MAX_MESSAGES = 150;
+const MIN_PITCH_FOR_COMMANDS_EM = 3.5;
 /** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
 /**
@@ -149,11 +150,14 @@ export function placeSpaceTimeElements(
     return [{ flight, part, ...drawn }];
   });
   for (const box of markerBoxes) collisions.addBox(box);
-  // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
+  // Between close lanes, a long label would cover the fan. The request's interval names the command then.
+  const isTight =
+    layout.clientMiddles.length > 0 && layout.pitch < MIN_PITCH_FOR_COMMANDS_EM * layout.em;
   const labelOf = (event: SpaceTimeNodeEvent): string =>
-    event.kind === 'store' && isLaterCopy(event, traffic.events)
+    event.kind === 'store' && (isTight || isLaterCopy(event, traffic.events))
       ? words.spaceTime.copy(event.index)
       : laneEventLabel(event, words);
+  // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
   const mainLabels = markers.map(({ event, box }) =>
     traffic.axis.hasSlot(event.event) &&
     ['leader', 'store', 'delete', 'commit'].includes(event.kind)
@@ -165,8 +169,11 @@ export function placeSpaceTimeElements(
   const cause = lines.find(({ part }) => part === 'cause')?.flight;
   let placedCauseLabel: PlacedLabel | null = null;
   for (const { flight, line, endsAtBand } of lines) {
-    const glyph =
-      endsAtBand || flight.byHand === 'lost' ? null : placeGlyph(flight, line, layout, collisions);
+    // By hand, a square and its label show where an entry is stored, and the entry's glyph would hide the fan.
+    const isShownBySquare =
+      flight.byHand === 'delivered' && flight !== cause && carriesEntries(flight.exchange);
+    const hasGlyph = !endsAtBand && flight.byHand !== 'lost' && !isShownBySquare;
+    const glyph = hasGlyph ? placeGlyph(flight, line, layout, collisions) : null;
     glyphs.push(glyph);
     if (flight !== cause) continue;
     const keepClear = [...markerBoxes];
@@ -251,6 +258,9 @@ function placeBandLabel(
 export function isDrawnAsPlainLine(exchange: Exchange): boolean {
   return isHeartbeat(exchange) && (exchange.phase === 'request' || hasPositiveReply(exchange));
 }
+
+const carriesEntries = (exchange: Exchange): boolean =>
+  exchange.path === '/append_entries' && exchange.phase === 'request' && !isHeartbeat(exchange);
 
 /** True if a message was delivered by hand in its turn, and is a request or a positive reply. */
 const isRoutineDelivery = ({ byHand, exchange }: MessageFlight): boolean =>

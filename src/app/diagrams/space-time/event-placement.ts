@@ -115,9 +115,12 @@ export function placeMainLabel(
   const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
   const side = MARKER_SIDES[kind] ?? -1;
   const firstRow = side > 0 ? marker.y + marker.height + 1 : marker.y - height - 1;
+  const aligned = [0, 0.5, 1].map((alignment) => marker.x + alignment * (marker.width - width));
+  // Messages leave a stored entry to the right, so its label stands to the left if it can.
+  const places = kind === 'store' ? [marker.x - width, ...aligned.toReversed()] : aligned;
   for (let offset = 0; offset < pitch / 3; offset += height + 2) {
-    for (const alignment of [0, 0.5, 1]) {
-      const x = Math.min(marker.x + alignment * (marker.width - width), reachedX - width - 2);
+    for (const left of places) {
+      const x = Math.min(left, reachedX - width - 2);
       const label = { x, y: firstRow + side * offset, width, height, text };
       if (!collisions.isFree(label)) continue;
       collisions.addBox(label);
