@@ -31,6 +31,15 @@ test('With five servers by hand, entries are large, four messages are in view, a
   await expect(lecture.rows).toContainText(Array(4).fill('confirms entry 1'), visible);
 });
 
+test('A long list of messages leaves the logs their room', async ({ app, page }) => {
+  const lecture = new LectureByHand(app);
+  await lecture.start(5);
+  const before = await boundingBoxOf(page.locator('.log-view'));
+  for (const id of ['S2', 'S3']) await lecture.timeOut(id, 'election');
+  await expect(lecture.rows).toHaveCount(8);
+  expect(await boundingBoxOf(page.locator('.log-view'))).toEqual(before);
+});
+
 test('A row of the list opens its message in Inspect, and does not deliver it', async ({
   app,
   page,

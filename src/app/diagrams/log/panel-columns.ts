@@ -1,4 +1,5 @@
 import { max, range } from 'd3';
+import { NO_OP_COMMAND } from '../../../core/raft/leader.js';
 import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
 import { isSameEntry, type Entry } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -72,11 +73,13 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   }
 
   const disputed = indexes.filter((index) => textsAt(index).length > 1);
+  const withCommands = newest.filter((index) =>
+    storedAt(servers, index).some(({ command }) => command !== NO_OP_COMMAND),
+  );
   const featured = [
     ...expanded,
     ...disputed.slice(0, 1),
-    length,
-    length - 1,
+    ...withCommands.slice(-2).toReversed(),
     ...disputed,
     ...mentioned,
     length + 1,

@@ -61,7 +61,9 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
           {withNonBreakingPhrases(error)}
         </p>
       )}
-      {error === null && draft.readModes.length > 0 && <ReadModePicker draft={draft} />}
+      {error === null && text !== '' && draft.readModes.length > 0 && (
+        <ReadModePicker draft={draft} />
+      )}
     </Form>
   );
 }
