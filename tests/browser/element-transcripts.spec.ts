@@ -31,7 +31,7 @@ function answersOfPackage(options: object, calls: readonly Call[]): object {
 
 /** Runs in the page. */
 async function answersOfElement([link, calls]: readonly [string, readonly Call[]]) {
-  const run = document.createElement('raftarium-run') as RaftariumRun;
+  const run: RaftariumRun = document.createElement('raftarium-run');
   run.setAttribute('run', link);
   document.body.replaceChildren(run);
   const answers = [];

@@ -86,6 +86,6 @@ describe('parseTypedRequest', () => {
     '北京，上海',
   ])('stores the value %j in every spelling', (value) => {
     for (const start of ['SET k = ', 'SET k ', 'PUT k ', 'k = ', 'k ← ', 'k := ', 'PUT k, '])
-      expect(read(`${start}${value}`), start).toBe(`SET k = ${value}`);
+      expect(read(`${start}${value}`)).toBe(`SET k = ${value}`);
   });
 });

@@ -361,19 +361,19 @@ it.each([
   expect(actual).toEqual(expected);
 });
 
-describe('A block of rows for each server', () => {
-  const blocks = (form: string, names = ['S1', 'S2', 'S3']) =>
-    [
-      ['1 2 3', '1 2 2'],
-      ['1 2', '1 2'],
-      ['1', '1'],
-    ]
-      .map(
-        ([indexes = '', terms = ''], i) =>
-          `${names[i]}\n${form.replace('I', indexes).replace('T', terms)}`,
-      )
-      .join('\n');
+const blocks = (form: string, names = ['S1', 'S2', 'S3']) =>
+  [
+    ['1 2 3', '1 2 2'],
+    ['1 2', '1 2'],
+    ['1', '1'],
+  ]
+    .map(
+      ([indexes = '', terms = ''], i) =>
+        `${names[i]}\n${form.replace('I', indexes).replace('T', terms)}`,
+    )
+    .join('\n');
 
+describe('A block of rows for each server', () => {
   it.each([
     '  index: I\n  term:  T',
     'term: T',
