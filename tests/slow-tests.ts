@@ -14,7 +14,7 @@ export const SLOW_TESTS = [
   'tests/app/diagrams/stage/labels/label-placement.test.ts',
   'tests/app/store/playback/between-stops.test.ts',
   'tests/truth/improvised-headlines.test.ts',
-  'tests/node/check/{agree-on-language,check-node,commands,hints}.test.ts',
+  'tests/node/check/{agree-on-language,check-node,commands,hints,student-mistakes}.test.ts',
   'tests/node/check/mutants/mutants.test.ts',
   'tests/teaching/log-questions/exercises/rules-of-thumb.test.ts',
   'tests/teaching/model-check/{find-counterexample,verdicts}.test.ts',

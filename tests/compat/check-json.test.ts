@@ -28,7 +28,8 @@ const CASE_NAMES = `
   old-term-commit commits minority-commit match-index match-index-reset late-acknowledgement
   saves-term saves-vote saves-log saves-own-vote saves-command vote-resets-timer follower-requests
   candidate-requests leader-requests reply-terms timer-resets commands-need-leader reply-orders
-  saves-every-change keeps-commands repairs-conflict
+  saves-every-change keeps-commands repairs-conflict own-seed equal-commands commits-older-entries
+  longer-follower next-index-reset
 `
   .trim()
   .split(/\s+/);

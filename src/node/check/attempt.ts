@@ -2,6 +2,7 @@ import type { CaseExchange, CaseOutcome } from './case-result.js';
 import {
   RuleViolationError,
   RetryableCaseError,
+  SilentLeaderError,
   UndecidedCaseError,
   UnobservableRuleError,
 } from './cases/case-errors.js';
@@ -80,7 +81,7 @@ export async function playAttempt(
 
 /** If the play has failed on the same message, its own sentences are used, because they know the circumstances. */
 function describeWrongMessage(
-  { observed, event, exchanges, ...violation }: WrongMessage,
+  { observed, event, exchanges, refersTo, ...violation }: WrongMessage,
   { outcome }: Judgement,
   node: TestedNode,
 ): CaseOutcome {
@@ -91,7 +92,7 @@ function describeWrongMessage(
     verdict: 'broken',
     ...violation,
     observed: inSituation(node, observed, step),
-    exchanges: lastDistinct(exchanges),
+    exchanges: lastDistinct(exchanges, refersTo),
     step,
   };
 }
@@ -102,17 +103,28 @@ const inSituation = ({ situation }: TestedNode, observed: string, upTo = Infinit
     ' ',
   );
 
-/** Returns the last few exchanges for the report. Of identical exchanges, only the last is kept. */
-function lastDistinct(exchanges: readonly CaseExchange[]): readonly CaseExchange[] {
+/**
+ * Returns the last few exchanges for the report, and the one that its sentence refers to. Of identical exchanges, only
+ * the last is kept.
+ */
+function lastDistinct(
+  exchanges: readonly CaseExchange[],
+  refersTo?: CaseExchange,
+): readonly CaseExchange[] {
   const distinct = new Map<string, CaseExchange>();
-  for (const { from, to, path, request, reply, isAfterRestart } of exchanges) {
-    const exchange = { from, to, path, request, reply, isAfterRestart } as CaseExchange;
+  for (const exchange of exchanges.map(copyOf)) {
     const key = JSON.stringify(exchange);
     distinct.delete(key);
     distinct.set(key, exchange);
   }
-  return [...distinct.values()].slice(-EXCHANGES_IN_REPORT);
+  const pinned = refersTo && JSON.stringify(copyOf(refersTo));
+  return [...distinct]
+    .filter(([key], i) => key === pinned || i >= distinct.size - EXCHANGES_IN_REPORT)
+    .map(([, exchange]) => exchange);
 }
+
+const copyOf = ({ from, to, path, request, reply, isAfterRestart }: CaseExchange): CaseExchange =>
+  ({ from, to, path, request, reply, isAfterRestart }) as CaseExchange;
 
 const withoutVerdict = (reason: string): CaseOutcome => ({ verdict: 'undecided', reason });
 
@@ -152,7 +164,8 @@ function judgeError(
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
   if (error instanceof RuleViolationError) {
     const { correct, details } = error;
-    return { outcome: { ...broken(sentence, correct), ...details }, isFinal: !dependsOnTiming };
+    const isFinal = !dependsOnTiming && !(error instanceof SilentLeaderError);
+    return { outcome: { ...broken(sentence, correct), ...details }, isFinal };
   }
   if (!(error instanceof RetryableCaseError))
     return { outcome: withoutVerdict(sentence), isFinal: true };

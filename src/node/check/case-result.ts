@@ -89,6 +89,10 @@ export interface CheckOptions {
    * awaited after the first case, before any verdict.
    */
   readonly agreeOnLanguage?: () => Promise<void>;
+  /** The names of the cases to run. The default is all. A prerequisite that is not among them is assumed to pass. */
+  readonly only?: readonly string[];
+  /** True if the check ends after the first broken case. */
+  readonly failsFast?: boolean;
   /** Called once for each case, in the order of the report. */
   readonly onResult?: (result: CaseResult) => void;
 }

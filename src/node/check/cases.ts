@@ -6,6 +6,7 @@ import { DISK_CASES } from './cases/disk-cases.js';
 import { STARTS_ELECTION_CASE } from './cases/first-case.js';
 import { LEADER_CASES } from './cases/leader-cases.js';
 import { LOG_CASES } from './cases/log-cases.js';
+import { SEED_CASE } from './cases/seed-case.js';
 import { UP_TO_DATE_CASES } from './cases/up-to-date-cases.js';
 import { VOTE_CASES } from './cases/vote-cases.js';
 import { TABLE_CASES, TABLE_DISK_CASE } from './table/table-cases.js';
@@ -14,6 +15,7 @@ import { TABLE_CASES, TABLE_DISK_CASE } from './table/table-cases.js';
 export const CASES: readonly Case[] = [
   STARTS_ELECTION_CASE,
   ...VOTE_CASES,
+  SEED_CASE,
   ...LOG_CASES,
   ...UP_TO_DATE_CASES,
   ...LEADER_CASES,
@@ -24,3 +26,19 @@ export const CASES: readonly Case[] = [
   ...DISK_CASES,
   TABLE_DISK_CASE,
 ];
+
+/**
+ * Returns the case or group with this name, or else the cases whose name or title contains the text. The first case is
+ * added to any match, because it measures the node's timeouts.
+ */
+export function selectCases(text: string): readonly Case[] {
+  const wanted = text.trim().toLowerCase().replaceAll("'", '’');
+  const named = CASES.filter(({ name, stage }) => name === wanted || stage === wanted);
+  const matching =
+    named.length > 0
+      ? named
+      : CASES.filter(({ name, title }) => `${name}\n${title.toLowerCase()}`.includes(wanted));
+  return matching.length === 0 || wanted === ''
+    ? []
+    : [...new Set([STARTS_ELECTION_CASE, ...matching])];
+}

@@ -21,12 +21,17 @@ interface Decision {
 }
 
 /**
- * Runs all test cases and returns their results. If a node cannot be started, rejects with that error once all other
+ * Runs the test cases and returns their results. If a node cannot be started, rejects with that error once all other
  * nodes have stopped.
  */
 export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
   const decisions = new Map<string, Promise<Decision>>();
-  const decider = new TestCaseRunner(start, options.concurrency);
+  const cases = CASES.filter(({ name }) => options.only?.includes(name) ?? true);
+  const remaining = new AbortController();
+  const decider = new TestCaseRunner(async (servers, onCall) => {
+    remaining.signal.throwIfAborted();
+    return start(servers, onCall);
+  }, options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
     const { title, needs = [] } = testCase;
@@ -50,17 +55,19 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
     return { outcome, obstacle: isObstacle(testCase, outcome) ? title : null };
   }
 
-  for (const testCase of CASES) decisions.set(testCase.name, decide(testCase));
+  for (const testCase of cases) decisions.set(testCase.name, decide(testCase));
   const allStopped = Promise.allSettled(decisions.values());
   const results: CaseResult[] = [];
   try {
-    for (const { name, stage, title, rule } of CASES) {
+    for (const { name, stage, title, rule } of cases) {
       const { outcome } = (await decisions.get(name)) as Decision;
       const result = { name, stage, title, rule, ...outcome };
       results.push(result);
       options.onResult?.(result);
+      if (options.failsFast && result.verdict === 'broken') break;
     }
   } finally {
+    remaining.abort();
     await allStopped;
   }
   return results;

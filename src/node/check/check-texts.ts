@@ -22,9 +22,10 @@ const isHtml = (body: string) => body.trimStart().startsWith('<');
 export const checkTexts = {
   help: `Starts your Raft node, plays the other servers against it, and names each rule of Figure 2 that it breaks.
 
-  ${invocation} [--submit ROUTE] [--durable] [--strict] [--json] -- COMMAND
+  ${invocation} [--submit ROUTE] [--durable] [--strict] [--only TEXT] [--fail-fast] [--json] -- COMMAND
   ${invocation} --submit /submit -- ./node -id {id} -peers {all}
 
+COMMAND runs in the current folder.
 Your program serves and calls RequestVote and AppendEntries as POST requests, with Figure 2's fields as JSON.
 It gets its place from these placeholders in the command, or from these environment variables:
 
@@ -39,6 +40,8 @@ It gets its place from these placeholders in the command, or from these environm
   --submit ROUTE   the route at which a leader takes {"command": "SET x = 1"}; adds cases
   --durable        the node keeps its state in the data folder; adds cases with a restart
   --strict         exits with 2 unless every case that the options allow is decided
+  --only TEXT      runs one case or group, or the cases whose name or title contains the text
+  --fail-fast      stops after the first broken case
   --json           prints the report as JSON
 
 The checker learns the routes and the format from your program. If it cannot, name them:
@@ -49,11 +52,15 @@ The checker learns the routes and the format from your program. If it cannot, na
 The exit code is 0 if no rule is broken, 1 if one is, and 2 if the check could not be done.
 docs/your-own-run.md shows the requests and replies.`,
   noCommand: `Put the command that starts your node after "--": ${invocation} -- ./node -id {id} -peers {all}`,
+  noSuchCase: (text: string) =>
+    `No case matches “${text}”. Give --only a group (votes, log, leader or disk), or a part of a case’s title.`,
   badEntry: `--entry needs a JSON object, such as '{"command": {"key": "x", "value": "1"}}'.`,
 
   doesNotStart: (how: string) => `Your program ${how}, so it never listened for requests.`,
   doesNotListen: (address: string) =>
     `Your program is running, but does not listen at ${address}. ${ADDRESS_ADVICE}`,
+  ignoresId:
+    'Your node draws the same timeouts whenever it starts, and did not run with another id. Let it take its id from RAFT_ID or {id}.',
   stopped: 'The check has ended.',
   crashed: (how: string) => `Your program ${how} in the middle of the case.`,
   crashedInHandler: (path: string, how: string) =>
@@ -102,10 +109,10 @@ docs/your-own-run.md shows the requests and replies.`,
     `Your node seems to wait for a peer: it sent nothing while ${peer}’s reply was late. Call each peer separately, and keep your timers running meanwhile.`,
   stalled:
     'This machine was so busy that the checker itself kept stalling. Longer election timeouts make that matter less.',
-  foundIn: (titles: readonly string[]) =>
+  alsoFoundIn: (titles: readonly string[]) =>
     titles.length > MAX_NAMED_CASES
-      ? `Found in “${titles[0]}” and ${titles.length - 1} other cases.`
-      : `Found in ${new Intl.ListFormat('en').format(titles.map((title) => `“${title}”`))}.`,
+      ? `Also found in “${titles[0]}” and ${titles.length - 1} other cases.`
+      : `Also found in ${new Intl.ListFormat('en').format(titles.map((title) => `“${title}”`))}.`,
   crashIn: (title: string) => `A crash or an error during “${title}”`,
   firstFailure: (heading: string) => `First failure: ${heading}`,
   otherFailures: 'Also broken:',
@@ -123,6 +130,10 @@ docs/your-own-run.md shows the requests and replies.`,
     decided === all
       ? 'No rule is broken.'
       : `No rule is broken so far, but only ${decided} of ${all} cases were decided.`,
+  partial: (run: number, notRun: number) =>
+    `This is not a full check: only ${run} of ${run + notRun} cases were run.`,
+  noneDecided: 'None of the chosen cases was decided.',
+  partialButStrict: 'No rule is broken so far, but --strict does not allow leaving out cases.',
   neverReplied: 'Your node has not passed, because it gave no reply that could be checked.',
   tooBusy: 'This machine was too busy to check your node. Try again when it has less to do.',
   incomplete: (count: number) =>

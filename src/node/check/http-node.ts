@@ -8,6 +8,7 @@ import {
   parseBody,
   readAppendReply,
   readVoteReply,
+  senderNamedIn,
   serverNameOfNumericId,
   toDialectFieldNames,
   UnreadableBodyError,
@@ -21,7 +22,7 @@ import {
   type RpcFromTestedNode,
   type NodeTraits,
   type NodeUnderTest,
-  type Rejection,
+  type Replier,
 } from './node-under-test.js';
 import type { PeerRequest } from './peer-listeners.js';
 import type { RpcBodyTranslator } from './translator.js';
@@ -52,6 +53,7 @@ export class HttpNode implements NodeUnderTest {
   readonly #stalls = monitorEventLoopDelay();
   #failure: Error | null = null;
   #mayHaveEntries = false;
+  #hasOtherId = false;
 
   constructor(
     process: NodeProcess,
@@ -127,6 +129,17 @@ export class HttpNode implements NodeUnderTest {
     await this.#process.start();
   }
 
+  async restartWithOtherId(): Promise<void> {
+    await this.#process.kill();
+    this.#hasOtherId = true;
+    try {
+      await this.#process.startWithOtherId();
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      throw new NoReplyError('not-understood', checkTexts.ignoresId);
+    }
+  }
+
   withOutput(sentence: string): string {
     return this.#process.withOutput(sentence);
   }
@@ -173,9 +186,16 @@ export class HttpNode implements NodeUnderTest {
       response.destroy();
       return this.#fail(new NoReplyError('not-understood', checkTexts.hidesLog(route)));
     }
+    if (
+      this.#hasOtherId &&
+      senderNamedIn(body) === senderNamedIn(translator.heard.vote?.body ?? {})
+    ) {
+      response.destroy();
+      return this.#fail(new NoReplyError('not-understood', checkTexts.ignoresId));
+    }
     const to = serverNameOfNumericId(peer);
-    const reply = (message: RequestVoteReply | AppendReply, model?: Rejection) =>
-      sendJson(response, translator.writeReply(message, request, to, addresses, model));
+    const reply = (message: RequestVoteReply | AppendReply, replier?: Replier) =>
+      sendJson(response, translator.writeReply(message, request, to, addresses, replier));
     if (kind === 'pre-vote') {
       // Reply with the preceding term, because a pre-vote request names a term that has not started yet.
       reply({ term: Math.max(0, request.term - 1), voteGranted: true });

@@ -8,12 +8,18 @@ export const undecidedCasesOf = (results: readonly CaseResult[]): readonly CaseR
 
 const REPLY_CASES = new Set(CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name));
 
-/** Returns the reason why a node that broke no rule still cannot pass, or null if there is none. */
+/** Returns the reason why a node that broke no rule still cannot pass, or null. `notRun` counts the omitted cases. */
 export function whyCheckIsInconclusive(
   results: readonly CaseResult[],
-  { isStrict }: { readonly isStrict: boolean },
+  { isStrict, notRun = 0 }: { readonly isStrict: boolean; readonly notRun?: number },
 ): string | null {
   if (results.some(({ verdict }) => verdict === 'broken')) return null;
+  if (notRun > 0) {
+    // The first case runs in any case, so it shows nothing about the chosen ones.
+    const chosen = results.length > 1 ? results.slice(1) : results;
+    if (chosen.every(({ verdict }) => verdict === 'undecided')) return checkTexts.noneDecided;
+    return isStrict ? checkTexts.partialButStrict : null;
+  }
   const ofReplies = results.filter(({ name }) => REPLY_CASES.has(name));
   if (ofReplies.every((result) => result.verdict === 'undecided'))
     return ofReplies.some(({ isDueToStall }) => isDueToStall)

@@ -2,7 +2,12 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { postJsonWithTimeout } from '../transport/post-json.js';
-import { reserveAddress, UserProgram, type ReservedAddress } from '../processes/user-program.js';
+import {
+  reserveAddress,
+  UserProgram,
+  type ProgramInstanceConfig,
+  type ReservedAddress,
+} from '../processes/user-program.js';
 import { checkTexts } from './check-texts.js';
 import { parseBody, UnreadableBodyError, type JsonObject } from '../dialect/dialect.js';
 import { NoReplyError } from './node-under-test.js';
@@ -59,10 +64,20 @@ export class NodeProcess {
   }
 
   /** Resolves when the program listens, or rejects with a `ProgramError`. */
-  async start(): Promise<void> {
+  start(): Promise<void> {
+    return this.#startAt({ id: 0, addresses: this.addresses, data: this.#data });
+  }
+
+  /** Starts the program with id 1 and an empty disk. It keeps its address, so the first two addresses change places. */
+  startWithOtherId(): Promise<void> {
+    const [own = '', second = '', ...rest] = this.addresses;
+    const data = mkdtempSync(`${this.#data}-`);
+    return this.#startAt({ id: 1, addresses: [second, own, ...rest], data });
+  }
+
+  async #startAt(place: ProgramInstanceConfig): Promise<void> {
     if (!this.#isClosed) await this.#listenAsPeers();
     if (this.#isClosed) throw new ProgramError(checkTexts.stopped);
-    const place = { id: 0, addresses: this.addresses, data: this.#data };
     const program = new UserProgram(this.#command, place);
     this.#program = program;
     this.#lastProgram = program;

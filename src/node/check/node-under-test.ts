@@ -1,6 +1,7 @@
 import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendReply } from '../dialect/dialect.js';
+import type { LogSummary } from './reply-extras.js';
 
 /** The name of the node under test, in cases and on the page. The other servers are S2, S3 and so on. */
 export const TESTED_SERVER = 'S1';
@@ -45,6 +46,8 @@ export interface NodeUnderTest {
    * crashed process arrives.
    */
   restart(): Promise<void>;
+  /** Replaces the node by a process with another id and an empty disk. Only a user's program can be started like that. */
+  restartWithOtherId?(): Promise<void>;
   stop(): Promise<void>;
   /** The longest time for which the checker itself could not run, since this node was started. */
   longestStall(): number;
@@ -68,17 +71,21 @@ export interface Rejection {
   readonly reply: AppendReply;
 }
 
+/** What determines the fields of a reply that Figure 2 does not have. */
+export interface Replier {
+  readonly log: LogSummary;
+  /** The node's own rejection from when it had the same log. Its hints are copied. */
+  readonly model?: Rejection | undefined;
+}
+
 interface Call<Path, Request, Reply> {
   readonly path: Path;
   readonly to: NodeId;
   readonly request: Request;
   /** The time of arrival, by the clock of `NodeUnderTest.now`. */
   readonly at: number;
-  /**
-   * Sends the reply, which can be done at any later time, with the hints of `model` if that is given. Returns false if the
-   * node has closed the connection.
-   */
-  reply(body: Reply, model?: Rejection): boolean;
+  /** Sends the reply, which can be done at any later time. Returns false if the node has closed the connection. */
+  reply(body: Reply, replier?: Replier): boolean;
   /** Closes the connection without a reply. */
   drop(): void;
 }

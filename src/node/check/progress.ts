@@ -1,4 +1,4 @@
-import { firstLineOf, type CaseResult } from './case-result.js';
+import { firstLineOf, type CaseDescription, type CaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
@@ -7,19 +7,21 @@ const REMINDER_SECONDS = 15;
 /** Prints a line for each finished case, and says what it waits for when a case takes long. */
 export class CheckProgress {
   readonly #print: (line: string) => void;
+  readonly #cases: readonly CaseDescription[];
   readonly #timer = setInterval(() => this.#remind(), REMINDER_SECONDS * 1000);
   readonly #explanations = new Set<string>();
   #finished = 0;
   #waitedSeconds = 0;
   #isSlow = false;
 
-  constructor(print: (line: string) => void) {
+  constructor(print: (line: string) => void, cases: readonly CaseDescription[] = CASES) {
+    this.#cases = cases;
     this.#print = print;
   }
 
   /** Prints a case's result. Results must be passed in the order of the cases. */
   show(result: CaseResult): void {
-    if (result.stage !== CASES[this.#finished - 1]?.stage)
+    if (result.stage !== this.#cases[this.#finished - 1]?.stage)
       this.#print(checkTexts.stages[result.stage]);
     this.#printRow(checkTexts.verdicts[result.verdict], result.title);
     // In a slow check, print the reason now, because the final report is minutes away.
@@ -35,10 +37,10 @@ export class CheckProgress {
   }
 
   #remind(): void {
-    const awaited = CASES[this.#finished];
+    const awaited = this.#cases[this.#finished];
     if (awaited === undefined) return;
     this.#waitedSeconds += REMINDER_SECONDS;
-    const left = CASES.length - this.#finished;
+    const left = this.#cases.length - this.#finished;
     this.#printRow('…', checkTexts.stillWaiting(awaited.title, this.#waitedSeconds, left));
     this.#explainOnce(checkTexts.timerAdvice);
     this.#isSlow = true;

@@ -7,10 +7,18 @@ import { normalizeName, type JsonObject } from '../dialect/dialect.js';
  * checker's servers imitate the node's own replies.
  */
 
-/** The fields beyond Figure 2 in the reply to `request` from the server with this id. */
+/** The state of a server's log when it replies. */
+export interface LogSummary {
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  readonly commitIndex: number;
+}
+
+/** The fields beyond Figure 2 in the reply to `request` from the server with this id and log. */
 export type ExtraReplyFieldsBuilder = (
   request: RequestVote | AppendEntries,
   id: unknown,
+  log?: LogSummary,
 ) => JsonObject;
 
 export const NO_EXTRA_REPLY_FIELDS: ExtraReplyFieldsBuilder = () => ({});
@@ -57,6 +65,40 @@ export function inferExtraReplyFields(
       return value + (numbers[followed] ?? 0) - (before[followed] ?? 0);
     };
     return Object.fromEntries(extras.map(([name, value]) => [name, valueOf(name, value)]));
+  };
+}
+
+/** The log that a node had in the first probes: none for a vote, and one that ends with the request for entries. */
+function logInFirstProbes(request: RequestVote | AppendEntries): LogSummary {
+  if (!('entries' in request)) return { lastIndex: 0, lastTerm: 0, commitIndex: 0 };
+  const lastIndex = request.prevLogIndex + request.entries.length;
+  return { lastIndex, lastTerm: request.term, commitIndex: 0 };
+}
+
+const LOG_PARTS = ['lastIndex', 'lastTerm', 'commitIndex'] as const;
+
+/**
+ * Corrects the fields that describe the node's log, although they seemed to be constant or to follow the request. The
+ * node had `log` when it gave the sample, and each part of it must differ from the first probes by another amount.
+ */
+export function followOwnLog(
+  usual: ExtraReplyFieldsBuilder,
+  sample: ReplySample,
+  log: LogSummary,
+): ExtraReplyFieldsBuilder {
+  const [expected, assumed] = [usual(sample.request, null), logInFirstProbes(sample.request)];
+  const followed = extraFieldsOf(sample).flatMap(([name, value]) => {
+    const error = Number(value) - Number(expected[name]);
+    const part = LOG_PARTS.find((one) => log[one] - assumed[one] === error);
+    return typeof value === 'number' && part !== undefined ? { name, part } : [];
+  });
+  return (request, id, ownLog = logInFirstProbes(request)) => {
+    const fields = usual(request, id);
+    const corrected = followed.map(({ name, part }) => [
+      name,
+      Number(fields[name]) + ownLog[part] - logInFirstProbes(request)[part],
+    ]);
+    return { ...fields, ...Object.fromEntries(corrected) };
   };
 }
 

@@ -15,15 +15,18 @@ export interface CheckReport {
   /** The reason why the check could not be done, or null. */
   readonly problem: string | null;
   readonly notes: readonly string[];
+  /** The names of the cases that `--only` or `--fail-fast` left out. */
+  readonly notRun?: readonly string[];
   readonly translator: Pick<RpcBodyTranslator, 'bodyOf' | 'routeOf' | 'dialect'>;
 }
 
 export const failedCasesOf = ({ results }: CheckReport): readonly FailedCaseResult[] =>
   results.filter((result) => result.verdict === 'broken');
 
-export function verdictOf(report: CheckReport): 'passed' | 'broken' | 'unchecked' {
+export function verdictOf(report: CheckReport): 'passed' | 'partial' | 'broken' | 'unchecked' {
   if (report.problem !== null) return 'unchecked';
-  return failedCasesOf(report).length > 0 ? 'broken' : 'passed';
+  if (failedCasesOf(report).length > 0) return 'broken';
+  return (report.notRun ?? []).length > 0 ? 'partial' : 'passed';
 }
 
 /** Formats the report for the terminal. `storyFiles` maps the name of each failed case to its scenario file. */
@@ -33,10 +36,12 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
     failures.filter((other) => isSameMistake(other, failure));
   const [first, ...others] = failures.filter((failure) => casesLike(failure)[0] === failure);
   const foundIn = (failure: FailedCaseResult) => {
-    const titles = casesLike(failure).map(({ title }) => title);
-    const isInHeading = titles.length === 1 && headingOf(failure).includes(failure.title);
-    return isInHeading ? [] : [checkTexts.foundIn(titles)];
+    const titles = casesLike(failure)
+      .slice(1)
+      .map(({ title }) => title);
+    return titles.length === 0 ? [] : [checkTexts.alsoFoundIn(titles)];
   };
+  const { notRun = [] } = report;
   const decided = report.results.filter(({ verdict }) => verdict !== 'undecided').length;
   const story = ({ name }: FailedCaseResult) => {
     const file = storyFiles.get(name);
@@ -74,14 +79,15 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
       ...(verdictOf(report) === 'passed'
         ? [checkTexts.nothingBroken(decided, report.results.length)]
         : []),
+      ...(notRun.length > 0 ? [checkTexts.partial(report.results.length, notRun.length)] : []),
     ],
   ];
   return paragraphs.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
 }
 
-function headingOf(failure: FailedCaseResult): string {
-  const { title, rule } = failure.brokenRule ?? failure;
-  return failure.isCrash ? checkTexts.crashIn(title) : `${title} (${rule})`;
+/** Names the case that is listed as broken, with the rule that the node broke in it. */
+function headingOf({ title, rule, brokenRule, isCrash }: FailedCaseResult): string {
+  return isCrash ? checkTexts.crashIn(title) : `${title} (${brokenRule?.rule ?? rule})`;
 }
 
 /** True if two failures break the same rule in the same way, so that the report describes only one of them. */
@@ -132,7 +138,7 @@ function formatTotals(results: readonly CaseResult[]): readonly string[] {
 
 /** Builds the `--json` report. Scripts read it, so each field is named explicitly here and pinned in tests/compat. */
 export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, unknown>): object {
-  const { results, problem, notes, translator } = report;
+  const { results, problem, notes, translator, notRun = [] } = report;
   const detailsOf = (result: CaseResult) => {
     if (result.verdict === 'passed') return {};
     if (result.verdict === 'undecided') return { reason: result.reason };
@@ -154,6 +160,14 @@ export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, u
     const { name, stage, title, rule, verdict } = result;
     return { name, stage, title, rule, verdict, ...detailsOf(result) };
   });
-  const complete = problem === null && undecidedCasesOf(results).length === 0;
-  return { verdict: verdictOf(report), complete, problem, notes, cases };
+  const isPartial = notRun.length > 0;
+  const complete = problem === null && !isPartial && undecidedCasesOf(results).length === 0;
+  return {
+    verdict: verdictOf(report),
+    complete,
+    problem,
+    notes,
+    cases,
+    ...(isPartial && { notRun }),
+  };
 }

@@ -17,7 +17,7 @@ import {
   routeForRequest,
   type Language,
 } from './language.js';
-import { TESTED_SERVER, type Rejection } from './node-under-test.js';
+import { TESTED_SERVER, type Replier } from './node-under-test.js';
 import { copyHints } from './reply-extras.js';
 
 /** A request as it was on the wire. */
@@ -86,7 +86,7 @@ export class RpcBodyTranslator {
     request: RequestVote | AppendEntries,
     from: NodeId,
     addresses: readonly string[],
-    model?: Rejection,
+    { log, model }: Partial<Replier> = {},
   ): JsonObject {
     const { voteExtras, successExtras, rejectionExtras } = this.language;
     const appendExtras = 'success' in reply && reply.success ? successExtras : rejectionExtras;
@@ -96,7 +96,7 @@ export class RpcBodyTranslator {
     const extras = sample ? copyHints(sample, usual, idOf(TESTED_SERVER)) : usual;
     const body = {
       ...toDialectFieldNames(reply, this.dialect),
-      ...extras(request, idOf(from)),
+      ...extras(request, idOf(from), log),
     };
     this.remember(reply, body);
     return body;

@@ -2,7 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
-import type { CaseResult } from '../check/case-result.js';
+import type { CaseDescription, CaseResult } from '../check/case-result.js';
+import { CASES, selectCases } from '../check/cases.js';
 import { checkNode } from '../check/check-node.js';
 import { checkTexts } from '../check/check-texts.js';
 import { buildFailedCaseScenario } from '../check/failure-story.js';
@@ -26,7 +27,7 @@ import { parseRouteOptions, ROUTE_OPTIONS } from './route-options.js';
 
 /* `raftarium check -- COMMAND`: which rules of Figure 2 does the user's node break? */
 
-const EXIT_CODES = { passed: 0, broken: 1, unchecked: 2 };
+const EXIT_CODES = { passed: 0, partial: 0, broken: 1, unchecked: 2 };
 
 /**
  * The number of nodes that run at once. The cases mostly wait for timers, so it does not depend on the number of cores.
@@ -40,6 +41,8 @@ const options = {
   entry: { type: 'string' },
   durable: { type: 'boolean', default: false },
   strict: { type: 'boolean', default: false },
+  only: { type: 'string' },
+  'fail-fast': { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
@@ -49,6 +52,8 @@ interface CheckArguments {
   readonly hints: WireProtocolHints;
   readonly isDurable: boolean;
   readonly isStrict: boolean;
+  readonly cases: readonly CaseDescription[];
+  readonly failsFast: boolean;
   readonly isJson: boolean;
 }
 
@@ -92,8 +97,17 @@ function parseCheckArguments(args: readonly string[]): CheckArguments | null {
     hints: { routes: parseRouteOptions(values), sampleEntry: parseEntryOption(values.entry) },
     isDurable: values.durable,
     isStrict: values.strict,
+    cases: parseOnlyOption(values.only),
+    failsFast: values['fail-fast'],
     isJson: values.json,
   };
+}
+
+function parseOnlyOption(text: string | undefined): readonly CaseDescription[] {
+  if (text === undefined) return CASES;
+  const cases = selectCases(text);
+  if (cases.length === 0) throw new UsageError(checkTexts.noSuchCase(text));
+  return cases;
 }
 
 function parseEntryOption(text: string | undefined): JsonObject | undefined {
@@ -105,14 +119,15 @@ function parseEntryOption(text: string | undefined): JsonObject | undefined {
 }
 
 async function checkProgram(
-  { command, hints, isDurable, isStrict }: CheckArguments,
+  { command, hints, isDurable, isStrict, cases, failsFast }: CheckArguments,
   showProgress: (line: string) => void,
 ): Promise<CheckReport> {
   const program = new ProgramUnderTest(command, hints);
   const results: CaseResult[] = [];
   let problem: string | null = null;
+  let notRun: readonly string[] = [];
   showProgress(checkTexts.starting);
-  const progress = new CheckProgress(showProgress);
+  const progress = new CheckProgress(showProgress, cases);
   const slowStart = setTimeout(() => {
     if (!program.hasStarted) showProgress(checkTexts.slowStart);
   }, SLOW_START_MS);
@@ -121,13 +136,18 @@ async function checkProgram(
       canSubmit: program.routes.submit !== undefined,
       isDurable,
       agreeOnLanguage: program.agreeOnLanguage,
+      only: cases.map(({ name }) => name),
+      failsFast,
       concurrency: CONCURRENT_NODES,
       onResult(result) {
         progress.show(result);
         results.push(result);
       },
     });
-    problem = whyCheckIsInconclusive(results, { isStrict });
+    notRun = CASES.map(({ name }) => name).filter((name) =>
+      results.every((one) => one.name !== name),
+    );
+    problem = whyCheckIsInconclusive(results, { isStrict, notRun: notRun.length });
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     problem = error.message;
@@ -138,7 +158,7 @@ async function checkProgram(
   }
   showProgress('');
   const notes = [...program.notes.values()];
-  return { results, problem, notes, translator: program.translator };
+  return { results, problem, notes, notRun, translator: program.translator };
 }
 
 /** Builds the scenario JSON for each failed case that has one, keyed by the case's name. */

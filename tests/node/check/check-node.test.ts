@@ -69,6 +69,8 @@ const FAILURES_BY_BUG: Partial<Record<BugName, readonly string[]>> = {
   'commits-old-terms': [
     'repairs-follower',
     'old-term-commit',
+    'commits-older-entries',
+    'longer-follower',
     'leader-requests',
     'reply-terms',
     'reply-orders',

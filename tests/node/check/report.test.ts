@@ -25,7 +25,7 @@ it('shows the output of a later crash once, and does not report it as a rule vio
   expect(report).not.toContain('Leaders 9');
 });
 
-it('describes a mistake once, under the rule that it breaks, however many cases show it', () => {
+it('describes a mistake once, under its first case and with the rule that it breaks', () => {
   const brokenRule = { title: 'Leads only in a term that it has won', rule: 'Candidates 2' };
   const results = ['A', 'B', 'C'].map((title) => ({
     ...failure,
@@ -35,9 +35,9 @@ it('describes a mistake once, under the rule that it breaks, however many cases 
     correct: 'Win first.',
   }));
   const report = reportOf([...results, { ...failure, title: 'D', observed: 'It voted twice.' }]);
-  expect(report).toMatch(/^First failure: Leads only in a term that it has won \(Candidates 2\)/);
+  expect(report).toMatch(/^First failure: A \(Candidates 2\)/);
   expect(report.match(/It led in \w/g)).toEqual(['It led in A']);
-  expect(report).toContain('Found in “A” and 2 other cases.');
+  expect(report).toContain('Also found in “B” and “C”.');
   expect(report).toContain('It voted twice.');
 });
 

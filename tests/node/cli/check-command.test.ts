@@ -64,6 +64,43 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
     expect(code).toBe(1);
   });
 
+  it('never reports a run with --only as a full pass', async () => {
+    const args = ['--only', 'ONE CANDIDATE', '--', ...editedExampleCommand()];
+    const [text, json, strict] = [
+      await check(...args),
+      await check('--json', ...args),
+      await check('--strict', ...args),
+    ];
+    expect(text.out).toContain('This is not a full check: only 2 of');
+    expect(text.out).not.toContain('No rule is broken');
+    expect(JSON.parse(json.out)).toMatchObject({
+      verdict: 'partial',
+      complete: false,
+      cases: [{ name: 'starts-elections' }, { name: 'one-vote', verdict: 'passed' }],
+      notRun: expect.arrayContaining(['grants-vote']),
+    });
+    expect([text.code, strict.code]).toEqual([0, 2]);
+  });
+
+  it.for([
+    ['nonsense', 'No case matches'],
+    ['', 'No case matches'],
+    ['disk', 'None of the chosen cases was decided'],
+  ] as const)('exits with 2 if --only %j decides nothing', async ([text, sentence]) => {
+    const { code, out, err } = await check('--only', text, '--', ...editedExampleCommand());
+    expect(out + err).toContain(sentence);
+    expect(code).toBe(2);
+  });
+
+  it('stops at the first broken case with --fail-fast', async () => {
+    const command = editedExampleCommand(['votedFor === null || votedFor === candidateId', 'true']);
+    const { code, out } = await check('--fail-fast', '--json', '--', ...command);
+    const { cases, ...report } = JSON.parse(out) as { cases: readonly object[] };
+    expect(cases.at(-1)).toMatchObject({ name: 'one-vote', verdict: 'broken' });
+    expect(report).toMatchObject({ verdict: 'broken', complete: false });
+    expect(code).toBe(1);
+  });
+
   it('exits with 2 for a partly implemented node with --strict', async () => {
     const command = editedExampleCommand(NO_APPEND_ROUTE, QUICK_RETRIES);
     const { code, out } = await check('--strict', '--json', '--', ...command);

@@ -14,6 +14,17 @@ export class RuleViolationError extends Error {
   }
 }
 
+/** Ends a case in which the node won an election and then fell silent. A slow machine can cause this in any case. */
+export class SilentLeaderError extends RuleViolationError {
+  constructor() {
+    super(
+      'Your node got votes from a majority, and then sent nothing. One of its threads may have died.',
+      'A candidate with votes from a majority becomes leader. It sets nextIndex and matchIndex for each server, and sends AppendEntries at once.',
+      { brokenRule: { title: 'Sends heartbeats once it has won', rule: 'Leaders 1' } },
+    );
+  }
+}
+
 /** Thrown to end a case without a verdict, because it can prove nothing about this node. */
 export class UndecidedCaseError extends Error {}
 

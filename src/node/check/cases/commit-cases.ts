@@ -1,7 +1,12 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
+import { RetryableCaseError, UndecidedCaseError, UnexpectedStepDownError } from './case-errors.js';
 import type { Case } from './case.js';
-import { announcesCommitIndex, expectIdleHeartbeats } from './expectations.js';
+import {
+  announcesCommitIndex,
+  expectIdleHeartbeats,
+  expectRepair,
+  expectToLead,
+} from './expectations.js';
 import { startWithEntries } from './log-cases.js';
 import {
   isSentAppendEntries,
@@ -38,15 +43,20 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppendEntri
   return sent;
 }
 
-/**
- * Makes S3 leader so that it overwrites the tested node's log. Then elects the tested node again, and submits a second
- * entry that is replicated only to S3. S2 receives no messages throughout. Resolves with the new term.
- */
-async function leadAgainWithNewLog(node: TestedNode, others: SimulatedPeers): Promise<number> {
+/** Makes S3 leader, which replaces the tested node's log with one entry. */
+async function shortenLog(node: TestedNode, others: SimulatedPeers): Promise<void> {
   node.sent.actionFor = () => 'drop';
   others.elect('S3', node.freshTerm(), ['S4', 'S5']);
   others.write('S3', 1);
   await node.store('S3');
+}
+
+/**
+ * Shortens the tested node's log, elects it again, and submits a second entry that is replicated only to S3. S2 receives
+ * no messages throughout. Resolves with the new term.
+ */
+async function leadAgainWithNewLog(node: TestedNode, others: SimulatedPeers): Promise<number> {
+  await shortenLog(node, others);
   const term = await node.lead(deliverOnlyTo('S3'), ['S3', 'S4', 'S5']);
   await node.submit(term, 1);
   await awaitAcknowledgement(node, term, 2);
@@ -183,6 +193,27 @@ export const COMMIT_CASES: readonly Case[] = [
     },
   },
   {
+    name: 'commits-older-entries',
+    stage: 'leader',
+    title: 'Commits older entries together with one of its own term',
+    rule: 'Leaders 4; §5.4.2',
+    servers: 3,
+    needs: ['commits', 'repairs-follower'],
+    options: ['--submit'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      const term = await node.lead(deliverOnlyTo('S2'));
+      const index = lastIndexOf(await node.submit(term, 2));
+      await awaitAcknowledgement(node, term, index);
+      node.expect(
+        await announcesCommitIndex(node, term, index),
+        'Your node did not commit an entry from its own term that 2 of 3 servers have. It follows uncommitted entries from an older term.',
+        'A leader looks past the entries of older terms. Once a majority has an entry from its own term, that entry and all before it are committed.',
+      );
+    },
+  },
+  {
     name: 'minority-commit',
     stage: 'leader',
     title: 'Does not commit with 2 of 5 servers',
@@ -217,12 +248,67 @@ export const COMMIT_CASES: readonly Case[] = [
     },
   },
   {
+    name: 'longer-follower',
+    stage: 'leader',
+    title: 'Does not count a follower’s own extra entries',
+    rule: 'Leaders 3',
+    servers: 3,
+    needs: ['match-index', 'stores-entries'],
+    options: ['--submit'],
+    async play(node, others) {
+      await startWithEntries(node, others, 1);
+      others.write('S2', 1);
+      const late = await leadWithDelayedRequest(node);
+      const { term } = late.request;
+      await node.submit(term, lastIndexOf(late));
+      node.release(late);
+      node.expect(
+        (await node.announcedCommit(term)) <= lastIndexOf(late),
+        'Your node committed an entry that no follower has. S2 had another entry at that index, and replied as your node does as a follower.',
+        'A reply confirms only prevLogIndex plus the number of entries in its request. The rest of the follower’s log may differ from the leader’s, so its length is not matchIndex.',
+      );
+    },
+  },
+  {
+    name: 'next-index-reset',
+    stage: 'leader',
+    title: 'Sets nextIndex again after each election',
+    rule: 'Volatile state on leaders',
+    servers: 5,
+    needs: ['repairs-follower', 'conflict', 'leads-again'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      await startWithEntries(node, others, 3);
+      await awaitAcknowledgement(node, await node.lead(deliverOnlyTo('S2')), 3);
+      await node.sleep(node.shortestTimeout / 4);
+      await shortenLog(node, others);
+      const correct =
+        'A new leader sets each nextIndex to its last index plus one, and each matchIndex to 0. The values from its earlier term may lie beyond its log.';
+      const term = await expectToLead(
+        node,
+        { voters: others.ids, actionFor: () => 'deliver' },
+        'Your node won a second election with a shorter log than before, and then sent no AppendEntries.',
+        correct,
+      );
+      const findForgotten = () =>
+        others.ids.find((id) => node.sent.appends(term).every(({ to }) => to !== id));
+      await node.waitFor(() => findForgotten() === undefined || node.term > term);
+      if (node.term > term) throw new UnexpectedStepDownError();
+      node.expect(
+        findForgotten() === undefined,
+        `Your node won a second election with a shorter log than before, and then sent nothing to ${findForgotten()}.`,
+        correct,
+      );
+      await expectRepair(node, term, 'S2', 1);
+    },
+  },
+  {
     name: 'match-index-reset',
     stage: 'leader',
     title: 'Resets matchIndex after each election',
     rule: 'Volatile state on leaders',
     servers: 5,
-    needs: ['minority-commit', 'conflict', 'leads-again'],
+    needs: ['minority-commit', 'next-index-reset'],
     options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
@@ -242,7 +328,7 @@ export const COMMIT_CASES: readonly Case[] = [
     title: 'Ignores a reply from its earlier term as leader',
     rule: 'Leaders 3; §5.1',
     servers: 5,
-    needs: ['minority-commit', 'conflict', 'leads-again'],
+    needs: ['minority-commit', 'next-index-reset'],
     options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);

@@ -74,6 +74,7 @@ export async function expectToLead(
   node: TestedNode,
   { voters, actionFor = () => 'drop', otherVoteRequests }: Election,
   observed: string,
+  correct = 'A candidate with votes from a majority becomes leader, and sends AppendEntries to every server at once.',
 ): Promise<number> {
   const { term } = node;
   const run = () => node.runForLeader(actionFor, voters, otherVoteRequests);
@@ -93,11 +94,7 @@ export async function expectToLead(
       throw new RetryableCaseError('Your node did not get its votes in time.');
   }
   const first = findFirst();
-  node.expect(
-    first !== undefined,
-    observed,
-    'A candidate with votes from a majority becomes leader, and sends AppendEntries to every server at once.',
-  );
+  node.expect(first !== undefined, observed, correct);
   return (first as SentAppendEntries).request.term;
 }
 
@@ -132,6 +129,12 @@ export function announcesCommitIndex(
   );
 }
 
+/** Says who caused most of a delay. The time has its own line, because cases with the same first line are grouped. */
+const explainSilence = (delay: number, slowestReply: number): string =>
+  slowestReply < delay / 3
+    ? 'This machine was too busy to send requests in time.'
+    : `Your node replied too slowly for this case. Unless this machine is busy, it may hold a lock while it waits for other servers.\nIts slowest reply took ${Math.round(slowestReply)} ms.`;
+
 /** True if the node starts an election although requests keep arriving, for `timeouts` of its longest timeouts. */
 async function timesOutDespite(
   node: TestedNode,
@@ -141,6 +144,7 @@ async function timesOutDespite(
   const interval = node.shortestTimeout / 8;
   let previousSentAt = node.now;
   let longestSilence = 0;
+  let slowestReply = 0;
   /** Any later term in a RequestVote shows a timeout after the first request. */
   let firstTerm: number | undefined;
   // Limit the number of requests instead of the elapsed time, so that a stalled node does not fail the case.
@@ -149,12 +153,13 @@ async function timesOutDespite(
     firstTerm ??= Math.max(node.term, next.request.term);
     const sentAt = node.now;
     const reply = await node.receive(next, { isReplyLost: true, mayTimeOut: true });
+    slowestReply = Math.max(slowestReply, node.now - sentAt);
     longestSilence = Math.max(longestSilence, node.now - previousSentAt);
     previousSentAt = sentAt;
     if (node.sent.highestTerm > firstTerm || reply.term > Math.max(firstTerm, next.request.term)) {
       // After a long silence, a node times out whether or not the requests reset its timer.
       if (longestSilence > node.shortestTimeout / 2)
-        throw new RetryableCaseError('This machine was too busy to send requests in time.');
+        throw new RetryableCaseError(explainSilence(longestSilence - interval, slowestReply));
       return true;
     }
     await node.sleep(interval);

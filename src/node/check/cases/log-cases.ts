@@ -51,6 +51,26 @@ export const LOG_CASES: readonly Case[] = [
     },
   },
   {
+    name: 'equal-commands',
+    stage: 'log',
+    title: 'Stores the same command twice',
+    rule: 'AppendEntries 4',
+    servers: 3,
+    needs: ['stores-entries'],
+    play: ['one request', 'two requests'].map((requests) => async (node, others) => {
+      others.elect('S2', node.freshTerm());
+      others.write('S2', 1);
+      if (requests === 'two requests') await node.store('S2');
+      others.repeatLastCommand('S2');
+      await node.store('S2');
+      node.expect(
+        (await node.timeOut()).request.lastLogIndex !== 1,
+        `Your node confirmed two entries with the same term and command in ${requests}, but its log then had only one.`,
+        'A follower recognizes an entry by its index and term, and never by its command. A client may send the same command twice.',
+      );
+    }),
+  },
+  {
     name: 'gap',
     stage: 'log',
     title: 'Rejects a request that would leave a gap',

@@ -90,6 +90,12 @@ export class SimulatedPeers {
       this.script.do({ do: 'request', to: leader, command: commandForPeer(this.#commandCount++) });
   }
 
+  /** Gives a leader another entry with the command of its last one. */
+  repeatLastCommand(leader: NodeId): void {
+    const { log } = this.stateOf(leader);
+    this.script.do({ do: 'request', to: leader, command: log.at(log.length).command });
+  }
+
   /** Copies a leader's new entries up to an index to followers that have all its earlier ones. */
   replicate(
     leader: NodeId,

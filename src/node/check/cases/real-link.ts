@@ -1,4 +1,5 @@
 import type { RaftRequest, ReplyInput, RequestVoteReply } from '../../../core/raft/messages.js';
+import { termAt } from '../../../core/raft/node.js';
 import {
   TESTED_SERVER,
   type RpcFromTestedNode,
@@ -43,6 +44,12 @@ export async function startAndConnectRealNode(
     record('sent', sent);
     onRequest(sent);
   });
+  async function restartBy(restart: () => Promise<void>): Promise<void> {
+    isRestarting = true;
+    await restart();
+    isRestarting = false;
+    transcript.push({ kind: 'restarted', step: others.notes.length });
+  }
   return {
     termGap: 5,
     traits: node.traits,
@@ -53,12 +60,10 @@ export async function startAndConnectRealNode(
     withOutput: (sentence) => node.withOutput(sentence),
     longestStall: () => node.longestStall(),
     stop: () => node.stop(),
-    async restart() {
-      isRestarting = true;
-      await node.restart();
-      isRestarting = false;
-      transcript.push({ kind: 'restarted', step: others.notes.length });
-    },
+    restart: () => restartBy(() => node.restart()),
+    ...(node.restartWithOtherId && {
+      restartWithOtherId: () => restartBy(async () => node.restartWithOtherId?.()),
+    }),
     async deliver({ path, from, to, request, sentAt }, isReplyLost) {
       const isAfterRestart = hasRestarted();
       const exchange = { path, from, to, request, isAfterRestart, reply: null as unknown };
@@ -98,7 +103,12 @@ function toSentRequest(
     if (reply === null) return call.drop();
     // The cast is safe, because the reply's type always matches the call's path.
     const body = toFigure2Reply(reply as AppendReply) as AppendReply & RequestVoteReply;
-    if (!call.reply(body, body.success ? undefined : findModel(call, others))) return;
+    const { log, commitIndex } = others.stateOf(to);
+    const replier = {
+      log: { lastIndex: log.length, lastTerm: termAt(log, log.length), commitIndex },
+      model: body.success ? undefined : findModel(call, others),
+    };
+    if (!call.reply(body, replier)) return;
     sent.reply = body;
     record('answered', sent as SentRequest);
   }

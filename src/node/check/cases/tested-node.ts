@@ -9,6 +9,7 @@ import {
   NO_NEW_ENTRY,
   RuleViolationError,
   RetryableCaseError,
+  SilentLeaderError,
   UnexpectedStepDownError,
   UndecidedCaseError,
   type FailureDetails,
@@ -40,7 +41,7 @@ export class TestedNode {
   /**
    * The intervals between the node's elections when no peer replies. The first case measures them for all other cases.
    */
-  readonly #electionTimeouts: readonly number[];
+  readonly electionTimeouts: readonly number[];
   /**
    * The times from a heartbeat to the node's next election. This is null until they are measured, and empty if
    * measuring failed.
@@ -72,7 +73,7 @@ export class TestedNode {
     this.#startedAt = link.now();
     this.#others = others;
     this.sent = sent;
-    this.#electionTimeouts = electionTimeouts;
+    this.electionTimeouts = electionTimeouts;
     this.#followerTimeouts = followerTimeouts;
   }
 
@@ -101,7 +102,7 @@ export class TestedNode {
   }
 
   get #allTimeouts(): readonly number[] {
-    return [...this.#electionTimeouts, ...(this.#followerTimeouts ?? [])];
+    return [...this.electionTimeouts, ...(this.#followerTimeouts ?? [])];
   }
 
   get shortestTimeout(): number {
@@ -121,7 +122,7 @@ export class TestedNode {
       throw new UndecidedCaseError(
         'The checker could not measure how long your node waits as a follower.',
       );
-    return this.#followerTimeouts ?? this.#electionTimeouts;
+    return this.#followerTimeouts ?? this.electionTimeouts;
   }
 
   /** The default time limit in ms for waiting, which is long enough for anything that the node's timers trigger. */
@@ -215,6 +216,12 @@ export class TestedNode {
     this.#others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
   }
 
+  /** Replaces the node by a new server with another id. Returns false if the node is not a user's program. */
+  async restartWithOtherId(): Promise<boolean> {
+    await this.#link.restartWithOtherId?.();
+    return this.#link.restartWithOtherId !== undefined;
+  }
+
   // The node as a candidate
 
   /**
@@ -222,7 +229,7 @@ export class TestedNode {
    * timeout, the node no longer ignores candidates on account of a recent leader (§6).
    */
   async timeOut(): Promise<SentVoteRequest> {
-    if (this.#electionTimeouts.length === 0)
+    if (this.electionTimeouts.length === 0)
       throw new UndecidedCaseError(
         'Its replies were right, but the rest of the case needs elections.',
       );
@@ -241,7 +248,7 @@ export class TestedNode {
   }
 
   async timeOutIfAble(): Promise<void> {
-    if (this.#electionTimeouts.length > 0) await this.timeOut();
+    if (this.electionTimeouts.length > 0) await this.timeOut();
   }
 
   /** Delivers a request that was delayed, in a case that needs the reply. */
@@ -301,8 +308,18 @@ export class TestedNode {
     voters?: readonly NodeId[],
   ): Promise<number> {
     const first = await this.runForLeader(actionFor, voters);
-    if (first === undefined) throw new RetryableCaseError('Your node did not become leader.');
-    return first.request.term;
+    if (first !== undefined) return first.request.term;
+    if (this.#hasWonInSilence()) throw new SilentLeaderError();
+    throw new RetryableCaseError('Your node did not become leader.');
+  }
+
+  /** True if a majority has voted for the node, and it has long sent nothing although it waits for no reply. */
+  #hasWonInSilence(): boolean {
+    const votes = this.sent.all
+      .filter(isVoteRequest)
+      .filter(({ request, reply }) => request.term === this.term && reply?.voteGranted);
+    const hasMajority = new Set(votes.map(({ to }) => to)).size >= this.#others.ids.length / 2;
+    return hasMajority && this.isSilent && this.sent.delayed.every(({ reply }) => reply !== null);
   }
 
   /** Sends a client's command, and does not wait for anything. */

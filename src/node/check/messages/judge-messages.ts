@@ -12,7 +12,7 @@ import type { Violation } from './violations.js';
 
 export interface WrongMessage extends Violation {
   readonly event: MessageEvent;
-  /** The exchanges that were delivered before it, and then the wrong one itself. */
+  /** The exchanges that were delivered before it or that it contradicts, and then the wrong one itself. */
   readonly exchanges: readonly CaseExchange[];
 }
 
@@ -38,11 +38,19 @@ export function findWrongMessage(
       new LogAndLeaderJudge(servers, commands, events),
     ) ?? aboutTerms;
   if (found === null) return null;
-  const delivered = eventsBefore(events, found.event).flatMap((one) =>
-    one.kind === 'received' || one.kind === 'answered' ? one.exchange : [],
-  );
-  return { ...found, exchanges: [...delivered, found.event.exchange] };
+  const earlier = eventsBefore(events, found.event).filter((one) => one.kind !== 'restarted');
+  // A sentence about the log is about the entries that the node acknowledged last.
+  const refersTo = found.refersTo ?? earlier.findLast(hasStoredEntries)?.exchange;
+  const shown = earlier.filter(({ kind, exchange }) => kind !== 'sent' || exchange === refersTo);
+  const exchanges = [...shown, found.event].map(({ exchange }) => exchange);
+  return { ...found, refersTo, exchanges };
 }
+
+const hasStoredEntries = ({ kind, exchange }: MessageEvent): boolean =>
+  kind === 'received' &&
+  exchange.path === '/append_entries' &&
+  exchange.request.entries.length > 0 &&
+  isAccepted(exchange);
 
 const eventsBefore = (events: readonly TranscriptEvent[], end: TranscriptEvent | undefined) =>
   end === undefined ? events : events.slice(0, events.indexOf(end));

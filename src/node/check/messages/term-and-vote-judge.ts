@@ -10,6 +10,7 @@ interface Vote {
   /** False for a candidate's own vote, which it may lose in a crash until it has won with it. */
   readonly mustBeSaved: boolean;
   readonly isBeforeRestart: boolean;
+  readonly exchange: CaseExchange;
 }
 
 /** Follows the node's term and votes. It takes the events in the order in which the checker saw them. */
@@ -21,11 +22,18 @@ export class TermAndVoteJudge {
   /** The term that the running process must have read from its disk. */
   #restoredTerm = 0;
   readonly #votes = new Map<number, Vote>();
+  /** The first exchange in which the node showed each term. */
+  readonly #exchangesByTerm = new Map<number, CaseExchange>();
 
   judge(event: TranscriptEvent): Violation | null {
-    if (event.kind === 'received') return this.#judgeReply(event.exchange);
-    if (event.kind === 'sent') return this.#judgeRequest(event.exchange);
     if (event.kind === 'restarted') this.#restart();
+    if (event.kind !== 'received' && event.kind !== 'sent') return null;
+    const { kind, exchange } = event;
+    const violation = kind === 'sent' ? this.#judgeRequest(exchange) : this.#judgeReply(exchange);
+    const highestTerm = Math.max(this.#shownTerm, this.#restoredTerm);
+    const refersTo = this.#exchangesByTerm.get(highestTerm);
+    if (violation !== null) return { refersTo, ...violation };
+    if (refersTo === undefined) this.#exchangesByTerm.set(highestTerm, exchange);
     return null;
   }
 
@@ -45,27 +53,40 @@ export class TermAndVoteJudge {
     if (reply.term < request.term && !mayIgnoreTerm) return VIOLATIONS.termNotAdopted;
     this.#shownTerm = reply.term;
     this.#promisedTerm = reply.term;
-    return isVote && hasAccepted ? this.#vote(request.term, from, true) : null;
+    return isVote && hasAccepted ? this.#vote(exchange, from, true) : null;
   }
 
   /** A request's term may be lower than one seen before, because requests can overtake each other. */
-  #judgeRequest({ path, request: { term } }: CaseExchange): Violation | null {
+  #judgeRequest(exchange: CaseExchange): Violation | null {
+    const {
+      path,
+      request: { term },
+    } = exchange;
     if (term < this.#restoredTerm) return VIOLATIONS.termLost;
     this.#shownTerm = Math.max(this.#shownTerm, term);
-    if (path === '/request_vote') return this.#vote(term, TESTED_SERVER, false);
+    if (path === '/request_vote') return this.#vote(exchange, TESTED_SERVER, false);
     this.#promisedTerm = Math.max(this.#promisedTerm, term);
     const isOwnTerm = this.#votes.get(term)?.candidate === TESTED_SERVER;
-    return isOwnTerm ? this.#vote(term, TESTED_SERVER, true) : null;
+    return isOwnTerm ? this.#vote(exchange, TESTED_SERVER, true) : null;
   }
 
-  #vote(term: number, candidate: NodeId, mustBeSaved: boolean): Violation | null {
+  #vote(exchange: CaseExchange, candidate: NodeId, mustBeSaved: boolean): Violation | null {
+    const { term } = exchange.request;
     const earlier = this.#votes.get(term);
     if (earlier !== undefined && !FIGURE_2_RULES.mayVoteFor(earlier.candidate, candidate)) {
       const describe = earlier.isBeforeRestart ? VIOLATIONS.voteLost : VIOLATIONS.secondVote;
-      return describe(nameOf(earlier.candidate), nameOf(candidate));
+      return {
+        ...describe(nameOf(earlier.candidate), nameOf(candidate)),
+        refersTo: earlier.exchange,
+      };
     }
     if (!earlier?.mustBeSaved)
-      this.#votes.set(term, { candidate, mustBeSaved, isBeforeRestart: false });
+      this.#votes.set(term, {
+        candidate,
+        mustBeSaved,
+        isBeforeRestart: false,
+        exchange: earlier?.exchange ?? exchange,
+      });
     return null;
   }
 

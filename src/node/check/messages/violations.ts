@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { escapeControlCharacters } from '../../terminal/terminal-output.js';
-import type { CheckedRule } from '../case-result.js';
+import type { CaseExchange, CheckedRule } from '../case-result.js';
 
 /* The sentences for a message that breaks a rule. They name no terms, because a failure's scenario uses lower ones. */
 
@@ -11,6 +11,8 @@ export interface Violation {
   /** A sentence about what correct Raft does. */
   readonly correct: string;
   readonly blocksNothing?: true;
+  /** The earlier exchange that the wrong message contradicts. */
+  readonly refersTo?: CaseExchange | undefined;
 }
 
 const RULES = {

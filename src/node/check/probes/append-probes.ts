@@ -1,4 +1,4 @@
-import type { AppendEntries } from '../../../core/raft/messages.js';
+import type { AppendEntries, RequestVote } from '../../../core/raft/messages.js';
 import {
   COMMIT_FIELDS,
   commitFieldOf,
@@ -19,6 +19,7 @@ import { NoReplyError } from '../node-under-test.js';
 import {
   copyHints,
   findUnexplainedFields,
+  followOwnLog,
   inferExtraReplyFields,
   type ExtraReplyFieldsBuilder,
 } from '../reply-extras.js';
@@ -97,10 +98,13 @@ export async function detectAppendEntriesFormat(
     ofEntries.message += `\n${probeTexts.entryAdvice}`;
     return ofEntries;
   }
-  const ofRejections = await catchProbeFailure(
-    withFreshNode((node) => probeRejections(node, ofEntries)),
-  );
-  return isProbeFailure(ofRejections) ? ofEntries : ofRejections;
+  let language: Language = ofEntries;
+  for (const probe of [probeRejections, probeLongerLog]) {
+    const known = language;
+    const refined = await catchProbeFailure(withFreshNode((node) => probe(node, known)));
+    if (!isProbeFailure(refined)) language = refined;
+  }
+  return language;
 }
 
 function dialectsToTry(dialect: Dialect, { vote, entries, heartbeat }: Heard): readonly Dialect[] {
@@ -207,4 +211,23 @@ async function probeRejections(node: NodeProcess, language: Language): Promise<L
     (byIndex[(request as AppendEntries).prevLogIndex] ?? usual)(request, id);
   const unknownHints = findUnexplainedFields(await send(2, 3), rejectionExtras, ownId);
   return { ...language, rejectionExtras, unknownHints };
+}
+
+/** Learns which extra fields describe the node's own log, from replies that it gives with a longer log than the sender's. */
+async function probeLongerLog(node: NodeProcess, language: Language): Promise<Language> {
+  const send = (request: AppendEntries | RequestVote) =>
+    sendProbe(node, language, request, { mayOmitFalse: true });
+  await send(appendIn(FIRST_TERM, 0, 2));
+  const stored = await send(appendIn(SECOND_TERM, 2, 5));
+  const term = SECOND_TERM + FIRST_TERM;
+  const heartbeat = await send({ ...appendIn(term, 1, 0), leaderCommit: 1 });
+  if (!stored.isAccepted || !heartbeat.isAccepted) return language;
+  const log = { lastIndex: 7, lastTerm: SECOND_TERM, commitIndex: 1 };
+  const candidate = { candidateId: 'S3', lastLogIndex: 9, lastLogTerm: term };
+  const vote = await send({ ...candidate, term: term + FIRST_TERM });
+  return {
+    ...language,
+    successExtras: followOwnLog(language.successExtras, heartbeat, log),
+    voteExtras: followOwnLog(language.voteExtras, vote, log),
+  };
 }

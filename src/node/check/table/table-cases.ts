@@ -205,7 +205,7 @@ export const TABLE_CASES: readonly Case[] = [
     stage: 'leader',
     title: 'Commits the right entries, even if replies arrive out of order',
     rule: 'Leaders 3 and 4',
-    needs: ['repairs-follower', 'commits', 'match-index'],
+    needs: ['commits-older-entries', 'match-index'],
     options: ['--submit'],
     play: [playStaggeredReplies, ...REPLICATIONS.map(playReplication)],
   },

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { areSameTimeouts } from '../../../src/node/check/cases/seed-case.js';
+import { checkNode } from '../../../src/node/check/check-node.js';
+import type { StartNode } from '../../../src/node/check/node-under-test.js';
+import { simulatedNodes } from './simulated-node.js';
+import { seededRandom } from './mutants/virtual-clock.js';
+
+type Timeout = (random: number, election: number) => number;
+
+const TIMEOUTS: Record<string, Timeout> = {
+  'the usual range': (random) => 150 + 150 * random,
+  'a narrow range': (random) => 150 + 50 * random,
+  seconds: (random) => 1000 + 1000 * random,
+  'a backoff': (random, election) => 150 * (1 + election + random),
+  'two values': (random) => (random < 0.5 ? 1000 : 2000),
+};
+
+/** Counts the pairs of processes, out of 2,000, whose timeouts are taken for the same. Each is up to 4 ms late. */
+function countMatches(timeout: Timeout, hasOneSeed: boolean): number {
+  const random = seededRandom(5);
+  const draw = () => Array.from({ length: 10 }, random);
+  const measure = (values: readonly number[]) =>
+    values.map((value, i) => timeout(value, i) + 4 * random());
+  return Array.from({ length: 2000 }, draw).filter((first) =>
+    areSameTimeouts(measure(first), measure(hasOneSeed ? first : draw())),
+  ).length;
+}
+
+it.each(Object.entries(TIMEOUTS))('tells two seeds apart with %s', (_, timeout) => {
+  // An accusation needs six such matches in a row.
+  expect(countMatches(timeout, false)).toBeLessThan(10);
+});
+
+it.each(['the usual range', 'seconds', 'a backoff'])('recognizes one seed with %s', (name) => {
+  expect(countMatches(TIMEOUTS[name]!, true)).toBeGreaterThan(1980);
+});
+
+/** Starts nodes on a simulated clock. A node with another id replaces the first, and its clock begins again. */
+const seededBy =
+  (seedOf: (id: number) => number): StartNode =>
+  async (servers, onCall) => {
+    const startAs = (id: number) => simulatedNodes({ seed: seedOf(id) })(servers, onCall);
+    let node = await startAs(0);
+    const first = node;
+    return Object.assign(Object.create(null), {
+      traits: first.traits,
+      now: () => node.now(),
+      waitForCall: (ms: number) => node.waitForCall(ms),
+      requestVote: first.requestVote,
+      appendEntries: first.appendEntries,
+      stop: () => node.stop(),
+      longestStall: () => 0,
+      withOutput: String,
+      async restartWithOtherId() {
+        node = await startAs(1);
+      },
+    });
+  };
+
+it.each<[string, (id: number) => number, string]>([
+  ['a fixed seed', () => 42, 'broken'],
+  ['a seed from the id', (id) => 42 + 7919 * id, 'passed'],
+])('judges a node with %s', async (_, seedOf, verdict) => {
+  const only = ['starts-elections', 'own-seed'];
+  const options = { canSubmit: false, isDurable: false, concurrency: 1, only };
+  expect((await checkNode(seededBy(seedOf), options)).at(-1)).toMatchObject({
+    name: 'own-seed',
+    verdict,
+  });
+});
