@@ -38,6 +38,11 @@ export interface ExchangeForPath<Path extends ExchangePath> {
   readonly path: Path;
   readonly request: ExchangeBodiesByPath[Path]['request'];
   readonly sentAt: number;
+  /**
+   * The number of the event that sent the current message, which is the request or the reply. Events chosen by hand
+   * share one time, so only this gives their order. It is missing for a client's call, and for real servers.
+   */
+  readonly sentInEvent?: number;
   /** The time that the caller's clock has skipped since `sentAt`, because its timers were fired early. */
   readonly skippedMs?: number;
   readonly arrivesAt: number;

@@ -42,8 +42,6 @@ export function reachesReceiver({ lost, endsAt, arrivesAt, byHand }: MessageFlig
 export class FlightRecorder {
   readonly #axis: RunAxis;
   readonly #ended: MessageFlight[] = [];
-  /** Where each message was sent, by its key. A message that waited at a frozen server needs this again. */
-  readonly #sentAt = new Map<string, number>();
   #inFlight = new Map<string, MessageFlight>();
   #exchanges: World['exchanges'] = [];
 
@@ -61,7 +59,6 @@ export class FlightRecorder {
       const flight =
         known?.exchange === exchange || isSettled ? known : this.#place(exchange, world);
       inFlight.set(key, flight);
-      this.#sentAt.set(key, flight.sentAt);
     }
     for (const [key, flight] of this.#inFlight) {
       if (!inFlight.has(key)) this.#ended.push(this.#end(flight, world));
@@ -82,13 +79,10 @@ export class FlightRecorder {
   }
 
   /** Places a message that the world's event has sent or changed. */
-  #place(exchange: Exchange, { event, events, time }: World): MessageFlight {
+  #place(exchange: Exchange, { events, time }: World): MessageFlight {
     const axis = this.#axis;
     const timed = currentFlightOf(exchange);
-    const isCopy = event.kind === 'command' && event.command.do === 'duplicate';
-    const original = isCopy ? { id: event.command.exchange, phase: exchange.phase } : exchange;
-    const sentAt =
-      this.#sentAt.get(messageKeyOf(original)) ?? axis.positionOf(timed.sentAt, events);
+    const sentAt = axis.positionOf(timed.sentAt, exchange.sentInEvent ?? events);
     const flight = { ...timed, sentAt };
     if (!flight.lost || !axis.hasSlot(events))
       return endingAt(axis.positionOf(timed.arrivesAt), flight);

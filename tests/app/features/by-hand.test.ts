@@ -15,8 +15,7 @@ import { sampleSize } from '../../support/sample.js';
 
 const startElection = () => playMixedScript({ seed: 1, nodes: 5, moves: [] });
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
-const choicesOf = (page: Raftarium) =>
-  listOrderedChoices(page.run(), page.branch().id, worldOf(page));
+const choicesOf = (page: Raftarium) => listOrderedChoices(worldOf(page));
 const routesOf = (page: Raftarium) =>
   choicesOf(page).messages.map(({ phase, to }) => `${phase} ${to}`);
 const deliverAll = (page: Raftarium) => deliverMessages(page, choicesOf(page).messages);

@@ -25,8 +25,7 @@ const KEYS = ['seat', 'owner', 'stock'];
 
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;
 
-export const choicesOf = (page: Raftarium) =>
-  listOrderedChoices(page.run(), page.branch().id, worldOf(page));
+export const choicesOf = (page: Raftarium) => listOrderedChoices(worldOf(page));
 
 /** Plays a random run on a page, and yields after each move. The user goes on in any of the given ways. */
 export function* playRandomMoves(

@@ -23,10 +23,7 @@ export function ManualModePanel() {
   // Read the playhead, because the state's moment lags behind it while a delivered message travels.
   const world = useAppState(() => raftarium.playhead().moment.world);
   const showsHints = useAppState(() => raftarium.playhead().moment.deliveries.length === 0);
-  const { messages, timers } = useMemo(
-    () => listOrderedChoices(raftarium.run(), raftarium.branch().id, world),
-    [raftarium, world],
-  );
+  const { messages, timers } = useMemo(() => listOrderedChoices(world), [world]);
   return (
     <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
       <header>
