@@ -11,6 +11,7 @@
 import { isForcedTimer } from '../simulation/command.js';
 import { binarySearch } from '../util/binary-search.js';
 import type { Branch, UserCommandAtEvent } from './run-source.js';
+import type { RunPoint } from './run-point.js';
 
 /** The room for one event that was chosen by hand. It is about as much as a quick message takes by the clock. */
 export const SLOT_LENGTH = 10;
@@ -25,13 +26,6 @@ export interface Standstill {
   /** The positions at which it starts and ends. */
   readonly from: number;
   readonly to: number;
-}
-
-/** A point in a run. */
-export interface RunPoint {
-  readonly time: number;
-  /** The number of events that have happened. If it is missing, all events up to `time` have. */
-  readonly events?: number | undefined;
 }
 
 export class RunAxis {
@@ -53,10 +47,10 @@ export class RunAxis {
   /** Returns the point at a position. In a standstill, that is the nearest event. */
   pointAt(position: number): RunPoint {
     const last = this.#lastBefore((one) => one.from > position);
-    if (last === undefined) return { time: position };
-    if (position > last.to) return { time: last.time + position - last.to };
+    if (last === undefined) return { at: position };
+    if (position > last.to) return { at: last.time + position - last.to };
     const slots = Math.round((position - last.from) / SLOT_LENGTH);
-    return { time: last.time, events: last.firstEvent - 1 + slots };
+    return { at: last.time, events: last.firstEvent - 1 + slots };
   }
 
   /** Returns whether the event with this number was chosen by hand. */

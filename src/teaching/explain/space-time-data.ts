@@ -81,7 +81,7 @@ export function collectSpaceTimeData(
   const cached = cache.get(branch.tip);
   if (cached?.from === from && cached.to === to) return cached.traffic;
   const axis = axisOf(branch);
-  const { time, events } = axis.pointAt(from);
+  const { at: time, events } = axis.pointAt(from);
   const first = events === undefined ? run.atTime(branch.id, time) : run.at(branch.id, events);
   const lanes = new LaneRecorder(axis, first.world, from);
   const messages = new FlightRecorder(axis);

@@ -1,11 +1,11 @@
 import type { Moment } from '../../core/history/moment.js';
-import { isNextEventPast, type StopPoint } from '../../core/history/stop-point.js';
+import { isNextEventPast, type RunPoint } from '../../core/history/run-point.js';
 import { countFactsForClaim, claimHolds, type RunClaim } from './claim.js';
 
 /** The time of an expectation: exactly one of these. In ms since the run began. */
 export type ExpectationTiming =
   /** At this time, after all its events. Only the claims of a stop can name one of those events. */
-  | StopPoint
+  | RunPoint
   /** At some moment up to this time. */
   | { readonly by: number }
   /** At no moment up to this time. */

@@ -1,6 +1,6 @@
 import type { Moment } from '../../core/history/moment.js';
 import { axisOf } from '../../core/history/run-axis.js';
-import { isNextEventPast, type StopPoint } from '../../core/history/stop-point.js';
+import { isNextEventPast, type RunPoint } from '../../core/history/run-point.js';
 import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import type { CommandSource, TimedCommand } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
@@ -90,7 +90,7 @@ export function computeStepRanges({
     return true;
   }
 
-  function advanceToPoint(point: StopPoint): void {
+  function advanceToPoint(point: RunPoint): void {
     while (!isNextEventPast(point, moment.world, run.nextAt(id, moment)))
       if (!advanceOneEvent(point.at)) return;
   }

@@ -20,8 +20,8 @@ import {
   integerRangeValidator,
   type Validator,
 } from '../../core/history/json-validators.js';
-import type { StopPoint } from '../../core/history/stop-point.js';
-import { stopPointValidator } from './stop-point-validators.js';
+import type { RunPoint } from '../../core/history/run-point.js';
+import { runPointValidator } from './run-point-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
@@ -51,10 +51,10 @@ export interface LogFigureRow {
 }
 
 /** The end of a step: a claim that becomes true, or a point in the run. */
-export type StepEndCondition = RunClaim | StopPoint;
+export type StepEndCondition = RunClaim | RunPoint;
 
 /** Returns the point at which a step ends, or undefined if a claim or its action ends it. */
-export const endPointOfStep = ({ until }: LessonStep): StopPoint | undefined =>
+export const endPointOfStep = ({ until }: LessonStep): RunPoint | undefined =>
   until !== undefined && 'at' in until ? until : undefined;
 
 /**
@@ -136,7 +136,7 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
   const claim = claimValidator(nodes);
   const until: Validator<StepEndCondition> = (value, path, ctx) =>
     isJsonObject(value) && Object.hasOwn(value, 'at')
-      ? stopPointValidator(value, path, ctx)
+      ? runPointValidator(value, path, ctx)
       : claim(value, path, ctx);
   const step = optionalFieldsValidator<Required<LessonStep>>({
     id,

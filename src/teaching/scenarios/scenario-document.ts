@@ -5,8 +5,8 @@ import {
   toRunFileJson,
   type RunWithSavedView,
 } from '../../core/history/run-file-json.js';
-import { abbreviateStopPoint, toStopPoint, type StopPoint } from '../../core/history/stop-point.js';
-import { timeOrStopPointValidator } from './stop-point-validators.js';
+import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../core/history/run-point.js';
+import { timeOrRunPointValidator } from './run-point-validators.js';
 import {
   tryValidate,
   booleanValidator,
@@ -82,7 +82,7 @@ export interface CustomChallenge {
 }
 
 /** Times in ms or points of a run, each with a letter as in the paper's figures. */
-export type LetteredStopTimes = Readonly<Record<string, number | StopPoint>>;
+export type LetteredStopTimes = Readonly<Record<string, number | RunPoint>>;
 
 /** One or more runs with steps. */
 export interface Lesson {
@@ -137,7 +137,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       return documentForLesson(about, { name: lesson, parts: all, part, test });
     }
     const { from, ...startEvent } = startFieldsOf(first.from);
-    checkStopTimes(fields, toStopPoint(first.from));
+    checkStopTimes(fields, toRunPoint(first.from));
     const hasRunDescription =
       (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
@@ -189,13 +189,13 @@ const orNull = <T>(validator: Validator<T>) =>
   validatorWithDefault(null, nullableValidator(validator));
 
 const letteredStopsValidator = optionalFieldsValidator(
-  Object.fromEntries(STOP_LETTERS.map((one) => [one, timeOrStopPointValidator])),
+  Object.fromEntries(STOP_LETTERS.map((one) => [one, timeOrRunPointValidator])),
 ) as Validator<LetteredStopTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
 const runFieldsValidator = (nodes: number) =>
   objectValidator({
-    from: validatorWithDefault(0, timeOrStopPointValidator),
+    from: validatorWithDefault(0, timeOrRunPointValidator),
     expect: orNull(expectationsValidator(nodes)),
     steps: validatorWithDefault([], lessonStepsValidator(nodes)),
     marks: validatorWithDefault(undefined, letteredStopsValidator),
@@ -203,18 +203,18 @@ const runFieldsValidator = (nodes: number) =>
 
 type StartFields = Pick<LessonPart, 'from' | 'fromEvents'>;
 
-function startFieldsOf(start: number | StopPoint): StartFields {
-  const { at, events } = toStopPoint(start);
+function startFieldsOf(start: number | RunPoint): StartFields {
+  const { at, events } = toRunPoint(start);
   return { from: at, ...(events !== undefined && { fromEvents: events }) };
 }
 
 function startToJson({ from: at, fromEvents: events }: StartFields): object {
-  const from = abbreviateStopPoint({ at, events });
+  const from = abbreviateRunPoint({ at, events });
   return from === 0 ? {} : { from };
 }
 
 interface PartFields extends Omit<LessonPart, 'from' | 'expect'> {
-  readonly from: number | StopPoint;
+  readonly from: number | RunPoint;
   readonly expect: readonly Expectation[] | null;
 }
 

@@ -1,6 +1,6 @@
 import { axisOf } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
-import type { StopPoint } from '../../core/history/stop-point.js';
+import type { RunPoint } from '../../core/history/run-point.js';
 import type { ScenarioDocument } from './scenario-document.js';
 import { listStopsAtEvents } from './scenario-stops.js';
 
@@ -11,7 +11,7 @@ import { listStopsAtEvents } from './scenario-stops.js';
 export function scenarioStartOf(
   { from = 0, fromEvents, runDescription }: ScenarioDocument,
   actions: readonly UserCommandAtEvent[],
-): StopPoint {
+): RunPoint {
   if (fromEvents !== undefined) return { at: from, events: fromEvents };
   if (from > 0) return { at: from };
   if (listStopsAtEvents(runDescription ?? {}).some(({ at }) => at === 0))

@@ -1,6 +1,6 @@
 import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import { axisOf } from '../../core/history/run-axis.js';
-import { compareStopPoints, type StopPoint } from '../../core/history/stop-point.js';
+import { compareRunPoints, type RunPoint } from '../../core/history/run-point.js';
 import { scenarioStartOf } from '../scenarios/scenario-start.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
@@ -63,12 +63,12 @@ function outlineOf(
   const start = scenarioStartOf(scenario, script);
   const named =
     written ??
-    (marks && toLetteredStops(marks).filter((mark) => compareStopPoints(mark, start) >= 0));
+    (marks && toLetteredStops(marks).filter((mark) => compareRunPoints(mark, start) >= 0));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
   const last = end ?? { at: defaultEndTime(scenario, run, lastAt) };
   const between =
-    named?.filter((stop) => compareStopPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
+    named?.filter((stop) => compareRunPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
   return between && { script, fromEvents, stops: numberStops(start, between, last) };
 }
 
@@ -76,7 +76,7 @@ type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
 
 /** Numbers the stops and the end, and prepends a start at `from` unless a stop is already there. */
 export function numberStops(
-  from: StopPoint,
+  from: RunPoint,
   between: readonly UnnumberedStop[],
   end: UnnumberedStop,
 ): readonly StoryStop[] {
@@ -86,7 +86,7 @@ export function numberStops(
   ];
   const start: StoryStop = { kind: 'stop', place: 'start', number: 0, ...from };
   return [
-    ...(compareStopPoints(stops[0]!, from) <= 0 ? [] : [start]),
+    ...(compareRunPoints(stops[0]!, from) <= 0 ? [] : [start]),
     ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
   ];
 }
@@ -108,12 +108,12 @@ function defaultEndTime({ runDescription }: ScenarioDocument, run: Run, lastAt: 
 function chooseStops(
   run: Run,
   branchId: number,
-  from: StopPoint,
-  to: StopPoint,
+  from: RunPoint,
+  to: RunPoint,
 ): readonly UnnumberedStop[] | null {
   let moment = run.atTime(branchId, from.at);
   const axis = axisOf(run.branch(branchId));
-  const positionOf = ({ at, events }: StopPoint): number => axis.positionOf(at, events);
+  const positionOf = ({ at, events }: RunPoint): number => axis.positionOf(at, events);
   const nextPosition = (): number =>
     axis.positionOf(run.nextAt(branchId, moment), moment.world.events + 1);
   for (let count = 0; nextPosition() < positionOf(to); count++) {
@@ -135,7 +135,7 @@ function chooseStops(
     for (const stop of pickEvenly(free, MAX_CHOSEN_STOPS - chosen.size))
       chosen.set(positionOf(stop), stop);
   }
-  return [...chosen.values()].toSorted(compareStopPoints);
+  return [...chosen.values()].toSorted(compareRunPoints);
 }
 
 /** At most `count` items at equal distances. The last item is among them. */

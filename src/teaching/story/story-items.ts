@@ -1,5 +1,5 @@
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
-import { compareStopPoints, toStopPoint, type StopPoint } from '../../core/history/stop-point.js';
+import { compareRunPoints, toRunPoint, type RunPoint } from '../../core/history/run-point.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
@@ -45,7 +45,7 @@ export interface StoryEntries {
 }
 
 /** The start or the end of a scenario, or a moment between them at which it pauses. */
-export interface StoryStop extends StopPoint {
+export interface StoryStop extends RunPoint {
   readonly kind: 'stop';
   readonly place: 'start' | 'between' | 'end';
   /** The stop's number, which is 0 for the start. */
@@ -70,12 +70,12 @@ export interface ScenarioOutline {
 
 /** Converts a file's `marks` to lettered stops such as (a), in time order and with at most one stop per point. */
 export function toLetteredStops(
-  marks: Readonly<Record<string, number | StopPoint>>,
+  marks: Readonly<Record<string, number | RunPoint>>,
 ): readonly StoryStop[] {
   return Object.entries(marks)
-    .map(([letter, mark]) => ({ letter, ...toStopPoint(mark) }))
-    .toSorted(compareStopPoints)
-    .filter((mark, i, all) => i === 0 || compareStopPoints(all[i - 1]!, mark) < 0)
+    .map(([letter, mark]) => ({ letter, ...toRunPoint(mark) }))
+    .toSorted(compareRunPoints)
+    .filter((mark, i, all) => i === 0 || compareRunPoints(all[i - 1]!, mark) < 0)
     .map(({ letter, ...point }, i) => ({
       kind: 'stop',
       place: 'between',

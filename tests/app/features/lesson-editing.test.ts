@@ -16,7 +16,7 @@ import {
   addStepAtPlayhead,
   stepsFromUserActions,
   setLessonSteps,
-  stopPointAtPlayhead,
+  runPointAtPlayhead,
   currentPartSteps,
   moveStepStartToPlayhead,
   updateStep,
@@ -69,7 +69,7 @@ const EDITS = {
   remove: removeStep,
   add: addStepAtPlayhead,
   start: moveStepStartToPlayhead,
-  end: (raftarium, step) => updateStep(raftarium, step, { until: stopPointAtPlayhead(raftarium) }),
+  end: (raftarium, step) => updateStep(raftarium, step, { until: runPointAtPlayhead(raftarium) }),
   branch(raftarium, step) {
     raftarium.dispatch({ do: 'freeze', node: 'S1' });
     updateStep(raftarium, step, { say: 'Look.' });

@@ -1,4 +1,4 @@
-import type { RunPoint } from '../../../core/history/run-axis.js';
+import type { RunPoint } from '../../../core/history/run-point.js';
 import type { RunSource } from '../../../core/history/run-source.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { findLatestRound } from '../../../teaching/spans/span-events.js';
@@ -14,7 +14,7 @@ import { spanHeadline } from './span-headline.js';
 export function nameMoment(
   run: RunSource,
   branch: number,
-  { time, events }: RunPoint,
+  { at: time, events }: RunPoint,
   words: Words,
 ): string {
   const { world } = run.branch(branch).tip;

@@ -132,10 +132,10 @@ export function describeShortcutEffects(
     hasHighlight(before) && !hasHighlight(now) && aloud.none,
     now.timeWindow !== before.timeWindow &&
       aloud.timeline(
-        formatMs(axisOf(now.branch).pointAt(now.timeWindow?.[0] ?? 0).time),
+        formatMs(axisOf(now.branch).pointAt(now.timeWindow?.[0] ?? 0).at),
         formatMs(
           now.timeWindow
-            ? axisOf(now.branch).pointAt(now.timeWindow[1]).time
+            ? axisOf(now.branch).pointAt(now.timeWindow[1]).at
             : now.branch.tip.world.time,
         ),
       ),

@@ -150,8 +150,7 @@ export function timerWedgeShape(
     top: middle + layout.thin / 2 + 1,
     to,
     heightAt: (position) =>
-      (layout.timerHeight *
-        Math.min(FULL_HEIGHT_TIMER_MS, deadline - axis.pointAt(position).time)) /
+      (layout.timerHeight * Math.min(FULL_HEIGHT_TIMER_MS, deadline - axis.pointAt(position).at)) /
       FULL_HEIGHT_TIMER_MS,
   };
 }

@@ -15,7 +15,7 @@ export function timeTicks(
   count: number,
 ): readonly TimeTick[] {
   const step = Math.max(1, tickStep(from, to, count));
-  const [first, last] = [axis.pointAt(from).time / step, axis.pointAt(to).time / step];
+  const [first, last] = [axis.pointAt(from).at / step, axis.pointAt(to).at / step];
   return range(Math.ceil(first), Math.floor(last) + 1)
     .map((i) => ({ time: i * step, position: axis.positionOf(i * step) }))
     .filter(({ position }) => position <= to);

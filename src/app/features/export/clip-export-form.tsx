@@ -76,7 +76,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
         signal,
         onProgress: setProgress,
       });
-      const name = exportFileName(options, axis.pointAt(from).time, extension);
+      const name = exportFileName(options, axis.pointAt(from).at, extension);
       downloadFile(file, name);
       setStatus(saved(name));
     } catch {

@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { isNextEventPast } from '../../../core/history/stop-point.js';
+import { isNextEventPast } from '../../../core/history/run-point.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../store/playback/highlight-finder.js';
@@ -105,7 +105,7 @@ function* playFrames(
   const axis = axisOf(initial.branch);
   const positionOf = (at: Playhead): number => playheadPositionOn(axis, at);
   const playheadAt = (position: number): Playhead => {
-    const { time, events } = axis.pointAt(position);
+    const { at: time, events } = axis.pointAt(position);
     return { moment: events === undefined ? past.atTime(time) : run.at(id, events), time };
   };
 

@@ -1,6 +1,6 @@
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { axisOf } from '../../../core/history/run-axis.js';
-import type { StopPoint } from '../../../core/history/stop-point.js';
+import type { RunPoint } from '../../../core/history/run-point.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
 import { isAtUserOrScriptCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
@@ -276,10 +276,10 @@ const playheadTimeMs = (raftarium: Raftarium): number => Math.floor(raftarium.pl
  * Returns the point of the playhead, at the time `at` in ms. It names the latest event if more events follow in that
  * millisecond, or if the author may yet choose more by hand.
  */
-export function stopPointAtPlayhead(
+export function runPointAtPlayhead(
   raftarium: Raftarium,
   at: number = playheadTimeMs(raftarium),
-): StopPoint {
+): RunPoint {
   const { moment } = raftarium.playhead();
   const { events, time } = moment.world;
   const branch = raftarium.branch();
@@ -315,7 +315,7 @@ export function addStepAtPlayhead(raftarium: Raftarium): number | EditRejectionR
 /** Adds a stop at a time in ms or at a point, with the first free letter. */
 export function withLetteredStop(
   marks: LetteredStopTimes = {},
-  at: number | StopPoint,
+  at: number | RunPoint,
 ): LetteredStopTimes {
   const letter = STOP_LETTERS.find((one) => !(one in marks));
   return letter === undefined ? marks : { ...marks, [letter]: at };

@@ -13,7 +13,7 @@ import { useApp, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { nameMoment } from '../../diagrams/headline/name-moment.js';
 import {
-  stopPointAtPlayhead,
+  runPointAtPlayhead,
   moveStepStartToPlayhead,
   updateStep,
   type EditRejectionReason,
@@ -115,7 +115,7 @@ export function StepFields({
                   <button
                     type="button"
                     title={words.untilNote}
-                    onClick={() => update({ until: stopPointAtPlayhead(raftarium) })}
+                    onClick={() => update({ until: runPointAtPlayhead(raftarium) })}
                   >
                     {words.until}
                   </button>

@@ -2,11 +2,7 @@ import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import {
-  abbreviateStopPoint,
-  toStopPoint,
-  type StopPoint,
-} from '../../../core/history/stop-point.js';
+import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../../core/history/run-point.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
@@ -41,7 +37,7 @@ import {
   editableRunDescription,
   stepsFromUserActions,
   setLessonSteps,
-  stopPointAtPlayhead,
+  runPointAtPlayhead,
   currentPartSteps,
   updateRunDescription,
   withLetteredStop,
@@ -267,10 +263,10 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const words = useLessonWords().make;
   const marks = Object.entries(draft.marks ?? {});
   const pageWords = useWords();
-  const nameOf = ({ at, events }: StopPoint): string =>
+  const nameOf = ({ at, events }: RunPoint): string =>
     nameMoment(raftarium.run(), raftarium.branch().id, { time: at, events }, pageWords);
   const latestEvent = () =>
-    abbreviateStopPoint(stopPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
+    abbreviateRunPoint(runPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
   return (
     <div className="stack">
       <LocalizedTextField
@@ -303,7 +299,7 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
               })
             }
           >
-            ({letter}) {nameOf(toStopPoint(mark))} <Trash2 size={14} aria-label={words.unmark} />
+            ({letter}) {nameOf(toRunPoint(mark))} <Trash2 size={14} aria-label={words.unmark} />
           </button>
         ))}
       </p>

@@ -1,5 +1,5 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
-import { isNextEventPast, type StopPoint } from '../../../core/history/stop-point.js';
+import { isNextEventPast, type RunPoint } from '../../../core/history/run-point.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -160,7 +160,7 @@ function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean 
 }
 
 /** The point by which the current scenario has shown everything. */
-function scenarioEnd({ store }: Raftarium): StopPoint {
+function scenarioEnd({ store }: Raftarium): RunPoint {
   return store.getState().runDescription?.outline?.stops.at(-1) ?? { at: 0 };
 }
 

@@ -39,7 +39,7 @@ export function createSeekActions(controller: PlayheadController) {
 
     /** Goes to a position on the branch's axis, within the existing part of the branch. */
     seekPosition(position: number): void {
-      const { time, events } = axisOf(controller.latestBranch).pointAt(Math.max(0, position));
+      const { at: time, events } = axisOf(controller.latestBranch).pointAt(Math.max(0, position));
       if (events === undefined) this.seekTime(time);
       else controller.moveTo({ moment: controller.source.at(controller.branch.id, events), time });
     },

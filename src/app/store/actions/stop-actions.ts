@@ -1,5 +1,5 @@
 import type { StoryStop } from '../../../teaching/story/story-items.js';
-import { isNextEventPast } from '../../../core/history/stop-point.js';
+import { isNextEventPast } from '../../../core/history/run-point.js';
 import type { createPlaybackActions } from './playback-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import {

@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { compareStopPoints, isNextEventPast } from '../../../core/history/stop-point.js';
+import { compareRunPoints, isNextEventPast } from '../../../core/history/run-point.js';
 import { axisOf, SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import type { StoryStop } from '../../../teaching/story/story-items.js';
@@ -110,7 +110,7 @@ export class PlaybackPacer {
     if (stretch === null || state.highlight === null) return false;
     return !state.highlight.events.some(
       ({ after: { time, events } }) =>
-        compareStopPoints({ at: time, events }, stretch.from) > 0 &&
+        compareRunPoints({ at: time, events }, stretch.from) > 0 &&
         (this.#fastForwardAt(state, time)?.highlights.has(events) ?? true),
     );
   }

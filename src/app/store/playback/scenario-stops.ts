@@ -1,10 +1,10 @@
 import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import {
-  compareStopPoints,
+  compareRunPoints,
   isNextEventPast,
-  type StopPoint,
-} from '../../../core/history/stop-point.js';
+  type RunPoint,
+} from '../../../core/history/run-point.js';
 import type { ScenarioOutline, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
@@ -59,7 +59,7 @@ export function playheadPositionAmongStops(
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
   const { world } = moment;
   const isPassed = (stop: StoryStop): boolean =>
-    stop.at < time || compareStopPoints(stop, { at: world.time, events: world.events }) < 0;
+    stop.at < time || compareRunPoints(stop, { at: world.time, events: world.events }) < 0;
   // A stop comes after its events, and after their highlight animations.
   const isComplete = (stop: StoryStop): boolean =>
     highlightProgress === undefined && isNextEventPast(stop, world, nextEventAt());
@@ -91,7 +91,7 @@ export function previousStop(state: AppState): StoryStop | null {
 }
 
 /** Returns the moment at a stop, or the branch's latest moment if the branch has not got that far. */
-export function momentAtStop(stop: StopPoint, { atTime, first, peek }: BranchHistory): Moment {
+export function momentAtStop(stop: RunPoint, { atTime, first, peek }: BranchHistory): Moment {
   const last = atTime(stop.at);
   if (stop.events === undefined || last.world.events <= stop.events) return last;
   let moment = stop.at === 0 ? first() : atTime(stop.at - 1);

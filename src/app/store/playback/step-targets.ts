@@ -11,10 +11,10 @@
  */
 import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import {
-  compareStopPoints,
+  compareRunPoints,
   isNextEventPast,
-  type StopPoint,
-} from '../../../core/history/stop-point.js';
+  type RunPoint,
+} from '../../../core/history/run-point.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
@@ -29,7 +29,7 @@ import type { BranchHistory, Playhead } from '../state/playhead.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
   /** The scenario's stops, in the order of the run. */
-  readonly stops: readonly StopPoint[];
+  readonly stops: readonly RunPoint[];
   /** True if the user has chosen to make every event a step. */
   readonly stopsAtEveryEvent: boolean;
 }
@@ -148,7 +148,7 @@ const stopsBetween = (
   stops
     .filter(
       (stop) =>
-        compareStopPoints({ at: moment.world.time, events: moment.world.events }, stop) <= 0 &&
+        compareRunPoints({ at: moment.world.time, events: moment.world.events }, stop) <= 0 &&
         isNextEventPast(stop, moment.world, next?.moment.world.time ?? Infinity),
     )
     .map(({ at }) => ({ moment, time: at }));

@@ -1,5 +1,5 @@
 import { RUN_FILE_LIMITS } from '../../../core/history/run-file-limits.js';
-import { isNextEventPast } from '../../../core/history/stop-point.js';
+import { isNextEventPast } from '../../../core/history/run-point.js';
 import { scenarioStartOf } from '../../../teaching/scenarios/scenario-start.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
 import type { Moment } from '../../../core/history/moment.js';

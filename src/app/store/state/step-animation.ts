@@ -44,7 +44,7 @@ export function animatedPlayhead(step: StepAnimation, realMs: number): Playhead 
   const { axis, moments, from, to } = step;
   const position = from + ((to - from) * realMs) / STEP_ANIMATION_MS;
   const moment = moments.findLast((one) => positionOf(axis, one) <= position) ?? moments[0];
-  const { time, events } = axis.pointAt(position);
+  const { at: time, events } = axis.pointAt(position);
   if (events === undefined) return { moment, time };
   const slotProgress = (position - axis.positionOf(time, moment.world.events)) / SLOT_LENGTH;
   return { moment, time, slotProgress };

@@ -37,7 +37,7 @@ describe('The axis of a mixed run', () => {
     forMixedRuns((page) => {
       for (const [before, after] of pairs(eventsOf(page))) {
         expect(after.position - before.position).toBeGreaterThanOrEqual(after.time - before.time);
-        expect(axisOf(page.branch()).pointAt(after.position).time).toBe(after.time);
+        expect(axisOf(page.branch()).pointAt(after.position).at).toBe(after.time);
       }
     });
   });
