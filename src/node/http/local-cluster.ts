@@ -1,4 +1,5 @@
 import { fork, type ChildProcess } from 'node:child_process';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -100,7 +101,7 @@ export class LocalCluster {
         ({ currentTerm, leaderId }) =>
           currentTerm === leader?.currentTerm && leaderId === leader.id,
       );
-      const isMajority = 2 * states.length > this.endpoints.length;
+      const isMajority = states.length >= FIGURE_2_RULES.majority(this.endpoints.length);
       if (leader === undefined || !isFollowed || !isMajority) return null;
       return { leader, followers: states.filter(({ id }) => id !== leader.id) };
     });

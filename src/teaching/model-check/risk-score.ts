@@ -1,4 +1,5 @@
 import type { RaftReply } from '../../core/raft/messages.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { lastLogTerm, type RaftNode } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
@@ -85,7 +86,7 @@ function canReplaceMajorityEntry(node: RaftNode, nodes: readonly RaftNode[]): bo
   const outvoted = nodes.filter(
     (other) => lastLogTerm(other.log) < lastLogTerm(node.log) && haveConflict(node, other),
   );
-  return 2 * outvoted.length > nodes.length;
+  return outvoted.length >= FIGURE_2_RULES.majority(nodes.length);
 }
 
 /** True if a delayed reply acknowledges entries that another server could still replace. */

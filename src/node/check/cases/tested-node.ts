@@ -1,9 +1,10 @@
 import type { RequestVoteReply } from '../../../core/raft/messages.js';
+import { hasQuorum } from '../../../core/raft/quorum.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
 import { commandForNode } from '../case-commands.js';
 import type { CaseExchange } from '../case-result.js';
-import type { NodeTraits } from '../node-under-test.js';
+import { TESTED_SERVER, type NodeTraits } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
   NO_NEW_ENTRY,
@@ -318,7 +319,10 @@ export class TestedNode {
     const votes = this.sent.all
       .filter(isVoteRequest)
       .filter(({ request, reply }) => request.term === this.term && reply?.voteGranted);
-    const hasMajority = new Set(votes.map(({ to }) => to)).size >= this.#others.ids.length / 2;
+    const hasMajority = hasQuorum(
+      [[TESTED_SERVER, ...this.#others.ids]],
+      [TESTED_SERVER, ...new Set(votes.map(({ to }) => to))],
+    );
     return hasMajority && this.isSilent && this.sent.delayed.every(({ reply }) => reply !== null);
   }
 
