@@ -10,7 +10,7 @@ it('Moments that share one millisecond are named by what happened, and a batch a
   const { exchanges } = page.playhead().moment.world;
   page.dispatchAll(exchanges.map(({ id }) => ({ do: 'deliver', exchange: id })));
   const nameAt = (events: number, time = 0) =>
-    nameMoment(page.run(), page.branch().id, { time, events }, en);
+    nameMoment(page.run(), page.branch().id, { at: time, events }, en);
   expect(nameAt(0)).toBe('the start');
   expect(nameAt(1)).toMatch(/^“S1 .*election.*”$/);
   expect(nameAt(3)).toMatch(/^“S2 and S3 .*vote for S1.*”$/);

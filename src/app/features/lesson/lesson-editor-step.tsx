@@ -162,7 +162,7 @@ function useStepLegend(placed: EditorStep | undefined, index: number): string {
   const branch = run.branches[part.view.branch] ?? raftarium.branch();
   return words.step(
     index + 1,
-    nameMoment(run, branch.id, start, pageWords),
+    nameMoment(run, branch.id, { at: start.time, events: start.events }, pageWords),
     localize(step.do ?? ''),
   );
 }

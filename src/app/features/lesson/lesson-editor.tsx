@@ -263,8 +263,8 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const words = useLessonWords().make;
   const marks = Object.entries(draft.marks ?? {});
   const pageWords = useWords();
-  const nameOf = ({ at, events }: RunPoint): string =>
-    nameMoment(raftarium.run(), raftarium.branch().id, { time: at, events }, pageWords);
+  const nameOf = (point: RunPoint): string =>
+    nameMoment(raftarium.run(), raftarium.branch().id, point, pageWords);
   const latestEvent = () =>
     abbreviateRunPoint(runPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
   return (
