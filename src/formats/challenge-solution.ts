@@ -1,5 +1,4 @@
-import type { UserCommandAtEvent } from '../core/history/run-source.js';
-import type { RunData } from '../core/history/run.js';
+import { actionsLeadingTo } from '../core/history/run-commands.js';
 import { CHALLENGE_GOALS } from '../teaching/scenarios/challenge-goals.js';
 import {
   judgeChallengeAttempt,
@@ -71,11 +70,4 @@ function replayGoals(
     if (error instanceof RangeError) return null;
     throw error;
   }
-}
-
-/** A branch's actions, after those that it shares with its ancestors. */
-function actionsLeadingTo(run: RunData, branch: number): readonly UserCommandAtEvent[] {
-  const { parent, fork, actions } = run.branches[branch]!;
-  const inherited = parent === null ? [] : actionsLeadingTo(run, parent);
-  return [...inherited.filter(({ after }) => after < fork), ...actions];
 }

@@ -1,4 +1,5 @@
 import type { LineEdits } from '../edits/editable-lines.js';
+import type { UserCommandAtEvent } from './run-source.js';
 import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import type { RunData } from './run.js';
 
@@ -38,4 +39,11 @@ export function mapRunEdits(run: RunData, convert: (edits: LineEdits) => LineEdi
     command.do === 'edit' ? { ...command, edits: convert(command.edits) } : command,
   );
   return { origin: origin.edits ? { ...origin, edits: convert(origin.edits) } : origin, branches };
+}
+
+/** A branch's actions, after those that it shares with its ancestors. */
+export function actionsLeadingTo(run: RunData, branch: number): readonly UserCommandAtEvent[] {
+  const { parent, fork, actions } = run.branches[branch]!;
+  const inherited = parent === null ? [] : actionsLeadingTo(run, parent);
+  return [...inherited.filter(({ after }) => after < fork), ...actions];
 }

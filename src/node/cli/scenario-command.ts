@@ -32,7 +32,10 @@ import {
   QUESTION_SET_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../teaching/scenarios/lesson-loaders.js';
-import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
+import { actionsLeadingTo } from '../../core/history/run-commands.js';
+import { CHALLENGE_GOALS } from '../../teaching/scenarios/challenge-goals.js';
+import { judgeChallengeAttempt } from '../../teaching/scenarios/challenge-verdict.js';
+import { isBuiltInChallenge, SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
 import { expectationsOfStops } from '../../teaching/scenarios/scenario-stops.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
@@ -104,7 +107,11 @@ async function playOne(
     const expectations =
       runDescription === undefined ? [] : expectationsFromMetadata(runDescription);
     const code = playRun(name, document, expectations, until, asTrace, { out, err });
-    return code === EXIT_UNUSABLE ? code : Math.max(code, checkStops(name, document, err));
+    if (code === EXIT_UNUSABLE) return code;
+    return (
+      checkBuiltInChallenge(name, document, until, err) ??
+      Math.max(code, checkStops(name, document, err))
+    );
   }
   const { lesson } = runDescription;
   const codes = lesson.parts.map((part, i) => {
@@ -120,6 +127,24 @@ async function playOne(
   const code = Math.max(...codes);
   if (code === EXIT_UNUSABLE || asTrace) return code;
   return Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
+}
+
+/** Judges an attempt at a built-in challenge as the page does. Returns null for any other scenario. */
+function checkBuiltInChallenge(
+  name: string,
+  document: ScenarioDocument,
+  until: number,
+  err: CliOutput['err'],
+): number | null {
+  const challenge = document.runDescription?.name ?? null;
+  if (!isBuiltInChallenge(challenge)) return null;
+  const { statuses } = playScenario(document, CHALLENGE_GOALS[challenge], undefined, until);
+  const actions = actionsLeadingTo(document.run, document.view.branch);
+  const { solvedAt, voidedBy } = judgeChallengeAttempt(challenge, statuses, actions);
+  if (solvedAt !== null) err(words.solved(name));
+  else
+    err(voidedBy === null ? words.unsolved(name) : words.voided(name, words.voidReasons[voidedBy]));
+  return solvedAt === null ? EXIT_MISSED : EXIT_MET;
 }
 
 /** Checks the expectations of the scenario's stops in a separate run, so that they do not change the printed events. */
@@ -292,6 +317,17 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if there was no
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
+  solved: (name: string) => `${name}: the challenge is solved.`,
+  unsolved: (name: string) => `${name}: the challenge is not solved.`,
+  voided: (name: string, reason: string) =>
+    `${name}: this attempt does not count, because it ${reason}.`,
+  voidReasons: {
+    bug: 'changes the bug',
+    rules: 'edits a rule',
+    cluster: 'starts a new cluster',
+    disk: 'loses data from a disk',
+    steps: 'takes too many steps',
+  },
   missedAtStop: (name: string, claim: string) =>
     `${name}: a stop expects ${claim}, but that does not hold.`,
   stepSummary(name: string, steps: number, problems: number, warnings: number): string {

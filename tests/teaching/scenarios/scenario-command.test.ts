@@ -7,6 +7,12 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { runScenarioCommand } from '../../../src/node/cli/scenario-command.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { formatRunFile } from '../../../src/formats/run-file.js';
+import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/challenge-solutions.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 import { words } from '../../support/words.js';
 
 const { wrong, expected, noJson } = words.fileProblems;
@@ -215,4 +221,27 @@ describe('The check of a lesson’s buttons', () => {
     const { errors } = await run(`src/teaching/scenarios/lessons/${name}.json`);
     expect(errors.join('\n')).toContain('no problems');
   });
+});
+
+const { steps: SOLUTION, by: SOLVED_BY } = CHALLENGE_SOLUTIONS['two-leaders'];
+
+it.each<[string, Solution['steps'], number]>([
+  ['is solved', SOLUTION, 0],
+  ['is not solved', [], 1],
+  [
+    'does not count, because it edits a rule',
+    [...SOLUTION, [0, { do: 'edit', edits: { vote: 'true' } }]],
+    1,
+  ],
+])('says when a built-in challenge %s, as the page does', async (sentence, steps, exitCode) => {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  openScenario(page, 'two-leaders');
+  for (const [at, command] of steps) {
+    page.seekBy(Math.max(0, at - page.playhead().time));
+    page.dispatch(command);
+  }
+  page.seekBy(SOLVED_BY - page.playhead().time);
+  const { code, errors } = await run(file(formatRunFile(toRunDocument(page))));
+  expect(errors.at(-1)).toContain(sentence);
+  expect(code).toBe(exitCode);
 });
