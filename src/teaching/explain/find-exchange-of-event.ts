@@ -28,9 +28,8 @@ export function findReceivedExchange(before: World, world: World): Exchange | nu
 
 /** The exchanges whose request or reply was sent in an event. */
 export function findSentExchanges(before: World, after: World): readonly Exchange[] {
+  const phasesBefore = new Map(before.exchanges.map(({ id, phase }) => [id, phase]));
   return after.exchanges.filter(
-    ({ id, phase }) =>
-      (phase === 'request' || phase === 'reply') &&
-      !before.exchanges.some((old) => old.id === id && old.phase === phase),
+    ({ id, phase }) => (phase === 'request' || phase === 'reply') && phasesBefore.get(id) !== phase,
   );
 }
