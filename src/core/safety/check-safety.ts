@@ -2,7 +2,8 @@
  * Checks the safety properties of the paper's Figure 3 incrementally, after each event. The checker's immutable state
  * remembers every elected leader, and the entries that were stored, committed and applied at each index. Each server
  * that an event changed is compared with this history, so a violation is found even if the earlier evidence has since
- * been overwritten. Clusters with capabilities also get the checks in `client-guarantee-checks.ts`.
+ * been overwritten. Clusters with capabilities also get the checks in `client-guarantee-checks.ts` and
+ * `exactly-once.ts`.
  */
 import { isSameEntry, type Log } from '../raft/log.js';
 import { resetToEmptyNode, termAt, type RaftNode } from '../raft/node.js';

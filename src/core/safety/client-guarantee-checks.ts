@@ -1,6 +1,7 @@
 import { parseKvCommand } from '../kv/command.js';
 import { getKvValue } from '../kv/machine.js';
 import type { Fact } from '../simulation/facts.js';
+import { checkExactlyOnce } from './exactly-once.js';
 import {
   withViolation,
   COMPACTED_ENTRY_PLACEHOLDER,
@@ -49,43 +50,6 @@ export function checkSameKvState(
     differs: { key, values },
   });
 }
-
-/** Checks that a retried command is not executed again (D§6.3). */
-function checkExactlyOnce(
-  safety: SafetyCheckerState,
-  from: number,
-  oldServer: SafetyCheckedServer,
-  server: SafetyCheckedServer,
-  world: SafetyCheckedCluster,
-): SafetyCheckerState {
-  return safety.applied.slice(from).reduce((state, { entry: { term, session } }, i) => {
-    if (session === undefined) return state;
-    const [{ client, sequence }, index] = [session, from + i];
-    const last = state.clients.numbers.get(client);
-    if (last === undefined || sequence > last)
-      return withClientHistory(state, { numbers: state.clients.numbers.set(client, sequence) });
-    const isExecuted =
-      server.sessions?.get(client)?.index === index || hasOneEntryChangedValues(oldServer, server);
-    if (!isExecuted) return state;
-    const first =
-      1 +
-      state.applied
-        .slice(1, index)
-        .findIndex(
-          ({ entry }) => entry.session?.client === client && entry.session.sequence === sequence,
-        );
-    // A request that a later one has overtaken is not a retry.
-    if (first === index) return state;
-    const nodes = [state.applied.at(first).node, server.node.id];
-    return withViolation(state, world, 'exactly-once', nodes, term, index, { first });
-  }, safety);
-}
-
-/** Checks whether a server has applied a single entry, with an effect. This shows an execution that no session records. */
-const hasOneEntryChangedValues = (was: SafetyCheckedServer, is: SafetyCheckedServer): boolean =>
-  is.node.lastApplied === was.node.lastApplied + 1 &&
-  is.machine !== undefined &&
-  was.machine?.findDifferentKey(is.machine) != null;
 
 /** Checks that a read is at least as new as every reply that was sent before it began (D§6.4). */
 export function checkFreshReads(

@@ -105,6 +105,8 @@ export interface ClientGuaranteeState {
   readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
   /** Each client's highest applied sequence number. */
   readonly numbers: PersistentMap<number>;
+  /** The index at which each request was first executed, keyed by its sequence number and client. */
+  readonly executedAt: PersistentMap<number>;
 }
 
 /** Everything about the past that is needed to check later events. */
@@ -134,7 +136,12 @@ export const EMPTY_SAFETY_CHECKER_STATE: SafetyCheckerState = {
   stored: PersistentList.empty,
   committed: PersistentList.empty,
   applied: PersistentList.empty,
-  clients: { newest: { index: 0, node: '' }, reads: [], numbers: PersistentMap.empty },
+  clients: {
+    newest: { index: 0, node: '' },
+    reads: [],
+    numbers: PersistentMap.empty,
+    executedAt: PersistentMap.empty,
+  },
   violations: [],
   hasImpossibleDisks: false,
 };

@@ -255,7 +255,7 @@ class MoveExecution {
       this.#violation ??= 'panic';
       return null;
     }
-    this.#setServer(position, served.server);
+    this.#setServer(position, served.server, served.facts);
     for (const request of served.sends) {
       const to = this.#servers.findIndex(({ id }) => id === request.to);
       this.messages.push({ request, from: position, to, sentAt: this.#timing.now, reply: null });
@@ -274,10 +274,10 @@ class MoveExecution {
     return served.reply;
   }
 
-  #setServer(position: number, server: RaftServer): void {
+  #setServer(position: number, server: RaftServer, facts: readonly Fact[] = []): void {
     const previous = this.#server(position);
     this.#servers[position] = server;
-    if (server !== previous) this.#checkSafety([previous], [server], []);
+    if (server !== previous) this.#checkSafety([previous], [server], facts);
   }
 
   #checkFact(fact: Fact): void {
