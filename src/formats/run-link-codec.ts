@@ -200,6 +200,7 @@ export const runLinkCodec = objectCodec({
     members: nodeListCodec,
     leader: nodeCodec,
     generated: asIs,
+    uneditedReplay: asIs,
   }),
   agenda: deltaListCodec(commandCodec(['at']), 'at'),
   branches: arrayCodec(

@@ -19,6 +19,12 @@ import {
   withImplicitClockRule,
 } from './forced-timer-versions.js';
 import { dependsOnFirstMatchMeaning, withAmbiguityMarked } from './first-match-versions.js';
+import {
+  EDITED_REPLAY_VERSION,
+  needsEditedReplay,
+  withExplicitReplayRule,
+  withImplicitReplayRule,
+} from './replay-versions.js';
 import { settleFirstMatch } from './saved-run-replayer.js';
 import { withGeneratedMark } from './script-timing.js';
 import { runGeneratorToEnd } from '../util/progress-generators.js';
@@ -56,7 +62,7 @@ export interface RunWithSavedView {
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
-export const RUN_FILE_VERSION = 7;
+export const RUN_FILE_VERSION = 8;
 
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(
@@ -79,7 +85,7 @@ export function toRunFileJson(
 ): object {
   const run = runGeneratorToEnd(settleFirstMatch(data));
   const version = Math.max(minVersion, fileVersionOfRun(run));
-  const saved = withImplicitClockRule(run, version);
+  const saved = withImplicitReplayRule(withImplicitClockRule(run, version), version);
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
   const branches = saved.branches.map(({ actions, ...branch }) =>
     withoutDefaults(RUN_FILE_DEFAULTS.branch, {
@@ -108,6 +114,7 @@ export function fileVersionOfRun(run: RunData): number {
 }
 
 function fileVersionOfFeatures(run: RunData): number {
+  if (needsEditedReplay(run)) return EDITED_REPLAY_VERSION;
   if (needsVersion6(run)) return CLOCK_SKIP_VERSION;
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
@@ -177,6 +184,7 @@ function canonicalOrigin({
   disks = [],
   leader,
   generated,
+  uneditedReplay,
   agenda = [],
 }: Origin): Origin {
   const changed = withoutDefaults(DEFAULT_SETTINGS, { ...DEFAULT_SETTINGS, ...settings });
@@ -190,6 +198,7 @@ function canonicalOrigin({
     disks,
     ...(leader !== undefined && { leader }),
     ...(generated !== undefined && { generated }),
+    ...(uneditedReplay === true && { uneditedReplay }),
     agenda,
   };
   return {
@@ -222,8 +231,9 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   checkBranches(branches);
   checkView(view, branches);
   const origin = canonicalOrigin(withGeneratedMark({ seed, edits, ...cluster, agenda }));
-  const run = withExplicitClockRule({ origin, branches }, value.raftarium);
-  return { run: withAmbiguityMarked(run, view, value.raftarium), view };
+  const version = value.raftarium;
+  const run = withExplicitReplayRule(withExplicitClockRule({ origin, branches }, version), version);
+  return { run: withAmbiguityMarked(run, view, version), view };
 };
 
 /** Rejects anything that is not a run, or has a newer version. */

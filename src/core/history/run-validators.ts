@@ -244,6 +244,7 @@ export const originValidatorFor = (fileVersion: number) =>
         withOptionalMembersField(
           objectValidator({
             generated: validatorWithDefault(undefined, booleanValidator),
+            uneditedReplay: validatorWithDefault(undefined, booleanValidator),
             nodes: validatorWithDefault(
               RUN_FILE_DEFAULTS.cluster.nodes,
               integerRangeValidator(...SETTING_LIMITS.nodes),

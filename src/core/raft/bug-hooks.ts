@@ -60,6 +60,11 @@ export const DEFAULT_BUG_HOOKS = {
   appliesNoOp(): boolean {
     return true;
   },
+
+  /** Decides whether edited lines apply when a server replays its log. They do not in runs before file version 8. */
+  replaysWithEdits(): boolean {
+    return true;
+  },
 };
 
 export type BugHooks = typeof DEFAULT_BUG_HOOKS;

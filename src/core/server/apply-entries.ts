@@ -2,6 +2,7 @@ import type { RaftFact } from '../raft/facts.js';
 import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
+import { needsOwnReplay } from './replay-rules.js';
 import { stateMachineStateAt } from './state-machine-at-index.js';
 import {
   executeEntry,
@@ -20,8 +21,8 @@ export type ServerStepDraft = Mutable<Omit<ServerStepResult, 'server'>> & {
   readonly server: Mutable<RaftServer>;
 };
 
-/** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */
-export const REAPPLIED_ENTRIES = 8;
+/** A restarted server applies this many of its last entries one by one, if it can take the rest from a checkpoint. */
+const REAPPLIED_ENTRIES = 8;
 
 /** Applies the newly committed entries, and replies to the clients that waited for them. */
 export function applyCommittedEntries(
@@ -36,7 +37,7 @@ export function applyCommittedEntries(
   const facts: RaftFact[] = [];
   let index = oldLastApplied;
   const replaysLongLog = oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES;
-  if (replaysLongLog && lastApplied <= log.length) {
+  if (replaysLongLog && lastApplied <= log.length && !needsOwnReplay(rules, log)) {
     index = waiting.reduce(
       (lowest, client) => Math.min(lowest, client.index - 1),
       lastApplied - REAPPLIED_ENTRIES,

@@ -20,7 +20,7 @@ interface Checkpoint {
  */
 const checkpoints = new WeakMap<Entry, Checkpoint>();
 
-/** The state that a log's snapshot and its entries up to an index produce. */
+/** The state that a log's snapshot and its entries up to an index produce with the original rules. */
 export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
   const checkpoint = findLastCheckpoint(log, index);
   let state = checkpoint?.state ?? stateInSnapshot(log.snapshot);

@@ -1,13 +1,20 @@
 import type { Log } from '../raft/log.js';
 import type { StepClockAndTimeouts, RaftInput } from '../raft/messages.js';
-import type { NodeId } from '../raft/node.js';
+import type { NodeId, RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
 import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js';
+import { needsOwnReplay } from './replay-rules.js';
 import { stateMachineStateAt } from './state-machine-at-index.js';
 import type { ResolvedRead, StepResult } from '../raft/step-context.js';
 import { buildReadReply, chooseReadMode } from './read-modes.js';
-import { EMPTY_STATE_MACHINE_STATE, stateInSnapshot, toPlainState } from './state-machine-state.js';
+import {
+  EMPTY_STATE_MACHINE_STATE,
+  executeEntry,
+  stateInSnapshot,
+  toPlainState,
+  type ReplicatedState,
+} from './state-machine-state.js';
 import type {
   ReplyToWaitingClient,
   ClientReply,
@@ -49,14 +56,23 @@ function buildCompactInput(
   requestedIndex: number | undefined,
   rules: Rules,
 ): RaftInput {
-  const { log, lastApplied } = server.node;
+  const { lastApplied } = server.node;
   const index = requestedIndex ?? lastApplied;
   const stateIndex = rules.snapshotStateAt(index, lastApplied);
-  const state = stateIndex >= lastApplied ? server : stateMachineStateAt(log, stateIndex);
+  const state = stateIndex >= lastApplied ? server : replayUpTo(stateIndex, server.node, rules);
   const { sessions } = rules.snapshotHasSessions(index, lastApplied)
     ? state
     : EMPTY_STATE_MACHINE_STATE;
   return { kind: 'compact', index, data: toPlainState({ machine: state.machine, sessions }) };
+}
+
+/** Returns the state that a node reaches if it replays its log up to an index now. */
+function replayUpTo(index: number, { log, leadership }: RaftNode, rules: Rules): ReplicatedState {
+  if (!needsOwnReplay(rules, log)) return stateMachineStateAt(log, index);
+  let state = stateInSnapshot(log.snapshot);
+  for (let i = log.start + 1; i <= index; i++)
+    state = executeEntry(state, log.at(i), i, rules, leadership !== null);
+  return state;
 }
 
 /** Adds to a node's step its effects on the state machine and on the clients. */

@@ -63,6 +63,7 @@ export class WorldDraft {
       preset: base.preset,
       capabilities: base.capabilities,
       edits: changes?.edits ?? base.edits,
+      uneditedReplay: base.uneditedReplay,
       settings: changes?.settings ?? base.settings,
       time: this.now,
       events: base.events + 1,

@@ -9,6 +9,7 @@ import {
 import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
 import { nextDeadline, type NodeId, type RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
+import { withUneditedReplay } from '../server/replay-rules.js';
 import { isSnapshotDue } from '../server/step-server.js';
 import {
   createRaftServer,
@@ -54,6 +55,8 @@ export interface World {
   readonly capabilities: readonly CapabilityName[];
   /** Edited lines of Figure 2, which all nodes follow. */
   readonly edits: LineEdits;
+  /** See `Origin.uneditedReplay`. */
+  readonly uneditedReplay?: boolean | undefined;
   readonly settings: SimulationSettings;
   readonly time: number;
   /** Number of events since the start. */
@@ -125,6 +128,8 @@ export interface Origin {
   readonly leader?: NodeId;
   /** True if a program wrote the agenda, and chose the timeouts only to keep other elections from starting. */
   readonly generated?: boolean | undefined;
+  /** True if servers ignore edited lines when they replay their logs, as in runs saved before file version 8. */
+  readonly uneditedReplay?: boolean | undefined;
   readonly agenda?: readonly TimedCommand[];
 }
 
@@ -144,6 +149,7 @@ export function createWorld(origin: Origin): World {
   const cluster = { nodes, preset, capabilities, edits, disks };
   const world: World = {
     seed,
+    uneditedReplay: origin.uneditedReplay,
     settings,
     time: 0,
     events: 0,
@@ -228,11 +234,15 @@ export function createClusterState(
 
 /** The rules of the cluster, or of one node, which may have a bug. */
 export function rulesOf(
-  { preset, capabilities, edits, oddities, servers }: World,
+  { preset, capabilities, edits, uneditedReplay, oddities, servers }: World,
   id?: NodeId,
 ): Rules {
   const base = withCapabilities(RULE_PRESETS[preset], capabilities);
-  const rules = withEdits(base, edits, servers.length);
+  const rules = withEdits(
+    uneditedReplay === true ? withUneditedReplay(base) : base,
+    edits,
+    servers.length,
+  );
   const bug = id === undefined ? undefined : oddities.mistakes[id];
   return bug === undefined ? rules : withBug(rules, bug);
 }

@@ -16,7 +16,6 @@ import {
   type CounterexampleStep,
   type TimedMove,
 } from './counterexample-steps.js';
-import { hasUneditedReplay } from './unedited-replay.js';
 
 /** A run that ends in a violation, in the form that the page plays. */
 export interface Counterexample {
@@ -37,7 +36,6 @@ export function* confirmInSimulation(
   if (played?.script.violation == null) return null;
   const origin = { ...cluster.origin, agenda: played.script.agenda };
   const steps = annotateMovesWithResults(origin, played.steps);
-  if (hasUneditedReplay(origin, steps.at(-1)?.event ?? 0)) return null;
   return { origin, steps, violation: played.script.violation };
 }
 

@@ -9,7 +9,6 @@ import { DrivenRun, type RunJudge } from './driver/driven-run.js';
 import { listHandMoves } from './driver/hand-moves.js';
 import { shrinkDrivenRun } from './driver/shrink-driven-run.js';
 import type { ModelViolation } from './model-state.js';
-import { isUneditedReplay } from './unedited-replay.js';
 
 /** A discarded run has ended without showing anything about the edits. */
 type Finding = ModelViolation | 'discarded';
@@ -34,7 +33,6 @@ function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
   return (before, after) => {
     isLeaseBroken ||=
       after.capabilities.includes('lease-reads') && firesTimerDuringLease(before, after);
-    if (isUneditedReplay(before, after)) return 'discarded';
     safety = checkSafety(safety, before, after);
     const violation = safety.violations[0];
     if (violation?.property === 'fresh-reads' && isLeaseBroken) return 'discarded';
