@@ -63,11 +63,23 @@ test('A slow click on "Find out" starts the search, and "Show it" plays a run th
   await findOut.click({ delay: 400 });
   await expect(page.getByRole('heading', { name: 'It gets stuck.' })).toBeVisible();
   await expect(costs).toHaveCount(0);
+  await expect(page.locator('.search-steps li').last()).toContainText('no candidate wins');
   await page.getByRole('button', { name: 'Show it' }).click();
   expect(await page.evaluate('raftarium.world().edits')).toEqual({ majority: 'n' });
   await page.locator('.bar-badge').click();
   await page.getByRole('button', { name: 'S3 crashes and stays down.' }).click();
   expect(await page.evaluate('raftarium.world().servers[2].status')).toBe('down');
+});
+
+test('"Find out" says that an edited line needs a capability that the run lacks', async ({
+  app,
+  page,
+}) => {
+  await app.open();
+  await page.evaluate(`raftarium.dispatch({ do: 'edit', edits: { duplicate: 'false' } })`);
+  await app.openDoor('break-it');
+  await page.getByRole('button', { name: 'Find out' }).click();
+  await expect(page.getByText('matters only with client sessions')).toContainText('in your run');
 });
 
 test('Exit keeps a typed rule, and only "Add it to my run" changes the run', async ({

@@ -1,4 +1,5 @@
 import type { ModelCheckResult } from '../../teaching/model-check/find-counterexample.js';
+import type { IdleEditNote } from '../../teaching/model-check/idle-edits.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type {
   CounterexampleStep,
@@ -42,7 +43,16 @@ export function formatFinding(
     : [words.broken(violation, steps.length, nodes)];
 }
 
-/** Describes a finished search that has found no violation. */
+/** Says that an edited line needs a capability that is switched off. */
+export const formatIdleEdit = (
+  { label, anyOf, offIn }: IdleEditNote,
+  words: CounterexampleSearchWords,
+): string =>
+  [words.idleEdit(label, anyOf), offIn === 'search' ? words.offInSearch : words.offInRun].join(
+    words.space,
+  );
+
+/** Describes a finished search that has found no violation of safety. */
 export const formatCoverage = (
   { searched: { steps, nodes, randomRuns } }: ModelCheckResult,
   words: CounterexampleSearchWords,
@@ -73,6 +83,13 @@ export function listCounterexampleSteps(
         {
           text: stall.hasFaults ? words.withFaults.step : words.lastStallStep(stall),
           event: stall.event,
+        },
+        {
+          text: [
+            words.stallReason(stall.reason),
+            ...(stall.reason.isDecidedByEdit ? [words.decides] : []),
+          ].join(words.space),
+          event: stall.reason.event,
         },
       ];
 }

@@ -1,7 +1,10 @@
 import type { Stall } from '../../teaching/model-check/confirm-stall.js';
 import type { HandMessage } from '../../teaching/model-check/driver/hand-moves.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
+import type { StallReason } from '../../teaching/model-check/stall-reason.js';
+import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
+import { enCapabilityNames } from './capability-names.js';
 
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
 
@@ -76,6 +79,23 @@ const byHand = {
   nothingArrives: 'No message arrives yet.',
 };
 
+function stallReason(reason: StallReason): string {
+  switch (reason.kind) {
+    case 'no-election':
+      return 'No server starts an election.';
+    case 'no-winner':
+      return 'Elections start, but no candidate wins.';
+    case 'changing-leaders':
+      return 'One leader replaces another, and none of them commits an entry.';
+    case 'no-entry':
+      return `${reason.leader} leads term ${reason.term}, but its log has no uncommitted entry.`;
+    case 'uncommitted-entry': {
+      const { leader, term, index, entryTerm, copies } = reason;
+      return `${leader} leads term ${term}, but never commits entry ${index}, which is from term ${entryTerm}. ${copies === 1 ? 'No other running server has' : `${copies} running servers have`} that entry.`;
+    }
+  }
+}
+
 export const enCounterexampleSearch = {
   undo: 'Undo',
   /** The separator between two sentences. */
@@ -102,6 +122,11 @@ export const enCounterexampleSearch = {
     `In this run, ${majority.length} of ${servers(majority.length + crashed.length)} can communicate, but nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
   lastStallStep: ({ crashed }: Stall) =>
     `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
+  stallReason,
+  idleEdit: (line: string, anyOf: readonly CapabilityName[]) =>
+    `The line “${line}” matters only with ${anyOf.map((name) => enCapabilityNames[name]).join(' or ')}.`,
+  offInSearch: 'That is switched off in this search, so the line was not tested.',
+  offInRun: 'That is switched off in your run, but the search switches it on.',
   /** The text for a stall that needs the faults of the measured runs. */
   withFaults: {
     stuck: 'It gets stuck. With ordinary faults, the cluster commits nothing.',

@@ -15,6 +15,7 @@ import {
   PERFORMANCE_METRIC_FORMATTERS,
   formatCoverage,
   formatFinding,
+  formatIdleEdit,
   listCounterexampleSteps,
   formatPerformanceVerdict,
 } from '../../i18n/catalogs/counterexample-search.js';
@@ -38,6 +39,7 @@ import {
   type ModelCheckQuery,
   type ModelCheckResult,
 } from '../../teaching/model-check/find-counterexample.js';
+import { listIdleEditNotes } from '../../teaching/model-check/idle-edits.js';
 import type { CliOutput } from './output.js';
 import { parseArguments } from './parse-arguments.js';
 
@@ -78,6 +80,8 @@ export function runModelCheckCommand(args: readonly string[], { out, err }: CliO
   const cost = runGeneratorToEnd(measureEditPerformance(query));
   if (values.json === true) out(JSON.stringify(toJsonReport(result, cost)));
   else for (const line of formatReport(result, cost)) out(line);
+  for (const note of listIdleEditNotes(query))
+    (values.json === true ? err : out)(formatIdleEdit(note, enCounterexampleSearch));
   return result.broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
 }
 
@@ -167,7 +171,8 @@ function formatReport(
   cost: EditPerformanceComparison,
 ): readonly string[] {
   const finding = formatFinding(result, enCounterexampleSearch);
-  const coverage = result.broken === null ? [formatCoverage(result, enCounterexampleSearch)] : [];
+  const coverage =
+    verdictOf(result) === 'unsafe' ? [] : [formatCoverage(result, enCounterexampleSearch)];
   if (finding !== null) {
     const steps = listCounterexampleSteps(result, enCounterexampleSearch);
     return [...finding, ...steps.map(({ text }, i) => `  ${i + 1}. ${text}`), ...coverage];

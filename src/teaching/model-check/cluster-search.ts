@@ -6,15 +6,17 @@ import { BreadthFirstSearcher, movesTo, type SearchPath } from './breadth-first-
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
 import { confirmStall, findStallInMeasuredRuns, type Stall } from './confirm-stall.js';
 import { racesFor } from './driver/drive-race.js';
+import type { DrivenRun } from './driver/driven-run.js';
 import { listMeasuredRuns } from './measure-edit-performance.js';
 import { createModelCluster, type ModelCluster } from './model-cluster.js';
 import { initialModelState } from './model-state.js';
 import { RandomSearcher } from './random-searcher.js';
 import {
-  checkScriptedRun,
   playRace,
   playRandomRun,
+  playScriptedRun,
   toCounterexample,
+  type Finding,
 } from './search-simulation.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 import { findStuckMajorities } from './stuck-majorities.js';
@@ -68,14 +70,22 @@ const SEED = 1;
  */
 const MAX_CONFIRMATION_ATTEMPTS = 60;
 
-/** The search of one cluster size. Its budget and its random choices do not depend on the other sizes of a query. */
+/** How many random runs with a crash are shrunk, in order to find a short one. Later ones are passed over. */
+const MAX_SHRUNK_CRASHES = 12;
+
+/**
+ * The search of one cluster size. Its budget and its random choices do not depend on the other sizes of a query. The
+ * methods return only violations of safety. A crash is kept in `crash`, and the search goes on.
+ */
 export class ClusterSearch {
-  /** The number of random runs without a violation. */
+  /** The number of random runs without a violation of safety. */
   randomRuns = 0;
-  /** The depth up to which no run of the model has a violation. */
+  /** The depth up to which no run of the model violates safety. */
   clearedSteps = 0;
   /** The first run found in which a majority gets stuck. */
   stall: Stall | null = null;
+  /** The shortest run found in which a server crashes. */
+  crash: Counterexample | null = null;
   readonly #cluster: ModelCluster;
   readonly #budget: SearchBudget;
   readonly #measuredRuns: readonly Origin[];
@@ -87,6 +97,7 @@ export class ClusterSearch {
   #raceRuns = 0;
   #unconfirmedRuns = 0;
   #unconfirmedStalls = 0;
+  #triedCrashes = 0;
 
   constructor(nodes: number, edits: LineEdits, capabilities: readonly CapabilityName[]) {
     const cluster = createModelCluster(nodes, edits, capabilities);
@@ -115,7 +126,7 @@ export class ClusterSearch {
   /** Checks the runs that measure the performance of a cluster of this size. */
   *playMeasuredRuns(): Generator<void, Counterexample | null> {
     for (const origin of this.#measuredRuns) {
-      const broken = yield* checkScriptedRun(origin, MEASURED_PERIOD_MS);
+      const broken = yield* this.#judge(yield* playScriptedRun(origin, MEASURED_PERIOD_MS));
       if (broken !== null) return broken;
     }
     return null;
@@ -142,16 +153,21 @@ export class ClusterSearch {
     looksForStall: boolean,
   ): Generator<void, Counterexample | null> {
     if (!searcher.canGrow || searcher.depth >= steps) return null;
-    let violations = 0;
+    let [violations, crashes] = [0, 0];
     for (const path of searcher.searchNextLevel()) {
       yield;
       if (path === null) continue;
       if (path.state.violation === null) {
         if (looksForStall) this.stall ??= yield* this.#findStall(path);
-      } else if (++violations <= MAX_CONFIRMATION_ATTEMPTS) {
-        const broken = yield* confirmInSimulation(this.#cluster, movesTo(path));
-        if (broken !== null) return broken;
+        continue;
       }
+      const isWorthConfirming =
+        path.state.violation === 'panic'
+          ? this.#isShorterCrash(steps) && ++crashes <= MAX_CONFIRMATION_ATTEMPTS
+          : ++violations <= MAX_CONFIRMATION_ATTEMPTS;
+      if (!isWorthConfirming) continue;
+      const broken = this.#setCrashAside(yield* confirmInSimulation(this.#cluster, movesTo(path)));
+      if (broken !== null) return broken;
     }
     const isCleared = violations === 0 && this.clearedSteps === steps - 1;
     if (searcher === this.#withoutFaults && isCleared) this.clearedSteps = steps;
@@ -173,17 +189,38 @@ export class ClusterSearch {
     for (let i = 0; i < this.#budget.modelRuns; i++) {
       if (this.#unconfirmedRuns >= MAX_CONFIRMATION_ATTEMPTS) break;
       yield;
-      const moves = this.#random.next();
-      if (moves === null) {
-        this.randomRuns++;
-        continue;
-      }
-      const needed = yield* shrinkCounterexample(this.#cluster, moves);
-      const broken = yield* confirmInSimulation(this.#cluster, needed);
+      const run = this.#random.next();
+      const isCrash = run?.state.violation === 'panic';
+      if (run === null || isCrash) this.randomRuns++;
+      if (run === null || (isCrash && !this.#triesAnotherCrash())) continue;
+      const needed = yield* shrinkCounterexample(this.#cluster, run.moves, isCrash);
+      const broken = this.#setCrashAside(yield* confirmInSimulation(this.#cluster, needed));
       if (broken !== null) return broken;
-      this.#unconfirmedRuns++;
+      if (!isCrash) this.#unconfirmedRuns++;
     }
     return null;
+  }
+
+  /** Returns the counterexample in a run of the simulation. Such a run is slow to shrink, so one crash is enough. */
+  *#judge(run: DrivenRun<Finding>): Generator<void, Counterexample | null> {
+    if (run.finding === 'panic' && this.crash !== null) return null;
+    return this.#setCrashAside(yield* toCounterexample(run));
+  }
+
+  /** Returns a violation of safety unchanged. For a crash, returns null, and keeps the crash if it is the shortest. */
+  #setCrashAside(found: Counterexample | null): Counterexample | null {
+    if (found?.violation !== 'panic') return found;
+    if (this.#isShorterCrash(found.steps.length)) this.crash = found;
+    return null;
+  }
+
+  #isShorterCrash(steps: number): boolean {
+    return this.crash === null || steps < this.crash.steps.length;
+  }
+
+  #triesAnotherCrash(): boolean {
+    const limit = this.crash === null ? MAX_CONFIRMATION_ATTEMPTS : MAX_SHRUNK_CRASHES;
+    return ++this.#triedCrashes <= limit;
   }
 
   /** Returns a start with the page's default timing instead of the model's, so that timers also expire by themselves. */
@@ -197,7 +234,7 @@ export class ClusterSearch {
       for (let i = 0; i < this.#budget.raceRuns; i++) {
         yield;
         const run = playRace(this.#startOfSimulatedRun(this.#raceRuns++), race);
-        const broken = yield* toCounterexample(run);
+        const broken = yield* this.#judge(run);
         if (broken !== null) return broken;
         this.randomRuns++;
       }
@@ -211,7 +248,7 @@ export class ClusterSearch {
       const run = playRandomRun(this.#startOfSimulatedRun(this.#simulatedRuns++));
       const hasCommitted = run.world.servers.some(({ node }) => node.commitIndex > 0);
       spent += hasCommitted ? 1 : COST_OF_RUN_WITHOUT_COMMIT;
-      const broken = yield* toCounterexample(run);
+      const broken = yield* this.#judge(run);
       if (broken !== null) return broken;
       this.randomRuns++;
     }

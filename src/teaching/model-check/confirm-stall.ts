@@ -8,6 +8,7 @@ import { movesToSimulationScript } from './confirm-in-simulation.js';
 import { annotateMovesWithResults, type CounterexampleStep } from './counterexample-steps.js';
 import type { ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
+import { findStallReason, type StallReason } from './stall-reason.js';
 
 /**
  * A run that stops making progress. After `steps`, a majority is up and connected, but commits nothing for `seconds`
@@ -17,6 +18,7 @@ export interface Stall {
   readonly origin: Origin;
   readonly steps: readonly CounterexampleStep[];
   readonly kind: 'no-leader' | 'no-commit';
+  readonly reason: StallReason;
   readonly majority: readonly NodeId[];
   /** The other voters. They crash after the steps, and stay down. */
   readonly crashed: readonly NodeId[];
@@ -70,6 +72,7 @@ export function* confirmStall(
     origin,
     steps,
     kind,
+    reason: yield* findStallReason(origin, from, from + 1000 * STALL_SECONDS),
     majority,
     crashed,
     event: world.events,
@@ -105,7 +108,8 @@ function* findStallFromStart(origin: Origin, hasFaults: boolean): Generator<void
   const kind = yield* findKindOfStall(origin, 0, seconds);
   if (kind === null) return null;
   const majority = createWorld(origin).servers.map(({ id }) => id);
-  return { origin, steps: [], kind, majority, crashed: [], event: 1, seconds, hasFaults };
+  const reason = yield* findStallReason(origin, 0, MEASURED_PERIOD_MS);
+  return { origin, steps: [], kind, reason, majority, crashed: [], event: 1, seconds, hasFaults };
 }
 
 /** Says how a run is stuck after a time in ms. Returns null if it is not, or if correct Raft commits nothing either. */

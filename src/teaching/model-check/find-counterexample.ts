@@ -25,7 +25,7 @@ export interface SearchCoverage {
 /** The progress of a search, and finally its result. */
 export interface ModelCheckResult {
   readonly searched: SearchCoverage;
-  /** The shortest counterexample so far. */
+  /** The shortest violation of safety so far. Without one, it is the shortest crash. */
   readonly broken: Counterexample | null;
   /** The first run found in which a majority gets stuck. Null if there is a counterexample, which matters more. */
   readonly stall: Stall | null;
@@ -51,8 +51,8 @@ export const MAX_EXHAUSTIVE_STEPS = 6;
 const MAX_SHORTENING_ROUNDS = 12;
 
 /**
- * Searches for the shortest run that breaks a safety property, or crashes a node. On the way, it looks for a majority
- * that gets stuck. Yields the state of the search every few ms.
+ * Searches for the shortest run that breaks a safety property. On the way, it looks for a node that crashes and for a
+ * majority that gets stuck. Yields the state of the search every few ms.
  */
 export function* searchForCounterexample(
   query: ModelCheckQuery,
@@ -63,7 +63,7 @@ export function* searchForCounterexample(
 }
 
 /**
- * Lets the searches of all sizes take turns. They share nothing, and none is cut short until there is a counterexample,
+ * Lets the searches of all sizes take turns. They share nothing, and none is cut short until safety is violated,
  * so adding a size cannot lose one.
  */
 class CounterexampleSearch {
@@ -79,19 +79,31 @@ class CounterexampleSearch {
     for (let round = 1; round <= RANDOM_ROUNDS; round++) {
       yield* this.#takeTurns((search) => search.playRandomRound());
       if (round === 1) yield* this.#takeTurns((search) => search.playMeasuredRuns());
-      if (this.result.broken !== null) return yield* this.#shortenRandomRun(this.result.broken);
-      yield* this.#takeTurns((search) => search.searchLevel(round, this.result.stall === null));
-      if (this.result.broken !== null) return yield* this.#shorten(round - 1);
+      if (this.#unsafeRun !== null) return yield* this.#shortenRandomRun(this.#unsafeRun);
+      yield* this.#takeTurns((search) =>
+        search.searchLevel(round, verdictOf(this.result) === 'nothing-found'),
+      );
+      if (this.#unsafeRun !== null) return yield* this.#shorten(round - 1);
     }
   }
 
-  /** Gives each size a turn, unless there is a counterexample. */
+  get #unsafeRun(): Counterexample | null {
+    return verdictOf(this.result) === 'unsafe' ? this.result.broken : null;
+  }
+
+  /** The shortest crash of all sizes. Of two equally long ones, it is that of the earlier size. */
+  get #shortestCrash(): Counterexample | null {
+    const crashes = this.#searches.flatMap(({ crash }) => crash ?? []);
+    return crashes.toSorted((a, b) => a.steps.length - b.steps.length)[0] ?? null;
+  }
+
+  /** Gives each size a turn, unless safety is violated. */
   *#takeTurns(
     play: (search: ClusterSearch) => Generator<void, Counterexample | null>,
   ): Generator<void, void> {
     for (const search of this.#searches) {
-      if (this.result.broken !== null) return;
-      const broken = yield* play(search);
+      if (this.#unsafeRun !== null) return;
+      const broken = (yield* play(search)) ?? this.#shortestCrash;
       const searched = {
         nodes: this.result.searched.nodes,
         steps: this.#searches[0]?.clearedSteps ?? 0,

@@ -69,8 +69,8 @@ export class RandomSearcher {
     this.#profile = editsCapability ? BROAD_SEARCH : DEEP_SEARCH;
   }
 
-  /** Plays the next run. Returns its moves if it ends in a violation. */
-  next(): readonly ModelMove[] | null {
+  /** Plays the next run. Returns it if it ends in a violation. */
+  next(): Pick<SearchPath, 'state' | 'moves'> | null {
     let path = this.#pickStart();
     const bias = {
       actionWeights: {
@@ -86,7 +86,7 @@ export class RandomSearcher {
     const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#dice.below(5);
     while (path.moves.length < Math.min(steps, this.#profile.maxSteps)) {
       path = extendPath(path, this.#pickMove(path, bias));
-      if (path.state.violation !== null) return path.moves;
+      if (path.state.violation !== null) return path;
       this.#rememberIfRisky(path);
     }
     return null;

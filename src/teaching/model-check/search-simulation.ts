@@ -11,7 +11,7 @@ import { shrinkDrivenRun } from './driver/shrink-driven-run.js';
 import type { ModelViolation } from './model-state.js';
 
 /** A discarded run has ended without showing anything about the edits. */
-type Finding = ModelViolation | 'discarded';
+export type Finding = ModelViolation | 'discarded';
 
 /** Ends a random run in which edited rules flood the network. Correct Raft needs a few hundred events. */
 const MAX_RANDOM_EVENTS = 1500;
@@ -57,10 +57,10 @@ export function playRace(start: Origin, race: Race): DrivenRun<Finding> {
 }
 
 /** Plays a run's script, and all events up to and including the time `until`. */
-export function* checkScriptedRun(
+export function* playScriptedRun(
   { agenda = [], ...start }: Origin,
   until: number,
-): Generator<void, Counterexample | null> {
+): Generator<void, DrivenRun<Finding>> {
   const run = new DrivenRun(start, (first) => createJudge(first, Infinity));
   let now = 0;
   for (const { at, command } of agenda) {
@@ -70,7 +70,7 @@ export function* checkScriptedRun(
     yield;
   }
   run.wait(until + 1 - now);
-  return yield* toCounterexample(run);
+  return run;
 }
 
 /** Shrinks a run that has failed. Returns null for any other run. */

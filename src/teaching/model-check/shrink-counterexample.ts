@@ -3,15 +3,19 @@ import type { ModelMove } from './model-move.js';
 import { listPossibleActions } from './possible-moves.js';
 import { applyMove, initialModelState } from './model-state.js';
 
-/** Removes moves, overlaps, delays and receivers as long as a violation still occurs. */
+/**
+ * Removes moves, overlaps, delays and receivers as long as a violation still occurs. A violation of safety is never
+ * traded for a crash.
+ */
 export function* shrinkCounterexample(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
+  acceptsCrash: boolean,
 ): Generator<void, readonly ModelMove[]> {
   for (const variant of simplerVariantsOf(moves)) {
     yield;
-    const shorter = movesUntilViolation(cluster, variant);
-    if (shorter !== null) return yield* shrinkCounterexample(cluster, shorter);
+    const shorter = movesUntilViolation(cluster, variant, acceptsCrash);
+    if (shorter !== null) return yield* shrinkCounterexample(cluster, shorter, acceptsCrash);
   }
   return moves;
 }
@@ -20,6 +24,7 @@ export function* shrinkCounterexample(
 function movesUntilViolation(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
+  acceptsCrash: boolean,
 ): readonly ModelMove[] | null {
   let state = initialModelState(cluster);
   for (const [i, move] of moves.entries()) {
@@ -28,6 +33,7 @@ function movesUntilViolation(
       return null;
     if (move.delay !== null && state.late !== null) return null;
     state = applyMove(state, move);
+    if (state.violation === 'panic' && !acceptsCrash) return null;
     if (state.violation !== null) return moves.slice(0, i + 1);
   }
   return null;

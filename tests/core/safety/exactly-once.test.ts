@@ -77,7 +77,7 @@ function randomCondition(dice: Dice): string {
  */
 function randomRun(seed: number): Origin {
   const dice = new Dice(seed);
-  const nodes = dice.pick([1, 3, 3, 3, 5])!;
+  const nodes = dice.pick([1, 3, 3, 3, 5]);
   const edits = {
     ...(dice.chance(0.6) && { duplicate: randomCondition(dice) }),
     ...(dice.chance(0.6) && { 'records-session': randomCondition(dice) }),
@@ -98,7 +98,7 @@ function randomRun(seed: number): Origin {
         { at: at + 90, command: { do: 'restart', node } },
       );
   }
-  const settings = { snapshotAfter: dice.pick([0, 0, 4])! };
+  const settings = { snapshotAfter: dice.pick([0, 0, 4]) };
   return { seed, nodes, capabilities: ['sessions', 'snapshots'], edits, settings, agenda };
 }
 

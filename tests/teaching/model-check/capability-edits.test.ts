@@ -13,7 +13,7 @@ import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js
 import type { Counterexample } from '../../../src/teaching/model-check/confirm-in-simulation.js';
 import { racesFor } from '../../../src/teaching/model-check/driver/drive-race.js';
 import {
-  checkScriptedRun,
+  playScriptedRun,
   playRace,
   playRandomRun,
   toCounterexample,
@@ -69,7 +69,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
       expect(moment.safety.violations[0]?.property).toBe(property);
       expect(findings).toContain(property);
       expect(
-        runGeneratorToEnd(checkScriptedRun({ ...origin, edits: {} }, moment.world.time)),
+        runGeneratorToEnd(playScriptedRun({ ...origin, edits: {} }, moment.world.time)).finding,
       ).toBeNull();
     },
   );
@@ -82,7 +82,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
     expect(findInRuns(clusterFor(edits), sampleSize(300))).toBeNull();
   });
 
-  it('do not blame an edit for the state that a restarted server rebuilds without it', () => {
+  it('do not accuse a safe edit when a restarted server replays a long log', () => {
     const writes = Array.from({ length: 12 }, (_, i) => ({
       at: 1000 + 50 * i,
       command: {
@@ -104,7 +104,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
       seed: 1,
       agenda: [...writes, ...reboots],
     };
-    expect(runGeneratorToEnd(checkScriptedRun(origin, 4000))).toBeNull();
+    expect(runGeneratorToEnd(playScriptedRun(origin, 4000)).finding).toBeNull();
   });
 
   it.each([3, 4, 5])('never accuse correct Raft with %i servers', (nodes) => {

@@ -104,11 +104,11 @@ const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number,
     'term-forgotten': [3],
     'no-up-to-date-check': [3],
     'no-bounds-check': [3],
-    'commits-blindly': [3],
+    'commits-blindly': [5],
     'votes-counted-twice': [3, 5],
     'later-term-wins': [3, 4],
     'log-forgotten': [4],
-    'heartbeats-unchecked': [3],
+    'heartbeats-unchecked': [6],
     'late-votes-counted': [4],
     'always-truncates': [4],
     'match-is-last-index': [3],
@@ -178,7 +178,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
       { action: { what: 'request' }, node: 1, group: 0b110, delay: null },
       { action: { what: 'read' }, node: 0, group: 0b001, delay: null },
     ];
-    const needed = runGeneratorToEnd(shrinkCounterexample(cluster, moves));
+    const needed = runGeneratorToEnd(shrinkCounterexample(cluster, moves, false));
     expect(needed).toEqual(moves.toSpliced(1, 1));
     expectValidCounterexample(runGeneratorToEnd(confirmInSimulation(cluster, needed)));
   });

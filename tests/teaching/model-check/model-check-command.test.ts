@@ -32,6 +32,14 @@ it('exits with 0 and prints the coverage and the cost when an edit is safe but g
   });
 });
 
+it('says when an edited line needs a capability that is switched off', () => {
+  const args = ['majority=1', 'duplicate=false', '--nodes', '2'];
+  const note = /“skip the command if” matters only with client sessions\. .* not tested/;
+  expect(run(...args, '--capabilities', 'no-op').out).toMatch(note);
+  expect(run(...args, '--capabilities', 'no-op', '--json').err).toMatch(note);
+  expect(run(...args).out).not.toContain('matters only');
+});
+
 it('searches seven servers by default', () => {
   const { code, out } = run('majority=3');
   expect(code).toBe(1);

@@ -83,6 +83,24 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     expect(text.startsWith('No')).toBe(answer === 'unsafe');
   });
 
+  it('is unsafe if the search finds a crash first and a violation of safety later', () => {
+    const edits = { 'append-reply': 'success or requestTerm = currentTerm' };
+    const verdicts = new Set<string>();
+    for (const result of searchForCounterexample({ edits, capabilities: [], nodes: [3] })) {
+      if (verdicts.add(answerOf(result)).has('unsafe')) break;
+    }
+    expect([...verdicts].slice(-2)).toEqual(['crash', 'unsafe']);
+  });
+
+  it('stays a crash after a whole search that finds no violation of safety', () => {
+    const edits = { 'log-matches': 'log[prevLogIndex].term = prevLogTerm' };
+    const question = { edits, capabilities: [], nodes: [3] };
+    const result = runGeneratorToEnd(searchForCounterexample(question));
+    expect(result).toMatchObject({ broken: { violation: 'panic' }, searched: { steps: 6 } });
+    const last = { ...result, question, costs: null, state: 'done' } as const;
+    expect(canReuseSearchFor(last, { ...question, nodes: [3, 7] })).toBe(false);
+  });
+
   it('is a stall with capabilities, too', () => {
     const { stall } = search({ majority: 'n' }, 'no-leader', [3], ETCD_CAPABILITIES);
     expect(stall?.crashed).toHaveLength(1);

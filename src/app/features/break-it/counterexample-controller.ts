@@ -1,8 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { EditPerformanceComparison } from '../../../teaching/model-check/measure-edit-performance.js';
-import type {
-  ModelCheckQuery,
-  ModelCheckResult,
+import {
+  verdictOf,
+  type ModelCheckQuery,
+  type ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
 import type { Raftarium } from '../../store/store.js';
 import { yieldToBrowser, startTimeSlice } from '../../store/util/time-slicing.js';
@@ -20,14 +21,15 @@ const rulesKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
 
 /**
  * Returns true if an existing search also answers `question`. The search must use the same rules. It must also include
- * all the requested cluster sizes, unless it has found a counterexample.
+ * all the requested cluster sizes, unless it has found a violation of safety.
  */
 export const canReuseSearchFor = (
-  { question: asked, broken }: CounterexampleSearchState,
+  search: CounterexampleSearchState,
   question: ModelCheckQuery,
 ): boolean =>
-  rulesKeyOf(asked) === rulesKeyOf(question) &&
-  (broken !== null || question.nodes.every((size) => asked.nodes.includes(size)));
+  rulesKeyOf(search.question) === rulesKeyOf(question) &&
+  (verdictOf(search) === 'unsafe' ||
+    question.nodes.every((size) => search.question.nodes.includes(size)));
 
 const controllers = new WeakMap<Raftarium, SearchController>();
 

@@ -45,7 +45,7 @@ export function CounterexampleSearchAnswer({
   );
 }
 
-/** The state of a search that has found no violation. */
+/** The state of a search that has found no violation of safety. */
 function SearchOutcome({ search }: Props) {
   const words = useLocalizedCatalog(counterexampleSearchWords);
   return <>{search.state === 'done' ? formatCoverage(search, words) : words[search.state]}</>;
@@ -60,7 +60,7 @@ export function CounterexampleSearchDetails({
   return (
     <>
       {(broken ?? stall) !== null && <CounterexampleSteps search={search} />}
-      {broken === null && !isAnswerShown && (
+      {verdictOf(search) !== 'unsafe' && !isAnswerShown && (
         <p className="note" role="status">
           <SearchOutcome search={search} />
         </p>
@@ -72,14 +72,15 @@ export function CounterexampleSearchDetails({
 
 const RUN_LENGTHS = Array.from({ length: MAX_EXHAUSTIVE_STEPS }, (_, i) => i + 1);
 
-function SearchProgress({ search: { broken, searched } }: Props) {
+function SearchProgress({ search }: Props) {
   const words = useLocalizedCatalog(counterexampleSearchWords);
   const { raftarium } = useApp();
-  const { steps, nodes, randomRuns } = searched;
+  const { steps, nodes, randomRuns } = search.searched;
+  const isUnsafe = verdictOf(search) === 'unsafe';
   const progress = words.progress(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'));
   return (
     <div className="search-progress">
-      {broken === null && (
+      {!isUnsafe && (
         <ol className="lengths" aria-hidden="true">
           {RUN_LENGTHS.map((length) => (
             <li key={length} className={length <= steps ? 'done' : undefined}>
@@ -88,7 +89,7 @@ function SearchProgress({ search: { broken, searched } }: Props) {
           ))}
         </ol>
       )}
-      <p className="note">{broken === null ? steps > 0 && progress : words.shorter}</p>
+      <p className="note">{isUnsafe ? words.shorter : steps > 0 && progress}</p>
       <button type="button" onClick={() => searchControllerFor(raftarium).stop()}>
         {words.stop}
       </button>

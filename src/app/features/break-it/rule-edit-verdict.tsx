@@ -1,8 +1,13 @@
 import { Play } from 'lucide-react';
 import type { BugName } from '../../../core/edits/bugs.js';
-import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';
+import { rulesOf } from '../../../core/simulation/world.js';
+import {
+  counterexampleSearchWords,
+  formatIdleEdit,
+} from '../../../i18n/catalogs/counterexample-search.js';
 import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
-import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
+import { listIdleEditNotes } from '../../../teaching/model-check/idle-edits.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { openBugRepro, playFromStart } from '../bug-lab/open-bug-repro.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { loadLesson } from '../lesson/lazy.js';
@@ -32,6 +37,10 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
   const words = useLocalizedCatalog(counterexampleSearchWords);
   const { showIt } = useBugLabWords();
   const { raftarium } = useApp();
+  const enabled = useAppState((state) => state.moment.world.capabilities);
+  // A preset can send hints without the capability.
+  const hasHints = useAppState((state) => rulesOf(state.moment.world).hintsLogLength());
+  const capabilities = hasHints ? [...enabled, 'fast-backup' as const] : enabled;
   const counterexample = search?.broken ?? search?.stall ?? null;
   const isKnownToBreak = counterexample !== null || bug !== null;
 
@@ -54,6 +63,12 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
         ) : (
           <CounterexampleSearchAnswer search={search} />
         )}
+        {search !== null &&
+          listIdleEditNotes(search.question, capabilities).map((note) => (
+            <p key={note.line} className="note">
+              {formatIdleEdit(note, words)}
+            </p>
+          ))}
       </div>
       {search !== null && (
         <CounterexampleSearchDetails search={search} isAnswerShown={!isKnownToBreak} />
