@@ -9,10 +9,9 @@ import { DrivenRun, type RunJudge } from './driver/driven-run.js';
 import { listHandMoves } from './driver/hand-moves.js';
 import { shrinkDrivenRun } from './driver/shrink-driven-run.js';
 import type { ModelViolation } from './model-state.js';
-import { isUneditedReplay } from './unedited-replay.js';
 
 /** A discarded run has ended without showing anything about the edits. */
-type Finding = ModelViolation | 'discarded';
+export type Finding = ModelViolation | 'discarded';
 
 /** Ends a random run in which edited rules flood the network. Correct Raft needs a few hundred events. */
 const MAX_RANDOM_EVENTS = 1500;
@@ -34,7 +33,6 @@ function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
   return (before, after) => {
     isLeaseBroken ||=
       after.capabilities.includes('lease-reads') && firesTimerDuringLease(before, after);
-    if (isUneditedReplay(before, after)) return 'discarded';
     safety = checkSafety(safety, before, after);
     const violation = safety.violations[0];
     if (violation?.property === 'fresh-reads' && isLeaseBroken) return 'discarded';
@@ -59,10 +57,10 @@ export function playRace(start: Origin, race: Race): DrivenRun<Finding> {
 }
 
 /** Plays a run's script, and all events up to and including the time `until`. */
-export function* checkScriptedRun(
+export function* playScriptedRun(
   { agenda = [], ...start }: Origin,
   until: number,
-): Generator<void, Counterexample | null> {
+): Generator<void, DrivenRun<Finding>> {
   const run = new DrivenRun(start, (first) => createJudge(first, Infinity));
   let now = 0;
   for (const { at, command } of agenda) {
@@ -72,7 +70,7 @@ export function* checkScriptedRun(
     yield;
   }
   run.wait(until + 1 - now);
-  return yield* toCounterexample(run);
+  return run;
 }
 
 /** Shrinks a run that has failed. Returns null for any other run. */
