@@ -6,6 +6,7 @@ const pages = [
   'README.md',
   'README.zh-CN.md',
   'CONTRIBUTING.md',
+  'tests/README.md',
   ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((file) =>
     file.endsWith('.md') ? [join('docs', file)] : [],
   ),

@@ -15,7 +15,7 @@ import type { ReadMode } from '../../../src/core/server/read-modes.js';
 import { createNodeClient, buildCli } from '../../support/real-processes.js';
 import { CheckedLoad, pickRandom } from './checked-load.js';
 
-/* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See CONTRIBUTING.md. */
+/* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See tests/README.md. */
 
 const [name = '', count = '', ...options] = process.argv.slice(2);
 const folder = mkdtempSync('node_modules/.cache/soak-');

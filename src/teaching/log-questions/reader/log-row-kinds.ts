@@ -1,4 +1,4 @@
-/* Gives each row one kind, by the rules in docs/log-questions.md. */
+/* Gives each row one kind, by the rules in docs/reference/log-formats.md. */
 import { findCommandRows } from './log-command-rows.js';
 import { commandsIn, isBlank, parseTermCell } from './log-entries.js';
 import {

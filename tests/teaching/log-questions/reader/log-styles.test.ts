@@ -4,7 +4,7 @@ import type { TermLog } from '../../../../src/teaching/log-questions/log-questio
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
 import { sampleSize } from '../../../support/sample.js';
 
-/* Writes logs in the styles of docs/log-questions.md, and reads them back. */
+/* Writes logs in the styles of docs/reference/log-formats.md, and reads them back. */
 
 const letter = (server: number) => 'abcdefg'.charAt(server);
 const NAMES: readonly ((server: number) => string)[] = [
