@@ -15,10 +15,8 @@ import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage
 import { readPreferences, writePreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
-import {
-  parseScenario,
-  type RunDescription,
-} from '../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
+import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { formatOwnTrace, simulateWorlds } from '../support/traces.js';

@@ -3,7 +3,7 @@ import { createWorld } from '../../src/api/simulation.js';
 import { openRunDocument, toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { editsOfRun, mapRunEdits } from '../../src/core/history/run-commands.js';
-import { fileVersionOfRun } from '../../src/core/history/run-file-json.js';
+import { fileVersionOfRun } from '../../src/core/history/run-versions.js';
 import { Run } from '../../src/core/history/run.js';
 import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';

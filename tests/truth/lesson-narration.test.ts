@@ -13,10 +13,8 @@ import {
 import { loadCourseLessons } from '../../src/app/features/lesson/syllabus.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { en } from '../../src/i18n/en/words.js';
-import {
-  parseScenario,
-  type RunDescription,
-} from '../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
+import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { sampleOf } from '../support/sample.js';
 

@@ -1,4 +1,5 @@
-import type { Lesson, ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
+import type { Lesson } from '../../teaching/scenarios/run-description.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { LESSON_URL_PARAM, pageBaseUrl } from './page-urls.js';
 
 /**

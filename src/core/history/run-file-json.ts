@@ -1,8 +1,5 @@
-import { parseKvCommand } from '../kv/command.js';
-import { isBugInFileVersion1 } from '../edits/bugs.js';
-import { fileVersionOfVariables } from '../edits/editable-lines.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
-import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
+import type { TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
 import type { Origin } from '../simulation/world.js';
 import {
@@ -13,23 +10,15 @@ import {
 } from './run-validators.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import {
-  CLOCK_SKIP_VERSION,
-  skipsClock,
-  withExplicitClockRule,
-  withImplicitClockRule,
-} from './forced-timer-versions.js';
-import { dependsOnFirstMatchMeaning, withAmbiguityMarked } from './first-match-versions.js';
-import {
-  EDITED_REPLAY_VERSION,
-  needsEditedReplay,
-  withExplicitReplayRule,
-  withImplicitReplayRule,
-} from './replay-versions.js';
+  FIRST_RUN_FILE_VERSION,
+  fileVersionOfRun,
+  readRunOfVersion,
+  RUN_FILE_VERSION,
+  writeRunInVersion,
+} from './run-versions.js';
 import { settleFirstMatch } from './saved-run-replayer.js';
 import { withGeneratedMark } from './script-timing.js';
 import { runGeneratorToEnd } from '../util/progress-generators.js';
-import { editsOfRun, timedCommandsOf } from './run-commands.js';
-import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
   tryValidate,
@@ -55,15 +44,6 @@ export interface RunWithSavedView {
   readonly view: SavedPlaybackPosition;
 }
 
-/**
- * The first release's file version. A run that uses no newer feature is saved with this version, so that the first
- * release can open it.
- */
-export const FIRST_RUN_FILE_VERSION = 1;
-
-/** The latest file format. */
-export const RUN_FILE_VERSION = 8;
-
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(
   defaults: { readonly [Key in keyof T]?: unknown },
@@ -85,7 +65,7 @@ export function toRunFileJson(
 ): object {
   const run = runGeneratorToEnd(settleFirstMatch(data));
   const version = Math.max(minVersion, fileVersionOfRun(run));
-  const saved = withImplicitReplayRule(withImplicitClockRule(run, version), version);
+  const saved = writeRunInVersion(run, version);
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
   const branches = saved.branches.map(({ actions, ...branch }) =>
     withoutDefaults(RUN_FILE_DEFAULTS.branch, {
@@ -106,68 +86,6 @@ export function toRunFileJson(
     },
   );
   return { raftarium: version, seed, ...rest };
-}
-
-/** Returns the oldest file version whose releases replay this run exactly as this release does. */
-export function fileVersionOfRun(run: RunData): number {
-  return Math.max(fileVersionOfFeatures(run), ...editsOfRun(run).map(fileVersionOfVariables));
-}
-
-function fileVersionOfFeatures(run: RunData): number {
-  if (needsEditedReplay(run)) return EDITED_REPLAY_VERSION;
-  if (needsVersion6(run)) return CLOCK_SKIP_VERSION;
-  if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
-  if (needsVersion3(run)) return 3;
-  return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
-}
-
-const needsVersion6 = (run: RunData): boolean =>
-  editsOfRun(run).some(dependsOnFirstMatchMeaning) || timedCommandsOf(run).some(skipsClock);
-
-/**
- * True if a run needs file version 3. Releases of version 2 lack the `send` command, and let a membership change
- * continue during a leadership transfer.
- */
-function needsVersion3(run: RunData): boolean {
-  const commands = timedCommandsOf(run);
-  if (commands.some(({ command }) => command.do === 'send')) return true;
-  const changes = commands.filter(({ command }) => command.do === 'reconfigure');
-  return commands.some(
-    ({ at, command }) => command.do === 'transfer' && changes.some((change) => change.at <= at),
-  );
-}
-
-/** True if a run uses anything that the first release does not know, and would ignore or play differently. */
-function needsVersion2(run: RunData): boolean {
-  const { origin } = run;
-  const { edits = {}, settings = {}, disks = [] } = origin;
-  return (
-    clusterNeedsVersion2(origin) ||
-    Object.keys(edits).length > 0 ||
-    'snapshotAfter' in settings ||
-    disks.some(({ log }) => log.some(isAddCommand)) ||
-    timedCommandsOf(run).some(({ command }) => commandNeedsVersion2(command))
-  );
-}
-
-const clusterNeedsVersion2 = ({
-  capabilities = [],
-  members,
-}: Pick<Origin, 'capabilities' | 'members'>) => capabilities.length > 0 || members !== undefined;
-
-function isAddCommand({ command }: { readonly command: string }): boolean {
-  const parsed = parseKvCommand(command);
-  return parsed.ok && parsed.command.do === 'ADD';
-}
-
-function commandNeedsVersion2(command: SimulationCommand): boolean {
-  if (command.do === 'cluster') return clusterNeedsVersion2(command);
-  if (command.do === 'mistake')
-    return command.mistake !== null && !isBugInFileVersion1(command.mistake);
-  if (command.do === 'configure') return 'snapshotAfter' in command.settings;
-  if (command.do === 'request')
-    return (command.read ?? command.client) !== undefined || isAddCommand(command);
-  return ['edit', 'transfer', 'compact', 'reconfigure'].includes(command.do);
 }
 
 const flattenTimedCommand = ({ at, command }: TimedCommand) => ({ at, ...command });
@@ -231,9 +149,7 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   checkBranches(branches);
   checkView(view, branches);
   const origin = canonicalOrigin(withGeneratedMark({ seed, edits, ...cluster, agenda }));
-  const version = value.raftarium;
-  const run = withExplicitReplayRule(withExplicitClockRule({ origin, branches }, version), version);
-  return { run: withAmbiguityMarked(run, view, version), view };
+  return { run: readRunOfVersion({ origin, branches }, value.raftarium, view), view };
 };
 
 /** Rejects anything that is not a run, or has a newer version. */

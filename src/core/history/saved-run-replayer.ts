@@ -2,7 +2,7 @@ import { runGeneratorToEnd } from '../util/progress-generators.js';
 import type { UserCommandAtEvent } from './run-source.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
-import { withEarlierFirstMatch } from './first-match-versions.js';
+import { withEarlierFirstMatch } from './first-match-meanings.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 

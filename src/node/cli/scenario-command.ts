@@ -11,9 +11,9 @@ import {
   fileProblemWords,
 } from '../../i18n/catalogs/file-problems.js';
 import { counterNameOf } from '../../teaching/scenarios/claim.js';
+import type { Lesson } from '../../teaching/scenarios/run-description.js';
 import {
   parseScenario,
-  type Lesson,
   type ScenarioDocument,
 } from '../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';

@@ -5,7 +5,7 @@ import { roleOf, type Entry } from '../../core/raft/node.js';
 import { findServer, rulesOf, type World } from '../../core/simulation/world.js';
 import type { Goal, GoalInCode } from './expectation.js';
 import { expectationsFromMetadata } from './load-scenario.js';
-import type { RunDescription } from './scenario-document.js';
+import type { RunDescription } from './run-description.js';
 import { isBuiltInChallenge, type ChallengeName } from './scenario-names.js';
 
 /** The goals of a challenge. A link cannot replace those of a built-in challenge. */

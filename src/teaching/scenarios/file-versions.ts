@@ -1,12 +1,52 @@
 import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
-import type { LessonStep, StepEndCondition } from './lesson-steps.js';
+import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
+import type { LessonPart, RunDescription } from './run-description.js';
+import { listStopsAtEvents } from './scenario-stops.js';
 
-/*
- * The version of the file format that each part of a scenario needs (docs/reference/run-file.md). These lists never
- * change.
- */
+/* The file version that a scenario's or lesson's own fields need (docs/reference/run-file.md). Released rows never change. */
+
+type Description = Partial<RunDescription>;
+
+const DESCRIPTION_VERSIONS: readonly {
+  readonly version: number;
+  readonly isNeededBy: (description: Description) => boolean;
+}[] = [
+  {
+    // Challenges, ids, and claims about capabilities
+    version: 2,
+    isNeededBy: ({ expect, lesson, challenge, version }) =>
+      (challenge ?? version) !== undefined ||
+      (lesson === undefined
+        ? (expect ?? []).some(claimNeedsVersion2)
+        : lesson.name !== null || lesson.parts.some(partNeedsVersion2)),
+  },
+  {
+    // A step that names its command, where older releases would run the next one, and a stop about several servers
+    version: 4,
+    isNeededBy: ({ lesson, stops = [], end }) =>
+      (lesson?.parts ?? []).some(({ steps }) =>
+        steps.some(({ command }) => command !== undefined),
+      ) || [...stops, end].some((stop) => stop?.about && 'servers' in stop.about),
+  },
+  {
+    // A start or an end at an event's number, where older releases would play the whole millisecond
+    version: 7,
+    isNeededBy: (description) =>
+      listStopsAtEvents(description).length > 0 ||
+      description.outline?.fromEvents !== undefined ||
+      (description.lesson?.parts ?? []).some(partNeedsVersion7),
+  },
+];
+
+export const fileVersionOfDescription = (description: Description): number =>
+  Math.max(
+    fileVersionOfScenarioName(description.name ?? null),
+    ...DESCRIPTION_VERSIONS.flatMap(({ version, isNeededBy }) =>
+      isNeededBy(description) ? version : [],
+    ),
+  );
 
 const VERSION_1_SCENARIO_NAMES: readonly ScenarioName[] = [
   'first-election',
@@ -88,7 +128,7 @@ const VERSION_2_SCENARIO_NAMES: readonly string[] = [
 const VERSION_3_SCENARIO_NAMES: readonly ScenarioName[] = ['catch-up'];
 
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
-export function fileVersionOfScenarioName(name: ScenarioName | null): number {
+function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
   return VERSION_3_SCENARIO_NAMES.includes(name) ? 3 : 4;
@@ -96,19 +136,23 @@ export function fileVersionOfScenarioName(name: ScenarioName | null): number {
 
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];
 
-export function lessonStepNeedsFileVersion2({ id, bet, answers = [], until }: LessonStep): boolean {
+function stepNeedsVersion2({ id, bet, answers = [], until }: LessonStep): boolean {
   const version2Fields = [id, bet, ...answers.map((answer) => answer.id)];
   return (
     version2Fields.some((one) => one !== undefined) ||
-    (until !== undefined && claimNeedsFileVersion2(until))
+    (until !== undefined && claimNeedsVersion2(until))
   );
 }
 
-/** True if a step sets `command`. Releases before file version 4 would run the next command instead. */
-export const lessonStepNeedsFileVersion4 = ({ command }: LessonStep): boolean =>
-  command !== undefined;
+const partNeedsVersion2 = ({ expect, steps }: LessonPart): boolean =>
+  expect.some(claimNeedsVersion2) || steps.some(stepNeedsVersion2);
 
-export function claimNeedsFileVersion2(claim: StepEndCondition): boolean {
+const partNeedsVersion7 = ({ fromEvents, steps, marks = {} }: LessonPart): boolean =>
+  fromEvents !== undefined ||
+  listStopsAtEvents({ marks }).length > 0 ||
+  steps.some((step) => endPointOfStep(step)?.events !== undefined);
+
+function claimNeedsVersion2(claim: StepEndCondition): boolean {
   if ('violation' in claim)
     return ![CLAIM_WILDCARD, ...PAPER_SAFETY_PROPERTIES].includes(claim.violation);
   const usesAddCommand = Object.values(claim)

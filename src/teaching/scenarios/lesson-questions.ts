@@ -1,4 +1,4 @@
-import type { Lesson } from './scenario-document.js';
+import type { Lesson } from './run-description.js';
 import type { LessonAnswer, LessonStep } from './lesson-steps.js';
 
 /** A scored question. Its id and its answers' ids stay the same when they are reworded or moved. */

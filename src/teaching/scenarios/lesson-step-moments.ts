@@ -2,7 +2,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import { isAtUserOrScriptCommand, type LessonStepRange } from './lesson-step-ranges.js';
 import { rolesAndLogsOf } from './outcome-time.js';
-import type { LessonPart } from './scenario-document.js';
+import type { LessonPart } from './run-description.js';
 
 /** Yields the moments of a lesson's run, from its start until the caller stops. */
 function* momentsOf({ run: data, view }: LessonPart): Generator<Moment, never> {

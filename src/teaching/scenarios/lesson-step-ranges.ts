@@ -6,7 +6,7 @@ import type { CommandSource, TimedCommand } from '../../core/simulation/command.
 import type { World } from '../../core/simulation/world.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { countFactsForClaim, claimHolds } from './claim.js';
-import type { LessonPart } from './scenario-document.js';
+import type { LessonPart } from './run-description.js';
 import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
 
 /** The start, action and end of a step, in events since the run began. */

@@ -1,5 +1,6 @@
 import type { ScenarioName } from './scenario-names.js';
-import { parseScenario, type ScenarioDocument, type RunDescription } from './scenario-document.js';
+import type { RunDescription } from './run-description.js';
+import { parseScenario, type ScenarioDocument } from './scenario-document.js';
 import type { Expectation } from './expectation.js';
 import { CAPABILITY_SCENARIO_FILES } from './capability-scenario-files.js';
 import changeTheMembers from './challenges/change-the-members.json';

@@ -27,83 +27,17 @@ import {
 } from '../../core/history/json-validators.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
-import {
-  checkStopTimes,
-  listStopsAtEvents,
-  scenarioStopFieldsValidator,
-  type ScenarioStopFields,
-} from './scenario-stops.js';
-import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
-import type { BuiltInTraceName } from './built-in-trace-loaders.js';
-import {
-  endPointOfStep,
-  lessonStepsValidator,
-  localizedTextValidator,
-  type LessonStep,
-  type LocalizedText,
-} from './lesson-steps.js';
-import {
-  claimNeedsFileVersion2,
-  lessonStepNeedsFileVersion2,
-  lessonStepNeedsFileVersion4,
-  fileVersionOfScenarioName,
-} from './file-versions.js';
-import type { ScenarioOutline } from '../story/story-items.js';
-
-/** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
-export interface RunDescription extends ScenarioStopFields {
-  readonly name: ScenarioName | null;
-  /** The name of a recording that comes with the page. */
-  readonly recording?: BuiltInTraceName;
-  readonly title: LocalizedText | null;
-  /** Hint for viewers. */
-  readonly watch: LocalizedText | null;
-  readonly expect: readonly Expectation[] | null;
-  /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
-  readonly outline?: ScenarioOutline;
-  /** Stops that have only a letter. */
-  readonly marks?: LetteredStopTimes;
-  /** The lesson that uses this run. */
-  readonly lesson?: Lesson;
-  /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
-  readonly challenge?: CustomChallenge;
-  /** The author's version label, which submitted results contain. */
-  readonly version?: string;
-}
-
-/** A challenge from a file. */
-export interface CustomChallenge {
-  readonly goal: LocalizedText;
-  readonly hint: LocalizedText | null;
-  /** The fewest steps known to solve it. */
-  readonly fewest: number | null;
-  /** The time in ms at which it opens. */
-  readonly from: number;
-}
-
-/** Times in ms or points of a run, each with a letter as in the paper's figures. */
-export type LetteredStopTimes = Readonly<Record<string, number | RunPoint>>;
-
-/** One or more runs with steps. */
-export interface Lesson {
-  /** Identifies progress and results even if the title changes; null if the file has none. */
-  readonly name: string | null;
-  readonly parts: readonly LessonPart[];
-  /** The index in `parts` of the run currently shown. */
-  readonly part: number;
-  /** True for a test, which gives no feedback. */
-  readonly test: boolean;
-}
-
-/** A run of a lesson, before anyone has acted in it. */
-export interface LessonPart extends RunWithSavedView {
-  readonly from: number;
-  /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
-  readonly fromEvents?: number | undefined;
-  readonly steps: readonly LessonStep[];
-  readonly expect: readonly Expectation[];
-  readonly marks: LetteredStopTimes | undefined;
-}
+import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
+import { SCENARIO_NAMES } from './scenario-names.js';
+import { lessonStepsValidator, localizedTextValidator } from './lesson-steps.js';
+import type {
+  CustomChallenge,
+  Lesson,
+  LessonPart,
+  LetteredStopTimes,
+  RunDescription,
+} from './run-description.js';
+import { fileVersionOfDescription } from './file-versions.js';
 
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
@@ -276,17 +210,7 @@ export function scenarioToJson({ run, view, runDescription, says }: ScenarioDocu
   } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
-  const descriptionVersion = Math.max(
-    fileVersionOfScenarioName(scenario),
-    runDescription !== undefined && descriptionNeedsVersion2(runDescription) ? 2 : 1,
-    lesson?.parts.some(({ steps }) => steps.some(lessonStepNeedsFileVersion4)) ? 4 : 1,
-    [...(runDescription?.stops ?? []), runDescription?.end].some(
-      (stop) => stop?.about && 'servers' in stop.about,
-    )
-      ? 4
-      : 1,
-    runDescription !== undefined && descriptionNeedsVersion7(runDescription) ? 7 : 1,
-  );
+  const descriptionVersion = fileVersionOfDescription(runDescription ?? {});
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
@@ -317,27 +241,6 @@ const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
   challenge: { goal, ...(hint !== null && { hint }), ...(fewest !== null && { fewest }) },
   ...(from > 0 && { from }),
 });
-
-/** True if a run description uses anything that file version 1 lacks. */
-function descriptionNeedsVersion2({ expect, lesson, challenge, version }: RunDescription): boolean {
-  if (challenge !== undefined || version !== undefined) return true;
-  if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
-  return (expect ?? []).some(claimNeedsFileVersion2);
-}
-
-const partNeedsVersion2 = ({ expect, steps }: LessonPart) =>
-  expect.some(claimNeedsFileVersion2) || steps.some(lessonStepNeedsFileVersion2);
-
-/** True if anything starts or ends at an event's number. Earlier releases would play the whole millisecond. */
-const descriptionNeedsVersion7 = (description: RunDescription): boolean =>
-  listStopsAtEvents(description).length > 0 ||
-  description.outline?.fromEvents !== undefined ||
-  (description.lesson?.parts ?? []).some(partNeedsVersion7);
-
-const partNeedsVersion7 = ({ fromEvents, steps, marks = {} }: LessonPart): boolean =>
-  fromEvents !== undefined ||
-  listStopsAtEvents({ marks }).length > 0 ||
-  steps.some((step) => endPointOfStep(step)?.events !== undefined);
 
 function partToJson(
   { run, view, steps, expect, marks, ...start }: LessonPart,

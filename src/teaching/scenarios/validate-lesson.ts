@@ -1,4 +1,4 @@
-import type { Lesson, LessonPart } from './scenario-document.js';
+import type { Lesson, LessonPart } from './run-description.js';
 import { listLessonQuestions } from './lesson-questions.js';
 import type { LessonStep, LocalizedText } from './lesson-steps.js';
 import { computeStepRanges, type LessonStepRange } from './lesson-step-ranges.js';

@@ -24,10 +24,8 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { scoreLessonResult } from '../../../src/formats/lesson-result.js';
 import { decodeRunLink } from '../../../src/formats/run-link.js';
-import {
-  parseScenario,
-  type RunDescription,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
+import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleSize } from '../../support/sample.js';
 import samples from './homework-samples.json';

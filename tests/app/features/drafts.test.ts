@@ -20,7 +20,7 @@ import { LOGS_DRAFT_KEY } from '../../../src/app/features/log-questions/open-log
 import { SETUP_DRAFT_KEY, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
 import { textDraftKey, type DraftKey } from '../../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import type { RunDescription } from '../../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { sampleSize } from '../../support/sample.js';

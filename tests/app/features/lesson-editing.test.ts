@@ -3,11 +3,13 @@ import { expect, it } from 'vitest';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
+import type {
+  LessonPart,
+  RunDescription,
+} from '../../../src/teaching/scenarios/run-description.js';
 import {
   parseScenario,
   scenarioToJson,
-  type LessonPart,
-  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { lessonIdOf } from '../../../src/app/features/lesson/progress-storage.js';

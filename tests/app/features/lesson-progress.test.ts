@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import {
-  parseScenario,
-  type RunDescription,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
+import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import {
   LESSON_NAMES,
   COURSE_EXAM_LOADERS,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import {
   parseScenario,
   type ScenarioDocument,
-  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { localizeText } from '../../../src/i18n/localized-text.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
-import { fileVersionOfRun } from '../../../src/core/history/run-file-json.js';
+import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import { enExpressionErrors } from '../../../src/i18n/en/expression-errors.js';
 import { diskWithTerms } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { StillRun } from '../../support/still-run.js';

@@ -5,11 +5,13 @@ import { describe, expect, it } from 'vitest';
 import {
   parseRunDocument,
   toRunFileJson,
-  FIRST_RUN_FILE_VERSION,
-  RUN_FILE_VERSION,
   type RunWithSavedView,
   type SavedPlaybackPosition,
 } from '../../../src/core/history/run-file-json.js';
+import {
+  FIRST_RUN_FILE_VERSION,
+  RUN_FILE_VERSION,
+} from '../../../src/core/history/run-versions.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../../src/core/history/run-file-limits.js';
 import type { ValidationProblem } from '../../../src/core/history/validation-problem.js';

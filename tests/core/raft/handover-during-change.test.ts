@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileVersionOfRun } from '../../../src/core/history/run-file-json.js';
+import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { ledByS1 } from '../../support/led-cluster.js';

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Expectation } from '../../../src/teaching/scenarios/expectation.js';
+import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import {
   parseScenario,
   scenarioToJson,
-  type RunDescription,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';

@@ -1,7 +1,7 @@
 import { loadedWords } from '../../../i18n/languages.js';
 import { announcementWords } from '../../../i18n/catalogs/screen-reader-announcements.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { detourStartOf, isOnDetour } from '../../store/modes/detour.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';

@@ -1,5 +1,5 @@
 import { group } from 'd3';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';

@@ -1,4 +1,4 @@
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';

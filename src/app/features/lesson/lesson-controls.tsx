@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { Suspense, use } from 'react';
 import { isOnDetour } from '../../store/modes/detour.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';

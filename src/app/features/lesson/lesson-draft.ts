@@ -2,9 +2,9 @@ import { toRunFileJson } from '../../../core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import type { RunData } from '../../../core/history/run.js';
 import { parseRunFile } from '../../../formats/run-file.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import {
   scenarioToJson,
-  type RunDescription,
   type ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { lessonToolOf } from '../../store/state/app-state.js';

@@ -1,6 +1,6 @@
 import type { LessonStepRange } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
-import type { Lesson, LessonPart } from '../../../teaching/scenarios/scenario-document.js';
+import type { Lesson, LessonPart } from '../../../teaching/scenarios/run-description.js';
 import { cachedStepRanges } from './step-lookup.js';
 
 /*

@@ -6,12 +6,14 @@ import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.
 import { isAtUserOrScriptCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type {
+  LetteredStopTimes,
+  LessonPart,
+  RunDescription,
+} from '../../../teaching/scenarios/run-description.js';
 import {
   STOP_LETTERS,
   MAX_EXTRA_LESSON_PARTS,
-  type LetteredStopTimes,
-  type LessonPart,
-  type RunDescription,
 } from '../../../teaching/scenarios/scenario-document.js';
 import {
   LESSON_LIMITS,

@@ -6,11 +6,8 @@ import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../../core/his
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
-import {
-  documentForLesson,
-  STOP_LETTERS,
-  type RunDescription,
-} from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { documentForLesson, STOP_LETTERS } from '../../../teaching/scenarios/scenario-document.js';
 import {
   useApp,
   useAppState,

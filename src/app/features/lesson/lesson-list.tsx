@@ -1,6 +1,6 @@
 import { ArrowRight, Check } from 'lucide-react';
 import { use, useId, useState } from 'react';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';

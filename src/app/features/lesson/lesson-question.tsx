@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useId, useRef } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useOnSaveInOtherTab } from '../../ui/use-other-tab-save.js';

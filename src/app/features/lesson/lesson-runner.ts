@@ -10,11 +10,8 @@ import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
-import {
-  documentForLesson,
-  type Lesson,
-  type RunDescription,
-} from '../../../teaching/scenarios/scenario-document.js';
+import type { Lesson, RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
 import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import { openRunDocument } from '../../store/runs/run-document.js';

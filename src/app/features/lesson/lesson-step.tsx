@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useReducer, useRef } from 'react';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';

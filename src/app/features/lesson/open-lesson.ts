@@ -1,5 +1,5 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import {
   validateLesson,
   type LessonStepProblem,

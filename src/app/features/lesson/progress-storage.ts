@@ -1,6 +1,6 @@
 import { tryValidate } from '../../../core/history/json-validators.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
-import type { Lesson, RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { Lesson, RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import {
   listLessonQuestions,

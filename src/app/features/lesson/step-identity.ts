@@ -15,7 +15,7 @@ import { listLessonQuestions } from '../../../teaching/scenarios/lesson-question
 import { findStepStartMoments } from '../../../teaching/scenarios/lesson-step-moments.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { rolesAndLogsOf } from '../../../teaching/scenarios/outcome-time.js';
-import type { Lesson } from '../../../teaching/scenarios/scenario-document.js';
+import type { Lesson } from '../../../teaching/scenarios/run-description.js';
 import { isSameWording } from './same-wording.js';
 import { cachedStepRanges } from './step-lookup.js';
 

@@ -1,4 +1,4 @@
-import type { Lesson, LessonPart } from '../../../teaching/scenarios/scenario-document.js';
+import type { Lesson, LessonPart } from '../../../teaching/scenarios/run-description.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
 import {
   computeStepRanges,

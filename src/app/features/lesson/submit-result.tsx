@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';

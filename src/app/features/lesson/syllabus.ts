@@ -1,7 +1,5 @@
-import {
-  parseScenario,
-  type RunDescription,
-} from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { parseScenario } from '../../../teaching/scenarios/scenario-document.js';
 import {
   CORE_LESSON_NAMES,
   LESSON_LOADERS,

@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import reasons from '../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../ui/app-context.js';

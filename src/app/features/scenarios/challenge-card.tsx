@@ -5,7 +5,7 @@ import { localizeText } from '../../../i18n/localized-text.js';
 import type {
   CustomChallenge,
   RunDescription,
-} from '../../../teaching/scenarios/scenario-document.js';
+} from '../../../teaching/scenarios/run-description.js';
 import type { Goal } from '../../../teaching/scenarios/expectation.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { CHALLENGE_GOALS } from '../../../teaching/scenarios/challenge-goals.js';

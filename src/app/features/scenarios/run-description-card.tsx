@@ -1,6 +1,6 @@
 import type { ScenarioDescription } from '../../../i18n/comparison-descriptions.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { useApp, useActivePanelToolName, useAppState } from '../../ui/app-context.js';

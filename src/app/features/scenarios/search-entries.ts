@@ -16,7 +16,7 @@ import {
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { bugSearchTexts } from './bug-search-texts.js';

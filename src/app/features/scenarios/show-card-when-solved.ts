@@ -1,4 +1,4 @@
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
 import { goalsOfChallenge } from '../../../teaching/scenarios/challenge-goals.js';
 import { judgeChallengeAttempt } from '../../../teaching/scenarios/challenge-verdict.js';

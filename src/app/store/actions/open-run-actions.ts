@@ -1,5 +1,5 @@
 import { Run } from '../../../core/history/run.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';

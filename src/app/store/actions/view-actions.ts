@@ -1,6 +1,6 @@
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';

@@ -1,4 +1,4 @@
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 
 /** Returns whether both are the same scenario, lesson or recording, even if it was opened again in between. */
 export const isSameScenarioOrLesson = (

@@ -11,10 +11,8 @@ import {
 import { Run } from '../../../core/history/run.js';
 import { runGeneratorToEnd } from '../../../core/util/progress-generators.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type {
-  RunDescription,
-  ScenarioDocument,
-} from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from '../actions/view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
 import type { Playhead } from '../state/playhead.js';

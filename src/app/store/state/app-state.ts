@@ -11,7 +11,7 @@ import type { NodePerspectiveGetter } from '../../../teaching/explain/knowledge/
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { RunDescription } from '../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
 import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';

@@ -8,23 +8,13 @@ import { editsOfRun, mapRunEdits } from './run-commands.js';
 import type { RunData } from './run.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
-/** The first file version in which `first-match` always has today's meaning. */
-const EVERY_ELECTION_VERSION = 6;
-
 /** True if the two meanings of `first-match` can give different runs with these edits. */
 export const dependsOnFirstMatchMeaning = ({ 'first-match': text = '0' }: LineEdits): boolean =>
   text !== '0' && text !== 'oldMatchIndex';
 
-/** Marks a run that was read from a file, if its version leaves the meaning of `first-match` open. */
-export function withAmbiguityMarked(
-  run: RunData,
-  view: SavedPlaybackPosition,
-  fileVersion: number,
-): RunData {
-  const isAmbiguous =
-    fileVersion < EVERY_ELECTION_VERSION && editsOfRun(run).some(dependsOnFirstMatchMeaning);
-  return isAmbiguous ? { ...run, ambiguousAt: view } : run;
-}
+/** Marks a run from an older file if it has such an edit. */
+export const withAmbiguityMarked = (run: RunData, view: SavedPlaybackPosition): RunData =>
+  editsOfRun(run).some(dependsOnFirstMatchMeaning) ? { ...run, ambiguousAt: view } : run;
 
 /** Rewrites the line to state its earlier meaning. The page then shows the rule that applies, and saves it. */
 export const withEarlierFirstMatch = (run: RunData): RunData =>

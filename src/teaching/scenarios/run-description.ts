@@ -1,0 +1,63 @@
+import type { RunWithSavedView } from '../../core/history/run-file-json.js';
+import type { RunPoint } from '../../core/history/run-point.js';
+import type { ScenarioOutline } from '../story/story-items.js';
+import type { BuiltInTraceName } from './built-in-trace-loaders.js';
+import type { Expectation } from './expectation.js';
+import type { LessonStep, LocalizedText } from './lesson-steps.js';
+import type { ScenarioName } from './scenario-names.js';
+import type { ScenarioStopFields } from './scenario-stops.js';
+
+/** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
+export interface RunDescription extends ScenarioStopFields {
+  readonly name: ScenarioName | null;
+  /** The name of a recording that comes with the page. */
+  readonly recording?: BuiltInTraceName;
+  readonly title: LocalizedText | null;
+  /** Hint for viewers. */
+  readonly watch: LocalizedText | null;
+  readonly expect: readonly Expectation[] | null;
+  /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
+  readonly outline?: ScenarioOutline;
+  /** Stops that have only a letter. */
+  readonly marks?: LetteredStopTimes;
+  /** The lesson that uses this run. */
+  readonly lesson?: Lesson;
+  /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
+  readonly challenge?: CustomChallenge;
+  /** The author's version label, which submitted results contain. */
+  readonly version?: string;
+}
+
+/** A challenge from a file. */
+export interface CustomChallenge {
+  readonly goal: LocalizedText;
+  readonly hint: LocalizedText | null;
+  /** The fewest steps known to solve it. */
+  readonly fewest: number | null;
+  /** The time in ms at which it opens. */
+  readonly from: number;
+}
+
+/** Times in ms or points of a run, each with a letter as in the paper's figures. */
+export type LetteredStopTimes = Readonly<Record<string, number | RunPoint>>;
+
+/** One or more runs with steps. */
+export interface Lesson {
+  /** Identifies progress and results even if the title changes; null if the file has none. */
+  readonly name: string | null;
+  readonly parts: readonly LessonPart[];
+  /** The index in `parts` of the run currently shown. */
+  readonly part: number;
+  /** True for a test, which gives no feedback. */
+  readonly test: boolean;
+}
+
+/** A run of a lesson, before anyone has acted in it. */
+export interface LessonPart extends RunWithSavedView {
+  readonly from: number;
+  /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
+  readonly fromEvents?: number | undefined;
+  readonly steps: readonly LessonStep[];
+  readonly expect: readonly Expectation[];
+  readonly marks: LetteredStopTimes | undefined;
+}
