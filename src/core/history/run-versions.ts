@@ -58,7 +58,10 @@ const RUN_VERSIONS: readonly RunVersion[] = [
     isNeededBy: (run) => run.origin.uneditedReplay !== true && dependsOnReplayRule(run),
     readOlder: (run) =>
       dependsOnReplayRule(run) ? { ...run, origin: { ...run.origin, uneditedReplay: true } } : run,
-    writeOlder: ({ origin: { uneditedReplay: _, ...origin }, branches }) => ({ origin, branches }),
+    writeOlder: (run) => {
+      const { uneditedReplay: _, ...origin } = run.origin;
+      return { ...run, origin };
+    },
   },
 ];
 

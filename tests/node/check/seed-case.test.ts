@@ -41,20 +41,21 @@ const seededBy =
   async (servers, onCall) => {
     const startAs = (id: number) => simulatedNodes({ seed: seedOf(id) })(servers, onCall);
     let node = await startAs(0);
-    const first = node;
-    return Object.assign(Object.create(null), {
-      traits: first.traits,
+    return {
+      traits: node.traits,
       now: () => node.now(),
-      waitForCall: (ms: number) => node.waitForCall(ms),
-      requestVote: first.requestVote,
-      appendEntries: first.appendEntries,
+      waitForCall: (ms) => node.waitForCall(ms),
+      requestVote: (request) => node.requestVote(request),
+      appendEntries: (request) => node.appendEntries(request),
+      submit: (command) => node.submit(command),
+      restart: () => node.restart(),
       stop: () => node.stop(),
       longestStall: () => 0,
       withOutput: String,
       async restartWithOtherId() {
         node = await startAs(1);
       },
-    });
+    };
   };
 
 it.each<[string, (id: number) => number, string]>([
