@@ -1,6 +1,7 @@
 import { max } from 'd3';
 import type { ClientInterval } from '../../../teaching/explain/client-intervals.js';
 import { textWidth } from '../../ui/text-width.js';
+import { FONT_SIZE_EM } from './labels.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 /** An interval's bar and text, in px. */
@@ -14,7 +15,6 @@ export interface PlacedInterval {
 }
 
 const MAX_LANES = 4;
-const FONT_SIZE_EM = 0.93;
 /** The space between a bar or its text and the next one in the lane, in em. */
 const GAP_EM = 0.4;
 

@@ -13,8 +13,9 @@ import {
 export function parseTypedRequest(typed: string): KvParseResult {
   const text = toHalfWidth(typed).trim();
   const parsed = parseStatement(text.replace(/\s*[;；。]$/, ''));
+  if (parsed.ok) return parsed;
   const withEnd = parseStatement(text);
-  return !parsed.ok && withEnd.ok ? withEnd : parsed;
+  return withEnd.ok ? withEnd : parsed;
 }
 
 function parseStatement(text: string): KvParseResult {

@@ -43,6 +43,18 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppendEntri
   return sent;
 }
 
+/**
+ * Elects the node and submits an entry, then delivers a request from before that entry. Resolves with false if the
+ * node commits beyond that request.
+ */
+async function commitsOnlyConfirmedEntries(node: TestedNode): Promise<boolean> {
+  const late = await leadWithDelayedRequest(node);
+  const { term } = late.request;
+  await node.submit(term, lastIndexOf(late));
+  node.release(late);
+  return (await node.announcedCommit(term)) <= lastIndexOf(late);
+}
+
 /** Makes S3 leader, which replaces the tested node's log with one entry. */
 async function shortenLog(node: TestedNode, others: SimulatedPeers): Promise<void> {
   node.sent.actionFor = () => 'drop';
@@ -236,12 +248,8 @@ export const COMMIT_CASES: readonly Case[] = [
     needs: ['minority-commit'],
     options: ['--submit'],
     async play(node) {
-      const late = await leadWithDelayedRequest(node);
-      const { term } = late.request;
-      await node.submit(term, lastIndexOf(late));
-      node.release(late);
       node.expect(
-        (await node.announcedCommit(term)) <= lastIndexOf(late),
+        await commitsOnlyConfirmedEntries(node),
         'Your node committed an entry that no follower has, after a reply to a request from before that entry.',
         'A leader sets matchIndex from the request: prevLogIndex plus the number of entries. Its log may have grown since.',
       );
@@ -258,12 +266,8 @@ export const COMMIT_CASES: readonly Case[] = [
     async play(node, others) {
       await startWithEntries(node, others, 1);
       others.write('S2', 1);
-      const late = await leadWithDelayedRequest(node);
-      const { term } = late.request;
-      await node.submit(term, lastIndexOf(late));
-      node.release(late);
       node.expect(
-        (await node.announcedCommit(term)) <= lastIndexOf(late),
+        await commitsOnlyConfirmedEntries(node),
         'Your node committed an entry that no follower has. S2 had another entry at that index, and replied as your node does as a follower.',
         'A reply confirms only prevLogIndex plus the number of entries in its request. The rest of the follower’s log may differ from the leader’s, so its length is not matchIndex.',
       );
