@@ -48,6 +48,7 @@ export function withGeneratedMark(origin: Origin): Origin {
   if (generated !== undefined || seed !== 1 || first === undefined || timing === undefined)
     return origin;
   const { at, command } = first;
+  // These times, in ms, are those that released generators wrote, so they must not follow today's generators.
   const startsElection = command.do === 'partition' || command.do === 'time-out';
   const firstElectionAt = timing === SCRIPT_TIMINGS.stickyLeader ? 10 : 40;
   const startsCheck =

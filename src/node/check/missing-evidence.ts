@@ -15,7 +15,7 @@ export function whyCheckIsInconclusive(
 ): string | null {
   if (results.some(({ verdict }) => verdict === 'broken')) return null;
   if (notRun > 0) {
-    // The first case runs in any case, so it shows nothing about the chosen ones.
+    // The first case always runs, so it shows nothing about the chosen ones.
     const chosen = results.length > 1 ? results.slice(1) : results;
     if (chosen.every(({ verdict }) => verdict === 'undecided')) return checkTexts.noneDecided;
     return isStrict ? checkTexts.partialButStrict : null;

@@ -15,7 +15,7 @@ const TIMEOUTS: Record<string, Timeout> = {
   'two values': (random) => (random < 0.5 ? 1000 : 2000),
 };
 
-/** Counts the pairs of processes, out of 2,000, whose timeouts are taken for the same. Each is up to 4 ms late. */
+/** Counts the pairs of processes, out of 2,000, whose timeouts are judged to be equal. Each is up to 4 ms late. */
 function countMatches(timeout: Timeout, hasOneSeed: boolean): number {
   const random = seededRandom(5);
   const draw = () => Array.from({ length: 10 }, random);

@@ -74,6 +74,7 @@ export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: 
 
 /** Maximum number of messages that can be told apart. Those handled by hand do not count, since each has its own room. */
 const MAX_MESSAGES = 150;
+/** The smallest distance between two lanes, in em, at which an entry's label has room for its command. */
 const MIN_PITCH_FOR_COMMANDS_EM = 3.5;
 /** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
@@ -202,7 +203,7 @@ export function placeSpaceTimeElements(
     const glyph = glyphs[i] ?? null;
     // Label only one lost message. A partition's band has its own label.
     const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
-    // Among events chosen by hand, a message's name could be taken for that of its neighbours, or of an event.
+    // Among events chosen by hand, a message's name could be mistaken for that of another message or an event.
     const text =
       isRoutineDelivery(flight) ||
       endsAtBand ||

@@ -49,7 +49,7 @@ async function measureTimeouts(node: TestedNode, start: number): Promise<readonl
 export const SEED_CASE: Case = {
   name: 'own-seed',
   stage: 'votes',
-  title: 'Draws other timeouts than the other servers',
+  title: 'Draws different timeouts from the other servers',
   rule: '§5.2',
   servers: 3,
   needs: ['random-timeouts'],
