@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { IS_FULL_SIZE } from './support/sample.js';
 
 const pages = [
   'README.md',
@@ -58,12 +59,15 @@ const { scripts, engines } = JSON.parse(readFileSync('package.json', 'utf8')) as
 const FETCH_BY_NAME =
   /(?:\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|exec|dlx))(?:\s+-[\w-]+)*\s+|(?:unpkg\.com|jsdelivr\.net\/npm|esm\.sh|esm\.run)\/|npm:)raftarium(?![\w-])/;
 
-it('No text tells people to fetch the package from npm, where it is not published', () => {
-  const found = [...pages, ...codeFiles].filter((path) =>
-    FETCH_BY_NAME.test(readFileSync(path, 'utf8')),
-  );
-  expect(found).toEqual([]);
-});
+it.runIf(IS_FULL_SIZE)(
+  'No text tells people to fetch the package from npm, where it is not published',
+  () => {
+    const found = [...pages, ...codeFiles].filter((path) =>
+      FETCH_BY_NAME.test(readFileSync(path, 'utf8')),
+    );
+    expect(found).toEqual([]);
+  },
+);
 
 it('package.json asks for the same versions of Node.js as Vite', () => {
   expect(JSON.parse(readFileSync('node_modules/vite/package.json', 'utf8'))).toMatchObject({

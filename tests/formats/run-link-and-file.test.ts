@@ -22,7 +22,7 @@ import {
   sampleDocuments,
   arbitrarySampleDocument,
 } from '../support/random-documents.js';
-import { sampleSize } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 
 /** The link to a run; throws if the run is too long. */
 async function linkTo(document: RunWithSavedView): Promise<string> {
@@ -112,21 +112,22 @@ describe('A link', () => {
     );
   });
 
-  it('stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands', async ({
-    annotate,
-  }) => {
-    for (const [commands, maxLength] of [
-      [10, 300],
-      [20, 500],
-      [100, 2000],
-    ] as const) {
-      const { length } = await linkTo(runWithCommands(commands));
-      await annotate(`${commands} commands: ${length} characters`);
-      expect(length, `characters for ${commands} commands`).toBeLessThan(maxLength);
-    }
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands',
+    async ({ annotate }) => {
+      for (const [commands, maxLength] of [
+        [10, 300],
+        [20, 500],
+        [100, 2000],
+      ] as const) {
+        const { length } = await linkTo(runWithCommands(commands));
+        await annotate(`${commands} commands: ${length} characters`);
+        expect(length, `characters for ${commands} commands`).toBeLessThan(maxLength);
+      }
+    },
+  );
 
-  it('is made up to the maximum length, and is null beyond it', async () => {
+  it.runIf(IS_FULL_SIZE)('is made up to the maximum length, and is null beyond it', async () => {
     const lengths = await Promise.all(
       Array.from(
         { length: 100 },
@@ -140,7 +141,7 @@ describe('A link', () => {
     expect(lengths.slice(firstTooLong)).toEqual(lengths.slice(firstTooLong).fill(null));
   });
 
-  it('is null for a very long run, which still fits in a file', async () => {
+  it.runIf(IS_FULL_SIZE)('is null for a very long run, which still fits in a file', async () => {
     const long = runWithCommands(2000);
     expect(await encodeRunLink(long)).toBeNull();
     expect(parseRunFile(formatRunFile(long), 0)).toEqual({ ok: true, value: long });

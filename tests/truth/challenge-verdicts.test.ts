@@ -17,7 +17,7 @@ import {
   on,
 } from '../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
+import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 
 type History = readonly World[];
@@ -170,7 +170,7 @@ function playRandomAttempt(name: ChallengeName, random: () => number) {
   return raftarium;
 }
 
-it.each(Object.keys(READINGS) as ChallengeName[])(
+it.each(sampleOf(Object.keys(READINGS) as ChallengeName[]))(
   'The verdict on %s agrees with its text in random attempts',
   (name) => {
     const { goal } = enScenarios.challengeDescriptions[name];

@@ -18,6 +18,7 @@ import {
 } from '../../src/teaching/explain/client-intervals.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { sampleSize } from '../support/sample.js';
 
 const textOf = (interval: ClientInterval) =>
   describeClientInterval(interval, enSpaceTime, enClientStatus);
@@ -57,8 +58,8 @@ test('An interval lasts from the event that opens its call to the event that clo
       expect(answer === null).toBe(isOpen.at(-1));
     }
   });
-  fc.assert(property, { numRuns: 60, seed: 8 });
-  expect(count).toBeGreaterThan(20);
+  fc.assert(property, { numRuns: sampleSize(60), seed: 8 });
+  expect(count).toBeGreaterThan(sampleSize(20));
 });
 
 test('A read is stale only if it misses a write that was confirmed before the read was sent', () => {

@@ -17,7 +17,7 @@ import {
   type CrashTrial,
   type Trial,
 } from '../../src/teaching/timeouts/crash-trials.js';
-import { sampleOf } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 
 const words = enClusterSetup.newLeader;
 const COUNT = 20;
@@ -148,10 +148,13 @@ describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cl
 });
 
 describe("Setup's plot", () => {
-  it.each([1, 2])('correctly reports that %i servers elect no new leader', (nodes) => {
-    const successors = trialsOf({ nodes })
-      .filter(hasCrash)
-      .map(({ successor }) => successor);
-    expect(successors).toEqual(Array.from({ length: COUNT }, () => null));
-  });
+  it.runIf(IS_FULL_SIZE).each(sampleOf([1, 2]))(
+    'correctly reports that %i servers elect no new leader',
+    (nodes) => {
+      const successors = trialsOf({ nodes })
+        .filter(hasCrash)
+        .map(({ successor }) => successor);
+      expect(successors).toEqual(Array.from({ length: COUNT }, () => null));
+    },
+  );
 });

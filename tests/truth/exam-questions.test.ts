@@ -16,6 +16,7 @@ import {
   situationPattern,
 } from '../support/words.js';
 import { fastRepairRuns } from './fast-repair-runs.js';
+import { sampleOf } from '../support/sample.js';
 
 /** Plays a run until a time in ms, and returns the texts of each event. */
 function watch(origin: Origin, until: number) {
@@ -107,11 +108,13 @@ describe('The end of a split vote', () => {
     expect(texts).toContainEqual(matching(tieBreak));
   });
 
-  it.each([
-    ['a timer is forced', split([200, timeOut('S4')])],
-    ['the next timers run out only 4 ms apart', { ...split(), seed: 1 }],
-    ['all timeouts are equal', { ...split(), settings: { electionTimeout: [200, 200] } }],
-  ] as const)('is not put down to random timeouts when %s', (_, origin) => {
+  it.each(
+    sampleOf([
+      ['a timer is forced', split([200, timeOut('S4')])],
+      ['the next timers run out only 4 ms apart', { ...split(), seed: 1 }],
+      ['all timeouts are equal', { ...split(), settings: { electionTimeout: [200, 200] } }],
+    ] as const),
+  )('is not put down to random timeouts when %s', (_, origin) => {
     const { stepping, playing } = watch(origin, 600);
     expect([...stepping, ...playing]).not.toContainEqual(matching(tieBreak));
   });

@@ -15,7 +15,7 @@ import { formatIdleEdit } from '../../src/i18n/catalogs/counterexample-search.js
 import { enCounterexampleSearch as words } from '../../src/i18n/en/counterexample-search.js';
 import { findIdleEdits, listIdleEditNotes } from '../../src/teaching/model-check/idle-edits.js';
 import { playRandomRun } from '../../src/teaching/model-check/search-simulation.js';
-import { sampleSize } from '../support/sample.js';
+import { sampleOf, sampleSize } from '../support/sample.js';
 
 const LINES = (Object.keys(EDITABLE_LINES) as EditableLineName[]).filter(
   (line) => EDITABLE_LINES[line].needs.length > 0,
@@ -41,7 +41,7 @@ function reversedIdleLines(capabilities: readonly CapabilityName[]): LineEdits {
   return Object.fromEntries(findIdleEdits(all, capabilities).map(({ line }) => [line, all[line]]));
 }
 
-it.each(CAPABILITY_NAMES)(
+it.each(sampleOf(CAPABILITY_NAMES))(
   'calls a line untested only if reversing it changes no run with %s',
   (name) => {
     const capabilities = withRequiredCapabilities([name]);

@@ -8,7 +8,7 @@ import { en } from '../../src/i18n/en/words.js';
 import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
+import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { outcomePattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -117,13 +117,16 @@ function worldsOf(raftarium: Raftarium): readonly World[] {
 }
 
 describe('The headline after the user has made a server time out', () => {
-  it.each(LOSSES)('keeps saying %s until the next action or a later win', (text, start) => {
-    const raftarium = start();
-    const headlines = Array.from({ length: 40 }, () => headlineAfter(raftarium, 10));
-    expect(headlines.filter((one) => outcomePattern(text).test(one)).length).toBeGreaterThan(5);
-    raftarium.dispatch(write);
-    expect(headlineAfter(raftarium, 1)).not.toMatch(outcomePattern(text));
-  });
+  it.each(sampleOf(LOSSES))(
+    'keeps saying %s until the next action or a later win',
+    (text, start) => {
+      const raftarium = start();
+      const headlines = Array.from({ length: 40 }, () => headlineAfter(raftarium, 10));
+      expect(headlines.filter((one) => outcomePattern(text).test(one)).length).toBeGreaterThan(5);
+      raftarium.dispatch(write);
+      expect(headlineAfter(raftarium, 1)).not.toMatch(outcomePattern(text));
+    },
+  );
 
   it('never calls an election lost that the server wins', () => {
     const scenes = [...scenesOf(worldsOf(timeOutAfter([])))];

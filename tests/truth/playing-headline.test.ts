@@ -8,7 +8,7 @@ import { findAllLeaders, findServer, type World } from '../../src/core/simulatio
 import { en } from '../../src/i18n/en/words.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import {
   actionPattern,
   sideEffectPattern,
@@ -95,18 +95,21 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it('says that a write on a majority survived, although nobody knows of its commit', () => {
-    const raftarium = openingRunAt(862);
-    const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
-    const text = restAfter(raftarium, crash('S3'));
-    expect(text).toMatch(outcomePattern('write-unnoticed', { command: 'y = 2' }));
-    expect(text).toMatch(outcomePattern('next-marks-this'));
-    expect(suggestedAction(raftarium.store.getState())).toBe('send');
-    expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
-    expect(restAfter(raftarium, write)).not.toMatch(inherited);
-    expect(nodeIn(raftarium.playhead().moment.world, 'S3')?.commitIndex).toBe(3);
-    expect(suggestedAction(raftarium.store.getState())).toBeNull();
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'says that a write on a majority survived, although nobody knows of its commit',
+    () => {
+      const raftarium = openingRunAt(862);
+      const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
+      const text = restAfter(raftarium, crash('S3'));
+      expect(text).toMatch(outcomePattern('write-unnoticed', { command: 'y = 2' }));
+      expect(text).toMatch(outcomePattern('next-marks-this'));
+      expect(suggestedAction(raftarium.store.getState())).toBe('send');
+      expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
+      expect(restAfter(raftarium, write)).not.toMatch(inherited);
+      expect(nodeIn(raftarium.playhead().moment.world, 'S3')?.commitIndex).toBe(3);
+      expect(suggestedAction(raftarium.store.getState())).toBeNull();
+    },
+  );
 
   it.each([
     ['S1', 'older-write-committed'],
@@ -143,15 +146,20 @@ describe('The headline of a playing run', () => {
     expect(text).not.toMatch(outcomePattern('write-is-safe', { count: 1 }));
   });
 
-  it('names the crash of a leader that was elected thousands of facts ago', () => {
-    const raftarium = openingRunAt(1000);
-    raftarium.dispatch({ do: 'stream', to: 'leader', every: 20 });
-    while (raftarium.playhead().moment.feed.length < 2500) raftarium.seekBy(500);
-    raftarium.dispatch(crash('S3'));
-    expect(watch(raftarium, 100)[0]).toMatch(actionPattern('user-killed-leader', { nodes: 'S3' }));
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'names the crash of a leader that was elected thousands of facts ago',
+    () => {
+      const raftarium = openingRunAt(1000);
+      raftarium.dispatch({ do: 'stream', to: 'leader', every: 20 });
+      while (raftarium.playhead().moment.feed.length < 2500) raftarium.seekBy(500);
+      raftarium.dispatch(crash('S3'));
+      expect(watch(raftarium, 100)[0]).toMatch(
+        actionPattern('user-killed-leader', { nodes: 'S3' }),
+      );
+    },
+  );
 
-  it('keeps showing the outcome of a crash, a request and a restart', () => {
+  it.runIf(IS_FULL_SIZE)('keeps showing the outcome of a crash, a request and a restart', () => {
     const raftarium = openingRunAt(1000);
     expect(restAfter(raftarium, crash('S1'))).toMatch(
       outcomePattern('still-leads', { leader: 'S3' }),
@@ -164,7 +172,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it('says what became of a write to a leader that was cut off', () => {
+  it.runIf(IS_FULL_SIZE)('says what became of a write to a leader that was cut off', () => {
     const raftarium = openingRunAt(1000);
     const dropped = outcomePattern('entry-left-behind', {
       command: 'z = 3',
@@ -183,7 +191,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it('says what the cluster waits for while elections cannot succeed', () => {
+  it.runIf(IS_FULL_SIZE)('says what the cluster waits for while elections cannot succeed', () => {
     expect(restAfter(openingRunAt(1000), crash('S3'), crash('S1'))).toMatch(
       actionPattern('too-few-run'),
     );
@@ -193,17 +201,20 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it('does not claim that nothing was lost after wiped disks lost an entry', () => {
-    const raftarium = openingRunAt(1000);
-    raftarium.dispatch(crash('S3'));
-    for (const node of ['S1', 'S2']) {
-      raftarium.dispatch({ do: 'wipe', node });
-      raftarium.dispatch({ do: 'restart', node });
-    }
-    const texts = watch(raftarium, 60_000);
-    expect(raftarium.playhead().moment.safety.leaders.length).toBeGreaterThan(1);
-    expect(texts).not.toContainEqual(expect.stringMatching(kept));
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'does not claim that nothing was lost after wiped disks lost an entry',
+    () => {
+      const raftarium = openingRunAt(1000);
+      raftarium.dispatch(crash('S3'));
+      for (const node of ['S1', 'S2']) {
+        raftarium.dispatch({ do: 'wipe', node });
+        raftarium.dispatch({ do: 'restart', node });
+      }
+      const texts = watch(raftarium, 60_000);
+      expect(raftarium.playhead().moment.safety.leaders.length).toBeGreaterThan(1);
+      expect(texts).not.toContainEqual(expect.stringMatching(kept));
+    },
+  );
 
   it('names a split vote while a server is down', () => {
     const raftarium = openingRunAt(1000);

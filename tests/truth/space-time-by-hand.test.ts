@@ -16,7 +16,7 @@ import {
   type SpaceTimeData,
 } from '../../src/teaching/explain/space-time-data.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
-import { sampleSize } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 
 interface MixedRun {
   readonly page: Raftarium;
@@ -84,7 +84,8 @@ test('An arrow and its sentence go from the sending event to the event that ends
       expect.arrayContaining(deliveries),
     );
   });
-  expect(seen).toEqual(new Set([undefined, 'delivered', 'overtaken', 'lost', 'waiting']));
+  if (IS_FULL_SIZE)
+    expect(seen).toEqual(new Set([undefined, 'delivered', 'overtaken', 'lost', 'waiting']));
 });
 
 test('An arrow that was handled by hand has the same ends in every window', () => {

@@ -9,6 +9,7 @@ import { confirmStall, type Stall } from '../../src/teaching/model-check/confirm
 import { createModelCluster } from '../../src/teaching/model-check/model-cluster.js';
 import type { ModelMove } from '../../src/teaching/model-check/model-move.js';
 import { findStallReason, type StallReason } from '../../src/teaching/model-check/stall-reason.js';
+import { sampleOf } from '../support/sample.js';
 
 /** S1 is elected, and commits an entry with S2. */
 const ONE_COMMIT: readonly ModelMove[] = (['time-out', 'request'] as const).map((what) => ({
@@ -54,17 +55,19 @@ function isTrueReason(stall: Stall): boolean {
 
 const commitIf = (term: string) => ({ commit: `count(matchIndex[i] ≥ N) ≥ majority and ${term}` });
 
-it.each<[LineEdits, readonly ModelMove[], Partial<StallReason>]>([
-  [{ 'up-to-date': 'false' }, [], { kind: 'no-election' }],
-  [{ majority: 'n' }, [], { kind: 'no-winner', isDecidedByEdit: true }],
-  [{ 'append-resets-timer': 'false', commit: 'false' }, [], { kind: 'changing-leaders' }],
-  [{ append: 'false', 'match-index': '0' }, [], { kind: 'uncommitted-entry', copies: 1 }],
-  [
-    commitIf('log[commitIndex + 1].term = currentTerm'),
-    ONE_COMMIT,
-    { kind: 'uncommitted-entry', term: 2, entryTerm: 1, copies: 2, isDecidedByEdit: true },
-  ],
-])('ends the steps of a stall under %j with a true reason', (edits, moves, expected) => {
+it.each<[LineEdits, readonly ModelMove[], Partial<StallReason>]>(
+  sampleOf([
+    [{ 'up-to-date': 'false' }, [], { kind: 'no-election' }],
+    [{ majority: 'n' }, [], { kind: 'no-winner', isDecidedByEdit: true }],
+    [{ 'append-resets-timer': 'false', commit: 'false' }, [], { kind: 'changing-leaders' }],
+    [{ append: 'false', 'match-index': '0' }, [], { kind: 'uncommitted-entry', copies: 1 }],
+    [
+      commitIf('log[commitIndex + 1].term = currentTerm'),
+      ONE_COMMIT,
+      { kind: 'uncommitted-entry', term: 2, entryTerm: 1, copies: 2, isDecidedByEdit: true },
+    ],
+  ]),
+)('ends the steps of a stall under %j with a true reason', (edits, moves, expected) => {
   // A server that gets no pre-votes starts no election.
   const cluster = createModelCluster(3, edits, expected.kind === 'no-election' ? ['pre-vote'] : []);
   const stall = runGeneratorToEnd(confirmStall(cluster, moves, [1, 2]))!;

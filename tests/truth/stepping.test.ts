@@ -12,7 +12,7 @@ import type { RaftNode } from '../../src/core/raft/node.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
+import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage } from './received-message.js';
@@ -124,7 +124,7 @@ function wordsForChanges(was: RaftNode, is: RaftNode): readonly RegExp[] {
 const changesBetween = (before: World, after: World) =>
   after.servers.flatMap(({ node }, i) => wordsForChanges(before.servers[i]!.node, node));
 
-describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare) => {
+describe.each(sampleOf(Object.entries(SITUATIONS)))('Stepping through %s', (_name, prepare) => {
   it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
     'explains, highlights and can reverse every step with seed %i',
     (seed) => {

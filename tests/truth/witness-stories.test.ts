@@ -43,7 +43,7 @@ import {
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
 import { grantsVote, toText } from '../teaching/log-questions/solver/brute-force.js';
-import { sampleSize } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 
 /** The logs must last this long after the last command, in ms. */
 const HOLD = 200;
@@ -262,16 +262,19 @@ describe('the scenario that shows how given logs can occur', () => {
     );
   });
 
-  it.each(QUESTIONS)('reaches the logs, terms, leader and crashes of %s', (_, question) => {
-    const { logs, currentTerms, leader, crashed = [] } = question;
-    const { last } = expectStoryOf(question, answerOf(question).rounds);
-    const { servers } = last;
-    expect(logsIn(last)).toEqual(logs);
-    const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
-    expect(terms ?? null).toEqual(terms ? servers.map(({ node }) => node.currentTerm) : null);
-    expect(leader === undefined || servers[leader]?.node.leadership !== null).toBe(true);
-    expect(serversOf(logs).filter((one) => servers[one]?.status === 'down')).toEqual(crashed);
-  });
+  it.each(sampleOf(QUESTIONS))(
+    'reaches the logs, terms, leader and crashes of %s',
+    (_, question) => {
+      const { logs, currentTerms, leader, crashed = [] } = question;
+      const { last } = expectStoryOf(question, answerOf(question).rounds);
+      const { servers } = last;
+      expect(logsIn(last)).toEqual(logs);
+      const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
+      expect(terms ?? null).toEqual(terms ? servers.map(({ node }) => node.currentTerm) : null);
+      expect(leader === undefined || servers[leader]?.node.leadership !== null).toBe(true);
+      expect(serversOf(logs).filter((one) => servers[one]?.status === 'down')).toEqual(crashed);
+    },
+  );
 
   it('replicates entries in their own term where it can', () => {
     const { rounds } = answerOf({ logs: logsOf('112|112|11') });
@@ -286,7 +289,7 @@ describe('the scenario that shows how given logs can occur', () => {
     expect(JSON.stringify(fileOf(logsOf('11|1|')))).not.toContain('"do":"send"');
   });
 
-  it('fits in a link with 7 servers and 30 terms', async () => {
+  it.runIf(IS_FULL_SIZE)('fits in a link with 7 servers and 30 terms', async () => {
     let logs = logsOf('||||||');
     const rounds = Array.from({ length: 30 }, (_, i) => {
       const round = planRound(logs, {

@@ -12,6 +12,7 @@ import { continuedOrigin, logsFromDigits } from '../../support/continued-logs.js
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
 import { FRAME_MS } from '../../support/improvisations.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
 const start = (run: EpisodeRun): Raftarium => startEpisode(run, en).raftarium;
@@ -196,11 +197,13 @@ describe('A write that is sent again', () => {
 });
 
 describe('The cause of elections', () => {
-  it.each([
-    [{ electionTimeout: [150, 150] }, 'Every election timeout is 150 ms'],
-    [{ heartbeatInterval: 400 }, 'every 400 ms, but followers wait at most 300 ms'],
-    [{ latency: [300, 400] }, 'Getting a vote takes up to 800 ms'],
-  ] as const)('stays in the headline with %j', (settings, sentence) => {
+  it.each(
+    sampleOf([
+      [{ electionTimeout: [150, 150] }, 'Every election timeout is 150 ms'],
+      [{ heartbeatInterval: 400 }, 'every 400 ms, but followers wait at most 300 ms'],
+      [{ latency: [300, 400] }, 'Getting a vote takes up to 800 ms'],
+    ] as const),
+  )('stays in the headline with %j', (settings, sentence) => {
     const page = open({ seed: 1, settings });
     page.seekBy(1000);
     for (let i = 0; i < 30; i++) expect(textAfter(page, 37)).toContain(sentence);

@@ -9,6 +9,7 @@ import { Log, type Entry } from '../../../src/core/raft/log.js';
 import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
 import { shortCommand } from '../../../src/i18n/short-command-formats.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** The room for all rows' cells in em, as measured on the page, and the number of entries that must be whole. */
 const SCREENS = [
@@ -35,7 +36,7 @@ function serverWith(entries: readonly Entry[]): RaftServer {
   return { ...empty, node: { ...empty.node, log: Log.of(entries) } };
 }
 
-describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen) => {
+describe.each(sampleOf(SCREENS))('Ordinary commands on $name with $nodes servers', (screen) => {
   const { width, height, nodes, whole } = screen;
   const rows = layOutRows(height, 1, nodes);
   const columnsOf = (

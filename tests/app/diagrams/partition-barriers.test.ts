@@ -14,6 +14,7 @@ import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import { loadLanguage, loadedWords } from '../../../src/i18n/languages.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { playEvents } from '../../support/random-runs.js';
+import { sampleSize } from '../../support/sample.js';
 
 const IDS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const SIZE = { width: 700, height: 370 };
@@ -84,5 +85,5 @@ it('No message crosses a band in random runs with several partitions in view', a
       return !cross(flights, insides).some(([{ line }, band]) => lineIntersectsBox(line, band));
     }),
   );
-  expect(checked).toBeGreaterThan(1000);
+  expect(checked).toBeGreaterThan(sampleSize(1000));
 });

@@ -1,3 +1,4 @@
+import { cross } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
 import { CLOCK_AXIS } from '../../../src/core/history/run-axis.js';
@@ -27,6 +28,7 @@ import {
   quantizeRenderTime,
   windowAroundPlayhead,
 } from '../../../src/app/diagrams/space-time/visible-window.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 
 /** Width, height and text size of the drawing, in px. */
 const SIZES = {
@@ -70,15 +72,12 @@ let drawings: readonly Drawn[] | undefined;
 const pictures = () => (drawings ??= [...drawAll()]);
 
 function* drawAll(): Generator<Drawn> {
-  for (const [nodes, run] of runs) {
+  const views = cross(cross([...runs], Object.entries(SIZES)), LANGUAGES);
+  for (const [[[nodes, run], [screen, [width, height, em]]], language] of sampleOf(views)) {
     const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
-    for (const [screen, [width, height, em]] of Object.entries(SIZES)) {
-      const layout = layOutSpaceTime(ids, { width, height }, em);
-      for (const language of LANGUAGES) {
-        for (const time of [180, 300, 440, 600, 820]) {
-          yield { ...draw(run, layout, language, time), what: `${nodes} ${screen} ${time}` };
-        }
-      }
+    const layout = layOutSpaceTime(ids, { width, height }, em);
+    for (const time of [180, 300, 440, 600, 820]) {
+      yield { ...draw(run, layout, language, time), what: `${nodes} ${screen} ${time}` };
     }
   }
 }
@@ -130,7 +129,7 @@ describe('Labels in the space-time diagram', () => {
       );
       expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
     }
-    expect(labelCount).toBeGreaterThan(1000);
+    expect(labelCount).toBeGreaterThan(sampleSize(1000));
   });
 
   it('of a message avoid the glyphs of other messages', () => {
@@ -180,7 +179,7 @@ describe('Labels in the space-time diagram', () => {
       const before = labels.filter(({ x, label }) => label.x + label.width / 2 < x - 1);
       expect({ what, before }).toEqual({ what, before: [] });
     }
-    expect(labelCount).toBeGreaterThan(50);
+    expect(labelCount).toBeGreaterThan(sampleSize(50));
   });
 
   it('are never crossed by a message', () => {

@@ -8,6 +8,7 @@ import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { Reader } from '../../support/reader.js';
 import { situationPattern } from '../../support/words.js';
+import { sampleOf } from '../../support/sample.js';
 
 function fiveServersAfter(commands: readonly SimulationCommand[], seed = 1): Raftarium {
   const page = createRaftarium({ seed, nodes: 5 }, returningVisitorPreferences, {
@@ -62,7 +63,7 @@ describe.each([
 });
 
 describe('A vote in which all five servers are candidates', () => {
-  it.each([1, 2, 3])('plays all refusals within seven seconds with seed %i', (seed) => {
+  it.each(sampleOf([1, 2, 3]))('plays all refusals within seven seconds with seed %i', (seed) => {
     const page = fiveServersAfter([{ do: 'meet' }], seed);
     page.play();
     const reader = new Reader(page, en);

@@ -9,6 +9,7 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import { currentGreetingStep } from '../../../src/app/store/state/current-episode.js';
 import type { GreetingStep } from '../../../src/teaching/episodes/greeting-step.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const FRAME_MS = 50;
 const CRASH_LEADER = { do: 'kill', node: 'S3' } as const;
@@ -57,7 +58,7 @@ describe('The first-visit introduction', () => {
     expect(suggestionOf(raftarium)).toBe('crashLeader');
   });
 
-  it('keeps asking until the visitor acts', () => {
+  it.runIf(IS_FULL_SIZE)('keeps asking until the visitor acts', () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     playUntil(raftarium, () => stepOf(raftarium) !== 'question');

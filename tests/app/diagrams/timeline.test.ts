@@ -32,6 +32,7 @@ import {
 } from '../../../src/teaching/story/story-items.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { textWidth } from '../../../src/app/ui/text-width.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 const roleRange = (from: number, term: number, role: RolePeriod['role']): RolePeriod => ({
   event: from,
@@ -92,7 +93,7 @@ describe('The band of terms', () => {
   });
 
   it('has no gaps, and says what was true at each time', () => {
-    for (const seed of upTo(20)) {
+    for (const seed of upTo(sampleSize(20))) {
       const run = runWithCrashes(seed);
       const segments = segmentsOf(run);
       expect(segments.map(({ x }) => x)).toEqual([
@@ -173,7 +174,7 @@ describe('The visible spans of a lane', () => {
     expect(roles).toEqual(['follower', 'leader', 'follower']);
   });
 
-  it('are found without reading every range that shares a pixel', () => {
+  it.runIf(IS_FULL_SIZE)('are found without reading every range that shares a pixel', () => {
     let read = 0;
     const lane = PersistentList.of(
       upTo(100_000).map((from) => ({

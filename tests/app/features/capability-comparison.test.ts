@@ -26,6 +26,7 @@ import {
   type ComparisonSide,
 } from '../../../src/app/features/capabilities/paired-runs.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 it('Toggling a capability also updates its requirements, its dependents and the capabilities it excludes', () => {
   const leases = withCapabilityToggled([], 'lease-reads');
@@ -67,7 +68,7 @@ it('A comparison suspends the run until Exit, and ends when another run opens', 
   expect(raftarium.store.getState().comparison).toBeNull();
 });
 
-it.each(CAPABILITY_NAMES)(
+it.each(sampleOf(CAPABILITY_NAMES))(
   'Both compared runs for %s follow one clock, and end where their charts end',
   (name) => {
     const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadGallerySearch } from '../../../src/app/features/scenarios/gallery-search.js';
 import { questionWords } from '../../../src/i18n/catalogs/questions.js';
 import { QUESTION_NAMES } from '../../../src/teaching/scenarios/learner-questions.js';
+import { sampleOf } from '../../support/sample.js';
 
 const search = await loadGallerySearch();
 const runDescriptions = (query: string, count = 3) =>
@@ -59,7 +60,7 @@ describe('The search', () => {
     expect([search(question).isAnswered, search(keywords).isAnswered]).toEqual([true, true]);
   });
 
-  it.each(['en', 'zh'] as const)(
+  it.each(sampleOf(['en', 'zh'] as const))(
     'ranks each question first when its text is typed in %s',
     (language) => {
       const { questions } = questionWords[language];

@@ -17,7 +17,7 @@ import {
   QUESTION_NAMES,
 } from '../../../src/teaching/scenarios/learner-questions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
@@ -35,7 +35,7 @@ it('Each answer has one or two sentences', () => {
 const SHOWN_QUESTIONS = QUESTION_NAMES.filter((name) => SCENARIO_STOP_BY_QUESTION[name] !== null);
 
 /** The snapshot shows when a new or moved stop makes a question lead somewhere else. */
-it('Each question opens the stop that shows its answer', () => {
+it.runIf(IS_FULL_SIZE)('Each question opens the stop that shows its answer', () => {
   const lines = SHOWN_QUESTIONS.map((name) => {
     const raftarium = newPage();
     showAnswer(raftarium, name);

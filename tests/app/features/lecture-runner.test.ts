@@ -25,6 +25,7 @@ import {
 } from '../../../src/app/features/presenter/lecture-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { lessonProgressOf } from '../../../src/app/store/state/app-state.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 
@@ -97,19 +98,22 @@ describe('A lecture', () => {
     });
   });
 
-  it('opens paused in presenter mode, and steps to the next and the previous item', async () => {
-    const raftarium = newPage();
-    expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
-    const { presenting, playing, tab } = raftarium.store.getState();
-    expect([presenting, playing, tab]).toEqual([true, false, 'story']);
-    expect(currentItem(raftarium)).toEqual([0, 'replication']);
-    await stepToAdjacentItem(raftarium, 1);
-    expect(currentItem(raftarium)).toEqual([1, 'leader']);
-    await stepToAdjacentItem(raftarium, 1);
-    expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
-    await stepToAdjacentItem(raftarium, -1);
-    expect(currentItem(raftarium)).toEqual([1, 'leader']);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'opens paused in presenter mode, and steps to the next and the previous item',
+    async () => {
+      const raftarium = newPage();
+      expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
+      const { presenting, playing, tab } = raftarium.store.getState();
+      expect([presenting, playing, tab]).toEqual([true, false, 'story']);
+      expect(currentItem(raftarium)).toEqual([0, 'replication']);
+      await stepToAdjacentItem(raftarium, 1);
+      expect(currentItem(raftarium)).toEqual([1, 'leader']);
+      await stepToAdjacentItem(raftarium, 1);
+      expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+      await stepToAdjacentItem(raftarium, -1);
+      expect(currentItem(raftarium)).toEqual([1, 'leader']);
+    },
+  );
 
   it('returns to the moment at which it left a scenario when stepping back', async () => {
     const raftarium = newPage();

@@ -15,7 +15,7 @@ import {
   type LessonResult,
 } from '../../../src/formats/lesson-result.js';
 import { findResultLines } from '../../../src/formats/find-result-lines.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
 const saved = JSON.parse(
@@ -190,30 +190,34 @@ describe('A built-in lesson that was rewritten', () => {
     expect(page.loadLessonProgress(fromOldLink).step).toBe(7);
   });
 
-  it('shows the teacher the questions of the version that the student took', async () => {
-    const page = await loadPageWith('{}');
-    const runDescription = rewritten('only-once');
-    const describeResult = (result: LessonResult) =>
-      page.describeAnswers(result, runDescription, english, { question: String, answer: String });
-    const old = parseResultLine(
-      'R1.WyJvbmx5LW9uY2UiLCJBZGEiLCJjczEwMSIsWzEsMCwwLDAsMSwxXSxbMSwxLDAsMCwxLDBdLDcsbnVsbCwxNzk4MDczODMzXQ.yr09ut',
-    )!;
-    expect(scoreLessonResult(old)).toEqual({ right: 4, questions: 6 });
-    expect(describeResult(old)[3]).toMatchObject({ answer: 'Yes, from its log', isRight: true });
+  it.runIf(IS_FULL_SIZE)(
+    'shows the teacher the questions of the version that the student took',
+    async () => {
+      const page = await loadPageWith('{}');
+      const runDescription = rewritten('only-once');
+      const describeResult = (result: LessonResult) =>
+        page.describeAnswers(result, runDescription, english, { question: String, answer: String });
+      const old = parseResultLine(
+        'R1.WyJvbmx5LW9uY2UiLCJBZGEiLCJjczEwMSIsWzEsMCwwLDAsMSwxXSxbMSwxLDAsMCwxLDBdLDcsbnVsbCwxNzk4MDczODMzXQ.yr09ut',
+      )!;
+      expect(scoreLessonResult(old)).toEqual({ right: 4, questions: 6 });
+      expect(describeResult(old)[3]).toMatchObject({ answer: 'Yes, from its log', isRight: true });
 
-    const question = listLessonQuestions(runDescription.lesson!)[0]!;
-    page.saveLessonAnswer(runDescription, question.step, 0);
-    const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
-    const result = {
-      ...buildLessonResult(runDescription, english),
-      studentName: 'Ada',
-      word: '',
-      run: null,
-    };
-    const latest = parseResultLine(formatResultLine(result))!;
-    expect(latest.version).toBe('new');
-    expect(describeResult(latest)[0]?.answer).toBe(english(question.answers[0]!.say));
-  });
+      const question = listLessonQuestions(runDescription.lesson!)[0]!;
+      page.saveLessonAnswer(runDescription, question.step, 0);
+      const { buildLessonResult } =
+        await import('../../../src/app/features/lesson/submit-result.js');
+      const result = {
+        ...buildLessonResult(runDescription, english),
+        studentName: 'Ada',
+        word: '',
+        run: null,
+      };
+      const latest = parseResultLine(formatResultLine(result))!;
+      expect(latest.version).toBe('new');
+      expect(describeResult(latest)[0]?.answer).toBe(english(question.answers[0]!.say));
+    },
+  );
 });
 
 describe('A class with results of both versions of test B', () => {

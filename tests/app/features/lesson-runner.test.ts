@@ -48,7 +48,7 @@ import {
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 function readLesson(name: string): RunDescription {
   const read = parseScenario(
@@ -328,7 +328,7 @@ describe('A lesson made from a run', () => {
   });
 });
 
-it('No lesson opens with a sentence about a client that is not drawn', () => {
+it.runIf(IS_FULL_SIZE)('No lesson opens with a sentence about a client that is not drawn', () => {
   const faulty = LESSON_NAMES.filter((name) => {
     const state = startLesson(name).raftarium.store.getState();
     const { say = '', ask = '' } = activeLessonStep(state)!.step;

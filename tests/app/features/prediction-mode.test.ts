@@ -14,6 +14,7 @@ import {
 import { predictionAtPlayhead } from '../../../src/app/store/state/prediction-at-playhead.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { predictionStateOf } from '../../../src/app/store/state/app-state.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** A run at real speed with predictions switched on. */
 function startPredicting(): Raftarium {
@@ -209,24 +210,27 @@ describe('Prediction mode', () => {
     expect(pending(raftarium)).toBeNull();
   });
 
-  it('counts every actual outcome as right, and keeps the score across scenarios', () => {
-    const raftarium = startPredicting();
-    for (const name of ['figure-8', 'conflicting-tail'] as const) {
-      const before = score(raftarium)[1]!;
-      const { run, view } = loadScenario(name);
-      raftarium.startNewRun(run.origin);
-      expect(view.branch).toBe(0);
-      for (let i = 0; i < 20; i++) {
-        raftarium.play();
-        playUntilStopped(raftarium);
-        if (pending(raftarium)?.answer === null)
-          submitPrediction(raftarium, pending(raftarium)!.question.outcome);
+  it.runIf(IS_FULL_SIZE)(
+    'counts every actual outcome as right, and keeps the score across scenarios',
+    () => {
+      const raftarium = startPredicting();
+      for (const name of ['figure-8', 'conflicting-tail'] as const) {
+        const before = score(raftarium)[1]!;
+        const { run, view } = loadScenario(name);
+        raftarium.startNewRun(run.origin);
+        expect(view.branch).toBe(0);
+        for (let i = 0; i < 20; i++) {
+          raftarium.play();
+          playUntilStopped(raftarium);
+          if (pending(raftarium)?.answer === null)
+            submitPrediction(raftarium, pending(raftarium)!.question.outcome);
+        }
+        const [right, answers] = score(raftarium);
+        expect(right).toBe(answers);
+        expect(answers).toBeGreaterThan(before + 5);
       }
-      const [right, answers] = score(raftarium);
-      expect(right).toBe(answers);
-      expect(answers).toBeGreaterThan(before + 5);
-    }
-  });
+    },
+  );
 
   it('lets the run play without pausing once it is turned off', () => {
     const raftarium = startPredicting();

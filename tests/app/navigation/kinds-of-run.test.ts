@@ -12,6 +12,7 @@ import { findLeader } from '../../../src/core/simulation/world.js';
 import { documentForLesson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 import { openRecording, pageWith, SIMULATED_RUNS, worldOf } from '../../support/kinds-of-run.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** Opens a link in another browser. */
 async function openLink(link: string | null, isEmbedded = false): Promise<Raftarium> {
@@ -29,7 +30,7 @@ function viewOf(page: Raftarium): unknown {
   return { sheet, problems, loadNotes, cluster };
 }
 
-describe.each(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRecording }))(
+describe.each(sampleOf(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRecording })))(
   'With %s',
   (_, makeRun) => {
     it.each([
@@ -66,7 +67,7 @@ describe.each(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRecording }
 );
 
 // The editor refuses a recording, which a browser test checks.
-it.each(Object.entries(SIMULATED_RUNS))(
+it.each(sampleOf(Object.entries(SIMULATED_RUNS)))(
   'A lesson from %s asks at the chosen moment, and then plays on',
   async (_, makeRun) => {
     const page = await pageWith(makeRun);

@@ -6,6 +6,7 @@ import { openLastVisitRun, readLastVisitRun } from '../../../src/app/store/runs/
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { BrowserTab } from '../../support/browser-tab.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const crash = ({ page }: BrowserTab, node: string): void => page.dispatch({ do: 'kill', node });
 
@@ -27,22 +28,25 @@ describe('After a reload', () => {
     expect(fileOf(tab)).toBe(own);
   });
 
-  it('Undo and Redo switch between two runs, skipping unmodified runs and individual actions', async () => {
-    const [tab, first] = openUsedTab();
-    tab.page.startOver();
-    for (let i = 0; i < 250; i++) crash(tab, 'S2');
-    const second = fileOf(tab);
-    await tab.reload();
-    tab.page.undo();
-    expect(fileOf(tab)).toBe(first);
-    await tab.reload();
-    tab.page.redo();
-    expect(fileOf(tab)).toBe(second);
-    for (const seed of [7, 8, 9]) tab.page.startNewRun({ seed });
-    await tab.reload();
-    tab.page.undo();
-    expect(fileOf(tab)).toBe(second);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'Undo and Redo switch between two runs, skipping unmodified runs and individual actions',
+    async () => {
+      const [tab, first] = openUsedTab();
+      tab.page.startOver();
+      for (let i = 0; i < 250; i++) crash(tab, 'S2');
+      const second = fileOf(tab);
+      await tab.reload();
+      tab.page.undo();
+      expect(fileOf(tab)).toBe(first);
+      await tab.reload();
+      tab.page.redo();
+      expect(fileOf(tab)).toBe(second);
+      for (const seed of [7, 8, 9]) tab.page.startNewRun({ seed });
+      await tab.reload();
+      tab.page.undo();
+      expect(fileOf(tab)).toBe(second);
+    },
+  );
 
   it('both a changed scenario and the user’s own run are still there', async () => {
     const [tab, own] = openUsedTab();

@@ -33,7 +33,7 @@ import {
   problemInAllLanguages,
   arbitrarySampleDocument,
 } from '../../support/random-documents.js';
-import { sampleSize } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { words } from '../../support/words.js';
 
 const DEFAULT_VIEW: SavedPlaybackPosition = RUN_FILE_DEFAULTS.view;
@@ -559,7 +559,7 @@ describe('A run file is rejected', () => {
     expect(problemIn(withBranchCount(most + 1))).toEqual(problem);
   });
 
-  it('if it has more than 10,000 actions, in one branch or in all', () => {
+  it.runIf(IS_FULL_SIZE)('if it has more than 10,000 actions, in one branch or in all', () => {
     const most = RUN_FILE_LIMITS.actions;
     const problem = { kind: 'too-many', count: most + 1, most };
     const full = { events: most, actions: killActions(most) };

@@ -27,7 +27,6 @@ const clusters = (
 const withEdits = (origins: readonly Origin[], edits: LineEdits): readonly Origin[] =>
   origins.map((origin) => ({ ...origin, edits }));
 
-/** The runs with reads are few, so `npm test` plays them all. */
 const RUNS_WITH_READS = 100;
 
 describe('correct Raft, driven by hand at random', () => {
@@ -36,7 +35,7 @@ describe('correct Raft, driven by hand at random', () => {
   });
 
   it('returns no stale value by ReadIndex', () => {
-    expect(findProblem(clusters(RUNS_WITH_READS, ['read-index']))).toBeNull();
+    expect(findProblem(clusters(sampleSize(RUNS_WITH_READS), ['read-index']))).toBeNull();
   });
 });
 

@@ -206,5 +206,5 @@ it('a timer that is fired early has the effects that it has when it runs out', (
     }
   });
   fc.assert(property, { numRuns: sampleSize(60) });
-  expect(compared).toBeGreaterThan(100);
+  expect(compared).toBeGreaterThan(sampleSize(100));
 });

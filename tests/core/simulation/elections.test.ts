@@ -6,7 +6,7 @@ import { TestRun } from '../../support/test-run.js';
 const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
 
 describe('the first leader (§5.2, §9.3)', () => {
-  it('is elected after about 205 ms, and in 99 % of runs within 450 ms', () => {
+  it.runIf(IS_FULL_SIZE)('is elected after about 205 ms, and in 99 % of runs within 450 ms', () => {
     const times = seeds
       .map((seed) => new TestRun({ seed, settings: { latency: [5, 20] } }).untilLeader().world.time)
       .toSorted((a, b) => a - b);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { UncheckedAspect } from '../../../src/external/judge/coverage-gaps.js';
 import { judgeTexts, summarizeFindings } from '../../support/traces.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** A line as an object, with its server's whole state. */
 type Line = Readonly<Record<string, unknown>> & {
@@ -41,14 +42,17 @@ const KINDS = ['start', 'timeout', 'send', 'request', 'reply', 'command', 'stop'
 describe('an incomplete trace', () => {
   const correct = sample('right');
 
-  it.each(KINDS)('has no findings when %s lines are missing, or are the only lines', (kind) => {
-    expect(
-      summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev !== kind)))),
-    ).toEqual([]);
-    expect(
-      summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev === kind)))),
-    ).toEqual([]);
-  });
+  it.each(sampleOf(KINDS))(
+    'has no findings when %s lines are missing, or are the only lines',
+    (kind) => {
+      expect(
+        summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev !== kind)))),
+      ).toEqual([]);
+      expect(
+        summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev === kind)))),
+      ).toEqual([]);
+    },
+  );
 
   it.each(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex', 'deadline'])(
     'has no findings when the field %s is missing',

@@ -81,13 +81,15 @@ describe.each(sampleOf(FIGURE_2_BUG_NAMES))('a run with the bug %s', (bug) => {
 });
 
 describe('a run with a bug in snapshots or members', () => {
-  it.each([
-    ['old-snapshot-installed', 'snapshot-deletes'],
-    ['one-majority', 'committed-by-few'],
-    ['removed-leader-counts-itself', 'committed-by-few'],
-    ['learner-stands', 'elected-by-few'],
-    ['no-joint', 'promise-broken'],
-  ] as const)('%s is judged as %s', (bug, kind) => {
+  it.each(
+    sampleOf([
+      ['old-snapshot-installed', 'snapshot-deletes'],
+      ['one-majority', 'committed-by-few'],
+      ['removed-leader-counts-itself', 'committed-by-few'],
+      ['learner-stands', 'elected-by-few'],
+      ['no-joint', 'promise-broken'],
+    ] as const),
+  )('%s is judged as %s', (bug, kind) => {
     const { findings } = judgeTexts(
       formatOwnTrace(simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500)),
     );

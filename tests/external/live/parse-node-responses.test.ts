@@ -173,7 +173,7 @@ describe('A reported fact', () => {
     const random = seeded(1);
     const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
     let factCount = 0;
-    for (let i = 0; i < 10_000; i++) {
+    for (let i = 0; i < sampleSize(10_000); i++) {
       const line = JSON.parse(JSON.stringify(pick(lines))) as NodeStepEvent;
       const path = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(POSITIONS));
       damage(random() < 0.5 ? line.facts : line, path, pick(values));
@@ -185,7 +185,7 @@ describe('A reported fact', () => {
         factCount++;
       }
     }
-    expect(factCount).toBeGreaterThan(5000);
+    expect(factCount).toBeGreaterThan(sampleSize(5000));
   });
 });
 

@@ -13,6 +13,7 @@ import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops
 import { expectationsOfStops } from '../../../src/teaching/scenarios/scenario-stops.js';
 import { findUntrueSentencesIn } from '../../node/etcd/untrue-sentences.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 it('The recorded etcd loses its leader and elects another, without findings', async () => {
   const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
@@ -43,7 +44,7 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
 const UNCHECKABLE =
   /^\d+ of \d+ [^,]*(timer|nextIndex|no.longer.ask|reply-too-late|keep term|accepts-heartbeat|append-entries: return)/;
 
-it('Every checkable sentence about the etcd recording is true', async () => {
+it.runIf(IS_FULL_SIZE)('Every checkable sentence about the etcd recording is true', async () => {
   const context = { heartbeats: new WeakSet(), stalls: [] };
   const { said, untrue } = findUntrueSentencesIn(await recordedWorlds(), context);
   expect(untrue.filter((line) => !UNCHECKABLE.test(line))).toEqual([]);
@@ -68,7 +69,7 @@ it('The simulation elects a new leader when the user crashes the recorded one', 
   expect(findLeader(moment.world)?.id).toMatch(/S[23]/);
 });
 
-it.each([4500, 5000, 11_000, 14_000])(
+it.each(sampleOf([4500, 5000, 11_000, 14_000]))(
   'An action at %i ms keeps its time, also when it is replayed',
   async (at) => {
     const run = await recordedRun();

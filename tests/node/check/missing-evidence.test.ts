@@ -4,6 +4,7 @@ import { checkTexts } from '../../../src/node/check/check-texts.js';
 import { whyCheckIsInconclusive } from '../../../src/node/check/missing-evidence.js';
 import { NoReplyError } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes } from './simulated-node.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** The problems without and with --strict, for a correct node that gives no reply to these requests. */
 async function problemsOf(
@@ -24,7 +25,7 @@ async function problemsOf(
 }
 
 describe('a node that breaks no rule', () => {
-  it('passes in strict mode even if the options skip some cases', async () => {
+  it.runIf(IS_FULL_SIZE)('passes in strict mode even if the options skip some cases', async () => {
     expect(await problemsOf([], 'no-route')).toEqual([null, null]);
   });
 

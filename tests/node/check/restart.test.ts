@@ -10,6 +10,7 @@ import { formatReport, toJsonReport } from '../../../src/node/check/report.js';
 import { RpcBodyTranslator } from '../../../src/node/check/translator.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 import { simulatedNodes } from './simulated-node.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** The first process sends a burst of requests and then creates a file. The second sends one request. */
 const BURST = `
@@ -24,22 +25,25 @@ const BURST = `
 
 const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
 
-it('delivers no request of a killed process, even if it was not yet accepted', async () => {
-  const folder = createTempFolder();
-  const mark = join(folder, 'sent');
-  const node = await NodeProcess.create([process.execPath, '-e', BURST, mark], 2, folder);
-  onTestFinished(() => node.close());
-  await node.start();
-  // Block this process as a busy machine would, so that the connections pile up in the listener's queue.
-  for (let i = 0; i < 4000 && !existsSync(mark); i++) stall();
-  node.onRequest = stall;
-  await node.kill();
-  const paths: string[] = [];
-  node.onRequest = ({ path }) => void paths.push(path);
-  await node.start();
-  await expect.poll(() => paths).toContain('/new');
-  expect(paths).toEqual(['/new']);
-});
+it.runIf(IS_FULL_SIZE)(
+  'delivers no request of a killed process, even if it was not yet accepted',
+  async () => {
+    const folder = createTempFolder();
+    const mark = join(folder, 'sent');
+    const node = await NodeProcess.create([process.execPath, '-e', BURST, mark], 2, folder);
+    onTestFinished(() => node.close());
+    await node.start();
+    // Block this process as a busy machine would, so that the connections pile up in the listener's queue.
+    for (let i = 0; i < 4000 && !existsSync(mark); i++) stall();
+    node.onRequest = stall;
+    await node.kill();
+    const paths: string[] = [];
+    node.onRequest = ({ path }) => void paths.push(path);
+    await node.start();
+    await expect.poll(() => paths).toContain('/new');
+    expect(paths).toEqual(['/new']);
+  },
+);
 
 it.each([
   ['vote-forgotten', 'saves-vote'],

@@ -4,6 +4,7 @@ import { checkNode } from '../../../src/node/check/check-node.js';
 import type { StartNode } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes } from './simulated-node.js';
 import { seededRandom } from './mutants/virtual-clock.js';
+import { sampleOf } from '../../support/sample.js';
 
 type Timeout = (random: number, election: number) => number;
 
@@ -26,14 +27,17 @@ function countMatches(timeout: Timeout, hasOneSeed: boolean): number {
   ).length;
 }
 
-it.each(Object.entries(TIMEOUTS))('tells two seeds apart with %s', (_, timeout) => {
+it.each(sampleOf(Object.entries(TIMEOUTS)))('tells two seeds apart with %s', (_, timeout) => {
   // An accusation needs six such matches in a row.
   expect(countMatches(timeout, false)).toBeLessThan(10);
 });
 
-it.each(['the usual range', 'seconds', 'a backoff'])('recognizes one seed with %s', (name) => {
-  expect(countMatches(TIMEOUTS[name]!, true)).toBeGreaterThan(1980);
-});
+it.each(sampleOf(['the usual range', 'seconds', 'a backoff']))(
+  'recognizes one seed with %s',
+  (name) => {
+    expect(countMatches(TIMEOUTS[name]!, true)).toBeGreaterThan(1980);
+  },
+);
 
 /** Starts nodes on a simulated clock. A node with another id replaces the first, and its clock begins again. */
 const seededBy =

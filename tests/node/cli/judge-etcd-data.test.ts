@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -12,6 +13,7 @@ import {
   writeWal,
 } from '../etcd/wal-writer.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
+import { sampleOf } from '../../support/sample.js';
 
 const records = [putRecord(1, 1, 'one'), stateRecord(1, 1), putRecord(2, 1, 'two'.repeat(20))];
 
@@ -80,7 +82,7 @@ describe('raftarium judge with etcd’s data directories', () => {
 
   it('exits with 0 wherever the writing of the log was interrupted', async () => {
     const { root, first, second, folder, file, bytes } = writeCluster();
-    for (const end of bytes.keys()) {
+    for (const end of sampleOf(bytes.keys())) {
       // The file either ends there, or continues with the zeros that etcd has preallocated.
       for (const size of [end, bytes.length]) {
         writeFileSync(file, Buffer.concat([bytes.subarray(0, end), Buffer.alloc(size - end)]));
@@ -95,7 +97,7 @@ describe('raftarium judge with etcd’s data directories', () => {
   it('exits with 0 if any one sector inside the last record was not written', async () => {
     const { root, folder } = writeCluster();
     // The padding moves the start of the last record through every position in a sector.
-    for (let padding = 0; padding < 512; padding += 8) {
+    for (const padding of sampleOf(range(0, 512, 8))) {
       const earlier = [identityRecord(3), ...records, putRecord(3, 1, 'p'.repeat(padding))];
       const start = writtenLengthOf(writeWal(folder, earlier));
       const file = writeWal(folder, [...earlier, putRecord(4, 1, 'v'.repeat(1600))]);

@@ -12,6 +12,7 @@ import {
   writeWal,
   type EncodedWalRecord,
 } from './wal-writer.js';
+import { sampleOf } from '../../support/sample.js';
 
 const root = mkdtempSync(join(tmpdir(), 'raftarium-logs-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -95,7 +96,7 @@ describe('comparing etcd data directories', () => {
     const whole = compareWals(leaderRecords, leaderRecords).lines.join();
     const file = writeWal(B, [identityRecord(2), ...leaderRecords]);
     const bytes = readFileSync(file);
-    for (const [i, byte] of bytes.entries()) {
+    for (const [i, byte] of sampleOf(bytes.entries())) {
       writeFileSync(file, bytes.with(i, byte ^ 255));
       const { lines, isConsistent, isComplete } = judgeEtcdDataFolders([A, B], 'en', {});
       const isReported = lines.join() === whole || lines.includes(words.damaged(B));

@@ -4,6 +4,7 @@ import type { NodeEndpoint } from '../../../src/node/http/local-cluster.js';
 import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
 import { startNode, type NodeClient } from '../../support/real-processes.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 let node: NodeClient;
 let endpoints: readonly NodeEndpoint[];
@@ -74,25 +75,28 @@ describe('GET /state', () => {
     expect(electionDeadline).toBeLessThanOrEqual(60_000);
   });
 
-  it('returns the first 1000 entries by default, and the range given by ?from and ?limit', async () => {
-    const entries = Array.from({ length: 1200 }, (_, i) => ({
-      term: 1,
-      command: `SET x = ${i}`,
-    }));
-    await node.post('/append_entries', { ...append, entries });
-    const logAt = async (query: string) =>
-      ((await node.call(`/state${query}`)).body as NodeStateResponse).log;
-    expect(await node.state()).toMatchObject({
-      lastLogIndex: 1200,
-      log: entries.slice(0, 1000),
-    });
-    expect(await logAt('?limit=5000')).toEqual(entries);
-    expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
-    expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
-    expect(await logAt('?from=7&limit=2')).toEqual(entries.slice(6, 8));
-    expect(await logAt('?from=1201')).toEqual([]);
-    expect(await logAt('?limit=0')).toEqual([]);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'returns the first 1000 entries by default, and the range given by ?from and ?limit',
+    async () => {
+      const entries = Array.from({ length: 1200 }, (_, i) => ({
+        term: 1,
+        command: `SET x = ${i}`,
+      }));
+      await node.post('/append_entries', { ...append, entries });
+      const logAt = async (query: string) =>
+        ((await node.call(`/state${query}`)).body as NodeStateResponse).log;
+      expect(await node.state()).toMatchObject({
+        lastLogIndex: 1200,
+        log: entries.slice(0, 1000),
+      });
+      expect(await logAt('?limit=5000')).toEqual(entries);
+      expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
+      expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
+      expect(await logAt('?from=7&limit=2')).toEqual(entries.slice(6, 8));
+      expect(await logAt('?from=1201')).toEqual([]);
+      expect(await logAt('?limit=0')).toEqual([]);
+    },
+  );
 
   it.each([
     ['from=0', `from must be ${httpNodeTexts.integer(1)}.`],

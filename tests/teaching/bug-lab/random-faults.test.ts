@@ -112,7 +112,7 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     },
   );
 
-  it.each(
+  it.runIf(IS_FULL_SIZE).each(
     sampleOf([
       ['one-timer', 'elections', 2],
       ['heartbeats-do-not-count', 'elections', 2],

@@ -14,7 +14,7 @@ import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/e
 import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** Time in ms for every run to show its bug. */
 const DURATION_MS = 1500;
@@ -128,10 +128,12 @@ describe('a cluster that is left alone for ten seconds', () => {
     return all.reduce((sum, one) => sum + one, 0) / all.length;
   }
 
-  it.each([
-    ['one-timer', 26, 32],
-    ['heartbeats-do-not-count', 52, 58],
-  ] as const)('keeps holding elections with the bug %s', (bug, min, max) => {
+  it.runIf(IS_FULL_SIZE).each(
+    sampleOf([
+      ['one-timer', 26, 32],
+      ['heartbeats-do-not-count', 52, 58],
+    ] as const),
+  )('keeps holding elections with the bug %s', (bug, min, max) => {
     const elections = mean('elections', bug, BUG_REPROS[bug]);
     expect(elections).toBeGreaterThan(min);
     expect(elections).toBeLessThan(max);
@@ -144,7 +146,7 @@ describe('a cluster that is left alone for ten seconds', () => {
     expect(withBug).toBeGreaterThan(2 * mean('leaderless', null, BUG_REPROS[name]));
   });
 
-  it('never elects a leader when all nodes time out together', () => {
+  it.runIf(IS_FULL_SIZE)('never elects a leader when all nodes time out together', () => {
     expect(mean('leaderless', 'timeouts-not-random', BUG_REPROS['timeouts-not-random'])).toBe(
       10_000,
     );

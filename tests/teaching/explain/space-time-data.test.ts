@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../../src/core/history/run-source.js';
 import { Run } from '../../../src/core/history/run.js';
@@ -12,6 +13,7 @@ import {
 } from '../../../src/core/simulation/command.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
+import { sampleOf } from '../../support/sample.js';
 
 /** A run up to a time, with these commands. */
 function runTo(
@@ -74,7 +76,7 @@ describe('the messages in a time window', () => {
 
   it('match the world’s messages in flight at every ms', () => {
     const { flights } = collectSpaceTimeData(run, branch, 300, 900);
-    for (let time = 300; time <= 900; time++) {
+    for (const time of sampleOf(range(300, 901))) {
       const here = flights.filter(({ sentAt, endsAt }) => sentAt <= time && time < endsAt);
       const { world } = run.atTime(branch.id, time);
       expect(sorted(here.map(({ exchange }) => messageKeyOf(exchange)))).toEqual(
@@ -141,7 +143,7 @@ describe('the election timers of a window', () => {
 
   it('match the world’s deadlines at every ms', () => {
     const { timers } = collectSpaceTimeData(run, branch, 250, 800);
-    for (let time = 250; time <= 800; time++) {
+    for (const time of sampleOf(range(250, 801))) {
       for (const { id, node } of run.atTime(branch.id, time).world.servers) {
         const here = timers.filter((one) => one.node === id && one.from <= time && time < one.to);
         const deadline = node.electionTimer?.deadline;

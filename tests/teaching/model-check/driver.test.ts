@@ -18,7 +18,7 @@ import {
 import { DrivenRun, type RunJudge } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { shrinkDrivenRun } from '../../../src/teaching/model-check/driver/shrink-driven-run.js';
 import { randomCluster } from '../../support/driven-runs.js';
-import { sampleSize } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 
 function createSafetyJudge(first: World): RunJudge<SafetyProperty> {
   let safety = initialSafetyState(first);
@@ -67,13 +67,16 @@ describe('the random driver', () => {
       expect(JSON.parse(stateOf(playSavedFile(run)))).toEqual(JSON.parse(stateOf(run.world)));
   });
 
-  it('uses every kind of command, and leaves the clock still in most runs', () => {
-    const runs = seedsUpTo(100).map((seed) => drive(seed));
-    const kinds =
-      'beat compact cut delay deliver drop duplicate freeze heal-all kill partition reconfigure request restart send thaw time-out transfer';
-    expect(new Set(runs.flatMap(commandsOf))).toEqual(new Set(kinds.split(' ')));
-    expect(runs.filter(({ world }) => world.time === 0).length).toBeGreaterThan(60);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'uses every kind of command, and leaves the clock still in most runs',
+    () => {
+      const runs = seedsUpTo(100).map((seed) => drive(seed));
+      const kinds =
+        'beat compact cut delay deliver drop duplicate freeze heal-all kill partition reconfigure request restart send thaw time-out transfer';
+      expect(new Set(runs.flatMap(commandsOf))).toEqual(new Set(kinds.split(' ')));
+      expect(runs.filter(({ world }) => world.time === 0).length).toBeGreaterThan(60);
+    },
+  );
 
   it('fires no election timer when it is asked not to', () => {
     const runs = seedsUpTo(10).map((seed) => drive(seed, { forcesElections: false }));
@@ -82,12 +85,14 @@ describe('the random driver', () => {
 });
 
 describe('shrinking a driven run', () => {
-  it.each([
-    ['half-is-majority', 12],
-    ['no-up-to-date-check', 16],
-    ['commits-own-tail', 30],
-    ['commits-old-terms', 40],
-  ] as const)('shows the bug %s in at most %i steps', (bug, maxSteps) => {
+  it.each(
+    sampleOf([
+      ['half-is-majority', 12],
+      ['no-up-to-date-check', 16],
+      ['commits-own-tail', 30],
+      ['commits-old-terms', 40],
+    ] as const),
+  )('shows the bug %s in at most %i steps', (bug, maxSteps) => {
     const found = findViolation(bug);
     const shrunk = runGeneratorToEnd(
       shrinkDrivenRun(found, ({ finding }) => finding === found.finding),

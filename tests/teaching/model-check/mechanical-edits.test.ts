@@ -12,6 +12,7 @@ import {
   mechanicalEditsOfLine,
   REPORTED_EDITS,
 } from './mechanical-edits.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 describe('mechanical edits', () => {
   it.each([
@@ -55,17 +56,22 @@ const findingsOf = (edits: LineEdits): (Figure3Finding | null)[] =>
   );
 
 describe('the judge of Figure 3', () => {
-  it.each<[Figure3Finding, LineEdits]>([
-    ['election-safety', { vote: 'true' }],
-    ['log-matching', BUG_EDITS['appends-blindly']],
-    ['leader-completeness', { 'up-to-date': 'true' }],
-    ['state-machine-safety', { 'follower-commit': 'lastLogIndex' }],
-    ['panic', { 'log-matches': 'log[prevLogIndex + 1].term = prevLogTerm' }],
-  ])('finds a failure of the kind %s', (kind, edits) => {
+  it.each<[Figure3Finding, LineEdits]>(
+    sampleOf([
+      ['election-safety', { vote: 'true' }],
+      ['log-matching', BUG_EDITS['appends-blindly']],
+      ['leader-completeness', { 'up-to-date': 'true' }],
+      ['state-machine-safety', { 'follower-commit': 'lastLogIndex' }],
+      ['panic', { 'log-matches': 'log[prevLogIndex + 1].term = prevLogTerm' }],
+    ]),
+  )('finds a failure of the kind %s', (kind, edits) => {
     expect(findingsOf(edits)).toContain(kind);
   });
 
-  it('finds nothing if an edit is safe, although the edit breaks a finer invariant', () => {
-    expect(new Set(findingsOf({ 'vote-after-yielding': 'null' }))).toEqual(new Set([null]));
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'finds nothing if an edit is safe, although the edit breaks a finer invariant',
+    () => {
+      expect(new Set(findingsOf({ 'vote-after-yielding': 'null' }))).toEqual(new Set([null]));
+    },
+  );
 });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { runModelCheckCommand } from '../../../src/node/cli/model-check-command.js';
 import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
+import { IS_FULL_SIZE } from '../../support/sample.js';
 
 function run(...args: readonly string[]) {
   const out: string[] = [];
@@ -12,7 +13,7 @@ function run(...args: readonly string[]) {
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
+it.runIf(IS_FULL_SIZE)('exits with 1 and prints a valid run when an edit breaks Raft', () => {
   const { code, out } = run('majority=floor(n / 2)', '--json');
   const output = JSON.parse(out) as { readonly run: unknown };
   expect(code).toBe(1);
@@ -20,19 +21,22 @@ it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
   expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
 });
 
-it('exits with 0 and prints the coverage and the cost when an edit is safe but gets stuck', () => {
-  const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
-  expect(code).toBe(0);
-  expect(JSON.parse(out)).toMatchObject({
-    survives: true,
-    verdict: 'stall',
-    stall: { kind: 'no-leader', majority: ['S1', 'S2'] },
-    searched: { nodes: [2], steps: 6, randomRuns: 11_500 },
-    cost: { edited: { committed: 0 } },
-  });
-});
+it.runIf(IS_FULL_SIZE)(
+  'exits with 0 and prints the coverage and the cost when an edit is safe but gets stuck',
+  () => {
+    const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
+    expect(code).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({
+      survives: true,
+      verdict: 'stall',
+      stall: { kind: 'no-leader', majority: ['S1', 'S2'] },
+      searched: { nodes: [2], steps: 6, randomRuns: 11_500 },
+      cost: { edited: { committed: 0 } },
+    });
+  },
+);
 
-it('says when an edited line needs a capability that is switched off', () => {
+it.runIf(IS_FULL_SIZE)('says when an edited line needs a capability that is switched off', () => {
   const args = ['majority=1', 'duplicate=false', '--nodes', '2'];
   const note = /“skip the command if” matters only with client sessions\. .* not tested/;
   expect(run(...args, '--capabilities', 'no-op').out).toMatch(note);
@@ -40,7 +44,7 @@ it('says when an edited line needs a capability that is switched off', () => {
   expect(run(...args).out).not.toContain('matters only');
 });
 
-it('searches seven servers by default', () => {
+it.runIf(IS_FULL_SIZE)('searches seven servers by default', () => {
   const { code, out } = run('majority=3');
   expect(code).toBe(1);
   expect(out).toMatch(/^No\. .* after 2 steps with 7 servers\./);

@@ -18,7 +18,7 @@ import {
   toCounterexample,
 } from '../../../src/teaching/model-check/search-simulation.js';
 import { randomCluster } from '../../support/driven-runs.js';
-import { sampleSize } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 
 const { en, zh } = counterexampleSearchWords;
 
@@ -33,13 +33,15 @@ function findByHand(bug: BugName): Counterexample {
 }
 
 describe('random runs on the simulation', { timeout: 60_000 }, () => {
-  it.each([
-    ['half-is-majority', 3],
-    ['vote-forgotten', 6],
-    ['no-bounds-check', 4],
-    ['commits-old-terms', 12],
-    ['reads-unconfirmed', 8],
-  ] as const)('show the bug %s in at most %i steps, of which one is marked', (bug, maxSteps) => {
+  it.runIf(IS_FULL_SIZE).each(
+    sampleOf([
+      ['half-is-majority', 3],
+      ['vote-forgotten', 6],
+      ['no-bounds-check', 4],
+      ['commits-old-terms', 12],
+      ['reads-unconfirmed', 8],
+    ] as const),
+  )('show the bug %s in at most %i steps, of which one is marked', (bug, maxSteps) => {
     const broken = findByHand(bug);
     const searched = { nodes: [3], steps: 0, randomRuns: 0 };
     const steps = listCounterexampleSteps({ broken, stall: null, searched }, en);
@@ -55,7 +57,7 @@ describe('random runs on the simulation', { timeout: 60_000 }, () => {
     expect(hasPanicked ? 'panic' : moment.safety.violations[0]?.property).toBe(broken.violation);
   });
 
-  it.each(CAPABILITY_NAMES)('never accuse correct Raft with %s', (name) => {
+  it.each(sampleOf(CAPABILITY_NAMES))('never accuse correct Raft with %s', (name) => {
     const capabilities = withRequiredCapabilities([name]);
     for (let seed = 1; seed <= sampleSize(60); seed++)
       expect(runGeneratorToEnd(toCounterexample(playRandomRun({ seed, capabilities })))).toBeNull();

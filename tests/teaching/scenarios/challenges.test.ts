@@ -23,6 +23,7 @@ import {
   type Solution,
 } from '../../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { sampleOf } from '../../support/sample.js';
 
 const names = Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[];
 
@@ -73,11 +74,13 @@ describe.each(names)('The challenge %s', (name) => {
     expect(isDone(attempt(name, OTHER_CHALLENGE_SOLUTIONS[name]))).toBe(true);
   });
 
-  it.each<[string, SimulationCommand]>([
-    ['bug', name === 'own-fault' ? { ...OTHER_BUG, mistake: null } : OTHER_BUG],
-    ['rules', { do: 'edit', edits: { vote: 'true' } }],
-    ['cluster', { do: 'cluster', nodes: 5, preset: 'memory-only' }],
-  ])('is voided by changing the %s, unless it is already solved', (voidedBy, command) => {
+  it.each<[string, SimulationCommand]>(
+    sampleOf([
+      ['bug', name === 'own-fault' ? { ...OTHER_BUG, mistake: null } : OTHER_BUG],
+      ['rules', { do: 'edit', edits: { vote: 'true' } }],
+      ['cluster', { do: 'cluster', nodes: 5, preset: 'memory-only' }],
+    ]),
+  )('is voided by changing the %s, unless it is already solved', (voidedBy, command) => {
     expect(attempt(name, { steps: [...steps, [0, command]], by })).toMatchObject({
       solvedAt: null,
       voidedBy,

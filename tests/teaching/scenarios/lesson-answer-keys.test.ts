@@ -27,7 +27,7 @@ import {
   stepNode,
   termsOf,
 } from '../../support/nodes.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /* A lesson shows one run, but its answer keys must not depend on that run's luck. */
 
@@ -166,11 +166,14 @@ function hasWonWithSlowMessages(electionTimeout: readonly [number, number]): Set
 }
 
 describe('In test A', () => {
-  it('five servers with messages of 200 ms elect a leader only with longer timeouts', () => {
-    stepWithKey('test-a 10', 'Longer election timeouts');
-    expect(hasWonWithSlowMessages([150, 300])).toEqual(new Set([false]));
-    expect(hasWonWithSlowMessages([2000, 4000])).toEqual(new Set([true]));
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'five servers with messages of 200 ms elect a leader only with longer timeouts',
+    () => {
+      stepWithKey('test-a 10', 'Longer election timeouts');
+      expect(hasWonWithSlowMessages([150, 300])).toEqual(new Set([false]));
+      expect(hasWonWithSlowMessages([2000, 4000])).toEqual(new Set([true]));
+    },
+  );
 
   it('no run loses the first two entries of the five logs', () => {
     const { figure } = stepWithKey('test-a 4', 'The first two');

@@ -22,6 +22,7 @@ import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/l
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { roleOrStatusOf } from '../../../src/core/server/raft-server.js';
 import { runLinkCodec } from '../../../src/formats/run-link-codec.js';
+import { sampleOf } from '../../support/sample.js';
 
 const FOLDER = 'src/teaching/scenarios/lessons';
 
@@ -78,7 +79,7 @@ describe('The course', () => {
     },
   );
 
-  it.each(LESSON_NAMES)(
+  it.each(sampleOf(LESSON_NAMES))(
     '%s keeps roles, terms and logs unchanged while a step waits for the learner',
     (name) => {
       for (const part of lessonIn(fileOf(name)).parts) {

@@ -16,7 +16,7 @@ import {
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
 import { toLetteredStops } from '../../../src/teaching/story/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
-import { sampleSize } from '../../support/sample.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 
 const elected = firstLeaderMoment();
 const leader = findLeader(elected.world)?.id ?? '';
@@ -153,7 +153,7 @@ describe('The main events', () => {
   describe('of a long run', () => {
     const streaming = applyUserCommand(elected, { do: 'stream', every: 100, to: 'leader' });
 
-    it.each([0, 0.5])(
+    it.each(sampleOf([0, 0.5]))(
       'do not depend on the branches seen before, with faults of strength %s',
       (strength) => {
         const moments = [applyUserCommand(streaming, { do: 'weather', strength })];
@@ -180,7 +180,7 @@ describe('The main events', () => {
     });
   });
 
-  it.each(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const)(
+  it.each(sampleOf(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const))(
     'are the same when computed incrementally, and name only committed entries: %s',
     (name) => {
       let moment = createFirstMoment(loadScenario(name).run.origin);

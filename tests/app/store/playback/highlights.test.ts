@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
 import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
@@ -9,7 +10,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.j
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
-import { sampleOf } from '../../../support/sample.js';
+import { sampleOf, sampleSize } from '../../../support/sample.js';
 
 const FRAME_MS = 20;
 /** The time of the frames in ms, which must never go back. */
@@ -179,7 +180,7 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
   (name) => {
     const [played, sought] = [scenarioAt(name), scenarioAt(name)];
     let highlights = 0;
-    for (let time = played.playhead().time + 7; time < 1200; time += 7) {
+    for (const time of sampleOf(range(played.playhead().time + 7, 1200, 7))) {
       playUntil(played, () => played.playhead().time >= time);
       played.pause();
       const { moment, time: reached } = played.playhead();
@@ -190,7 +191,7 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
       expect(annotationsOf(played)).toEqual(annotationsOf(sought));
       if (annotationsOf(played).events !== undefined) highlights++;
     }
-    expect(highlights).toBeGreaterThan(20);
+    expect(highlights).toBeGreaterThanOrEqual(sampleSize(21));
   },
 );
 

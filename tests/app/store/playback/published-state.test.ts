@@ -4,7 +4,7 @@ import { differOnlyInAnimatedParts } from '../../../../src/app/store/playback/re
 import { toRunDocument, openRunDocument } from '../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleSize } from '../../../support/sample.js';
+import { sampleOf, sampleSize } from '../../../support/sample.js';
 
 /** User actions that change what is shown. Numbers are ms or places, modulo the number available. */
 const actions: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
@@ -53,7 +53,7 @@ it('The store’s moment is the playhead’s after any actions that leave the ru
 });
 
 it('The animated playhead matches the store’s moment at any speed, with redraws throttled', () => {
-  for (const speed of [1 / 50, 1 / 2, 5, 20]) {
+  for (const speed of sampleOf([1 / 50, 1 / 2, 5, 20])) {
     const raftarium = createRaftarium({ seed: 1, nodes: 9 }, returningVisitorPreferences);
     raftarium.dispatch({ do: 'weather', strength: 1 });
     raftarium.dispatch({ do: 'stream', to: 'leader', every: 200 });

@@ -11,7 +11,7 @@ import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../../support/random-runs.js';
-import { sampleSize } from '../../../support/sample.js';
+import { sampleOf, sampleSize } from '../../../support/sample.js';
 import { factPattern } from '../../../support/words.js';
 
 const STEPS = 12;
@@ -138,7 +138,7 @@ it('After the leader of three servers crashes, an uncontested election takes at 
   expect(Math.max(...counts)).toBeLessThanOrEqual(4);
 });
 
-it.each(['split-vote', 'leader-crash', 'figure-8'] as const)(
+it.each(sampleOf(['split-vote', 'leader-crash', 'figure-8'] as const))(
   'Steps through %s visit every stop, in both directions',
   (name) => {
     const page = scenarioAt(name);

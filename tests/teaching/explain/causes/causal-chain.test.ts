@@ -19,7 +19,7 @@ import { findLeader, type Origin } from '../../../../src/core/simulation/world.j
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
 import { CachedRun } from '../../../support/cached-run.js';
-import { sampleSize } from '../../../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 type TimedFactOf<K extends Fact['kind']> = TimedFact & { readonly fact: Of<K> };
@@ -375,7 +375,7 @@ describe('A causal chain', () => {
     );
   });
 
-  it('ends as “far” when a cause is beyond the search limit', () => {
+  it.runIf(IS_FULL_SIZE)('ends as “far” when a cause is beyond the search limit', () => {
     const alone = { do: 'kill', node: 'S1' } as const;
     const run = runTo(
       800_000,

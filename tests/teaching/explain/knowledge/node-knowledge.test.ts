@@ -27,7 +27,7 @@ import {
   type World,
 } from '../../../../src/core/simulation/world.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
-import { sampleSize } from '../../../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 /** A run that can be continued and asked about a node's knowledge at its end. */
 class TestRun {
@@ -220,7 +220,7 @@ describe('A node’s knowledge', () => {
     expect(testRun.peerKnowledge(one, leader)).toEqual(newer);
   });
 
-  it('is replayed from a limited number of events, and says since when', () => {
+  it.runIf(IS_FULL_SIZE)('is replayed from a limited number of events, and says since when', () => {
     const testRun = runUntilElected({ seed: 1 });
     while (testRun.world.events < MAX_KNOWLEDGE_REPLAY_EVENTS + 500)
       testRun.run.next(0, testRun.run.branch(0).tip);

@@ -264,23 +264,26 @@ describe('The prediction question for an event', () => {
     expect(seen.size).toBeGreaterThan(8);
   });
 
-  it('gives correct Raft’s outcome too when a bug miscounts the majority', () => {
-    const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;
-    const agenda = [
-      { at: 0, command: mistake },
-      { at: 600, command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const },
-    ];
-    const run = playEvents({ seed: 1, nodes: 5, agenda }, 150);
-    const { events } = run.branch(0).tip.world;
-    const asked = Array.from({ length: events }, (_, i) =>
-      predictionQuestionFor(run.at(0, i).world, run.at(0, i + 1).world),
-    );
-    const wrong = asked.filter((question) => question?.byPaper !== question?.outcome);
-    expect(wrong).toMatchObject([
-      { outcome: 'leads', byPaper: 'waits', fact: { despite: 'too-few' } },
-      { outcome: 'commits', byPaper: 'too-few', fact: { despite: 'too-few' } },
-    ]);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'gives correct Raft’s outcome too when a bug miscounts the majority',
+    () => {
+      const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;
+      const agenda = [
+        { at: 0, command: mistake },
+        { at: 600, command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const },
+      ];
+      const run = playEvents({ seed: 1, nodes: 5, agenda }, 150);
+      const { events } = run.branch(0).tip.world;
+      const asked = Array.from({ length: events }, (_, i) =>
+        predictionQuestionFor(run.at(0, i).world, run.at(0, i + 1).world),
+      );
+      const wrong = asked.filter((question) => question?.byPaper !== question?.outcome);
+      expect(wrong).toMatchObject([
+        { outcome: 'leads', byPaper: 'waits', fact: { despite: 'too-few' } },
+        { outcome: 'commits', byPaper: 'too-few', fact: { despite: 'too-few' } },
+      ]);
+    },
+  );
 
   it('is asked of a candidate but not of a follower when a late reply has a higher term', () => {
     expect(decisionOnHigherTerm('follower')).toBeNull();

@@ -16,7 +16,7 @@ import {
   taskOptions,
   type ExerciseTask,
 } from '../../../../src/teaching/log-questions/exercises/exercise-task.js';
-import { sampleOf, sampleSize } from '../../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../../support/sample.js';
 import { toText } from '../solver/brute-force.js';
 
 const ASSIGNMENT: Assignment = {
@@ -86,49 +86,58 @@ describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => 
   });
 });
 
-it('gives no student the same logs twice, even with other row orders or term numbers', () => {
-  // Three logs have the fewest shapes, so they would repeat most often.
-  const assignment: Assignment = {
-    ...ASSIGNMENT,
-    servers: 3,
-    tasksPerKind: 3,
-    generator: LATEST_GENERATOR_VERSION,
-  };
-  for (let student = 0; student < sampleSize(60); student++) {
-    const shapes = generateExercise(assignment, `Student ${student}`).map(({ logs }) => {
-      const rankOf = (term: number) => new Set(logs.flat().filter((other) => other < term)).size;
-      return logs
-        .map((log) => toText(log.map(rankOf)))
-        .toSorted()
-        .join();
-    });
-    expect(shapes).toEqual([...new Set(shapes)]);
-  }
-});
+it.runIf(IS_FULL_SIZE)(
+  'gives no student the same logs twice, even with other row orders or term numbers',
+  () => {
+    // Three logs have the fewest shapes, so they would repeat most often.
+    const assignment: Assignment = {
+      ...ASSIGNMENT,
+      servers: 3,
+      tasksPerKind: 3,
+      generator: LATEST_GENERATOR_VERSION,
+    };
+    for (let student = 0; student < sampleSize(60); student++) {
+      const shapes = generateExercise(assignment, `Student ${student}`).map(({ logs }) => {
+        const rankOf = (term: number) => new Set(logs.flat().filter((other) => other < term)).size;
+        return logs
+          .map((log) => toText(log.map(rankOf)))
+          .toSorted()
+          .join();
+      });
+      expect(shapes).toEqual([...new Set(shapes)]);
+    }
+  },
+);
 
 describe('the seed', () => {
-  it('ignores case, spacing, Unicode form and invisible characters in a name', () => {
-    expect(generateExercise(ASSIGNMENT, ' ZOE\u0308\u200B  Ｌi ')).toEqual(
-      generateExercise(ASSIGNMENT, 'Zoë Li'),
-    );
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'ignores case, spacing, Unicode form and invisible characters in a name',
+    () => {
+      expect(generateExercise(ASSIGNMENT, ' ZOE\u0308\u200B  Ｌi ')).toEqual(
+        generateExercise(ASSIGNMENT, 'Zoë Li'),
+      );
+    },
+  );
 
-  it('changes with the assignment', () => {
+  it.runIf(IS_FULL_SIZE)('changes with the assignment', () => {
     expect(generateExercise({ ...ASSIGNMENT, id: 'k3f8' }, 'Ann')).not.toEqual(
       generateExercise(ASSIGNMENT, 'Ann'),
     );
   });
 
-  it.each([1, 2, 3] as const)('always gives the same logs with generator %i', (generator) => {
-    const samples = SERVER_COUNTS.flatMap((servers) =>
-      ['Ann', '李雷'].map((name) =>
-        generateExercise({ ...ASSIGNMENT, servers, generator }, name)
-          .map(formatLogs)
-          .join(' '),
-      ),
-    );
-    expect(samples).toMatchSnapshot();
-  });
+  it.runIf(IS_FULL_SIZE).each([1, 2, 3] as const)(
+    'always gives the same logs with generator %i',
+    (generator) => {
+      const samples = SERVER_COUNTS.flatMap((servers) =>
+        ['Ann', '李雷'].map((name) =>
+          generateExercise({ ...ASSIGNMENT, servers, generator }, name)
+            .map(formatLogs)
+            .join(' '),
+        ),
+      );
+      expect(samples).toMatchSnapshot();
+    },
+  );
 });
 
 describe('an assignment’s code', () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
 import { formatLogs, impossibleAnswer, possibleAnswer, questionOf } from '../ask.js';
+import { sampleOf } from '../../../support/sample.js';
 
 function read(text: string) {
   const parsed = parseLogs(text);
@@ -227,25 +228,27 @@ describe('A row named “crashed” among followers', () => {
 });
 
 describe('Entries with a name', () => {
-  it.each([
-    'eI(term=T)',
-    'eI(tT)',
-    'a (term: T)',
-    'a[term T]',
-    'a{t=T}',
-    'a<tT>',
-    'eI:tT',
-    'a: term T',
-    'a@tT',
-    'add/tT',
-    'no-op(tT)',
-    '(a, term=T)',
-    '<term T, a>',
-    'x←7 (term T)',
-    'set x=7@tT',
-    '存款（任期T）',
-    '甲【任期：T】',
-  ])('reads %j in any layout', (form) => {
+  it.each(
+    sampleOf([
+      'eI(term=T)',
+      'eI(tT)',
+      'a (term: T)',
+      'a[term T]',
+      'a{t=T}',
+      'a<tT>',
+      'eI:tT',
+      'a: term T',
+      'a@tT',
+      'add/tT',
+      'no-op(tT)',
+      '(a, term=T)',
+      '<term T, a>',
+      'x←7 (term T)',
+      'set x=7@tT',
+      '存款（任期T）',
+      '甲【任期：T】',
+    ]),
+  )('reads %j in any layout', (form) => {
     const texts = [
       ...[' ', ', ', '，', '\t'].map((separator) => written(form, separator)),
       written(form).toUpperCase(),
@@ -302,20 +305,22 @@ describe('Entries with a name', () => {
 const withLine = (line: string, form = 'T') => written(form).replace('\n', `\n    ${line}\n`);
 
 describe('Lines that point at an entry', () => {
-  it.each([
-    '^',
-    '^^^',
-    '^ ^',
-    '↓',
-    '⬆️',
-    ',,^,',
-    '| | ▲ |',
-    '↑ committed',
-    '^--- conflict at index 3',
-    '^ commitIndex = 2',
-    'committed ↑',
-    '↑ 已提交',
-  ])('skips %j with a note', (text) => {
+  it.each(
+    sampleOf([
+      '^',
+      '^^^',
+      '^ ^',
+      '↓',
+      '⬆️',
+      ',,^,',
+      '| | ▲ |',
+      '↑ committed',
+      '^--- conflict at index 3',
+      '^ commitIndex = 2',
+      'committed ↑',
+      '↑ 已提交',
+    ]),
+  )('skips %j with a note', (text) => {
     for (const form of ['T', '(I,T)', 'eI(term=T)']) {
       expect(formatLogs(questionOf(withLine(text, form)))).toBe('1 1 2 | 1 1 | 1 3');
       expect(parseLogs(withLine(text, form))).toHaveProperty('notes.0', {

@@ -1,9 +1,11 @@
 import * as fc from 'fast-check';
+import { cross } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { logAnswerWords } from '../../../../src/i18n/catalogs/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../../src/teaching/log-questions/example-logs.js';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
 import { formatLogs, questionOf } from '../ask.js';
+import { sampleOf } from '../../../support/sample.js';
 
 function read(text: string) {
   const parsed = parseLogs(text);
@@ -386,7 +388,7 @@ describe('parseLogs', () => {
 
   it('parses any three short logs as a script would print them', () => {
     const all = [[], [1], [1, 1], [1, 2], [2, 3], [1, 2, 3]];
-    for (const logs of all.flatMap((a) => all.flatMap((b) => all.map((c) => [a, b, c])))) {
+    for (const logs of sampleOf(cross(cross(all, all), all, (pair, last) => [...pair, last]))) {
       const lines = [' ', '\t', ','].map((gap) =>
         logs.map((log) => log.join(gap) || '-').join('\n'),
       );
