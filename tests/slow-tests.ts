@@ -17,6 +17,6 @@ export const SLOW_TESTS = [
   'tests/node/check/{agree-on-language,check-node,commands,hints,student-mistakes}.test.ts',
   'tests/node/check/mutants/mutants.test.ts',
   'tests/teaching/log-questions/exercises/rules-of-thumb.test.ts',
-  'tests/teaching/model-check/{find-counterexample,verdicts}.test.ts',
+  'tests/teaching/model-check/verdicts.test.ts',
   'tests/truth/play-on/play-on.test.ts',
 ];

@@ -29,6 +29,27 @@ describe('Decoding a text file', () => {
     expect(await decodeTextFile(new Uint8Array(packed), 10_000)).toEqual({ why: 'too-large' });
   });
 
+  it.each([
+    ['plain', Buffer.from('x'.repeat(100))],
+    ['gzip', gzipSync('x'.repeat(100))],
+  ])('reads a %s file that is exactly as large as the limit', async (_, bytes) => {
+    expect(await decodeTextFile(new Uint8Array(bytes), 100)).toEqual({ text: 'x'.repeat(100) });
+    expect(await decodeTextFile(new Uint8Array(bytes), 99)).toEqual({ why: 'too-large' });
+  });
+
+  it.each([
+    [0x1f, 0x41],
+    [0x41, 0x8b],
+    [0xff, 0x41],
+    [0x41, 0xfe],
+    [0xfe, 0x41],
+    [0x41, 0xff],
+    [0, 0],
+  ])('reads UTF-8 if the bytes %i and %i are only half of a mark', async (first, second) => {
+    const bytes = Uint8Array.of(first, second, 0x42, 0x43);
+    expect(await decodeTextFile(bytes, 100)).toEqual({ text: expect.stringMatching(/^..BC$/) });
+  });
+
   it('reports a gzip file that is cut off', async () => {
     const packed = gzipSync('x'.repeat(1_000_000));
     expect(await decodeTextFile(new Uint8Array(packed.subarray(0, 200)), 1e7)).toEqual({

@@ -148,7 +148,7 @@ describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cl
 });
 
 describe("Setup's plot", () => {
-  it.runIf(IS_FULL_SIZE).each(sampleOf([1, 2]))(
+  it.runIf(IS_FULL_SIZE).each([1, 2])(
     'correctly reports that %i servers elect no new leader',
     (nodes) => {
       const successors = trialsOf({ nodes })

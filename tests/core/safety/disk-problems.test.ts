@@ -44,6 +44,11 @@ describe('disks that correct Raft cannot produce', () => {
     expect(problemsIn(disks)).toMatchObject([problem]);
   });
 
+  it('does not count half of the servers as a majority', () => {
+    const disks = [{ log: [1], committed: 1 }, { log: [1] }, { currentTerm: 1 }];
+    expect(problemsIn(disks, { nodes: 4 })).toMatchObject([{ kind: 'committed-without-majority' }]);
+  });
+
   it('counts majorities among the initial members', () => {
     const cluster = { capabilities: ['joint-consensus'], members: ['S1'] };
     expect(problemsIn([{ log: [1], committed: 1 }], cluster)).toEqual([]);

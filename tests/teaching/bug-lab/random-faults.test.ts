@@ -112,14 +112,12 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     },
   );
 
-  it.runIf(IS_FULL_SIZE).each(
-    sampleOf([
-      ['one-timer', 'elections', 2],
-      ['heartbeats-do-not-count', 'elections', 2],
-      ['timeouts-not-random', 'leaderless', 1.5],
-      ['candidate-keeps-term', 'leaderless', 2],
-    ] as const),
-  )('with the bug %s raise the metric %s', (bug, metric, times) => {
+  it.runIf(IS_FULL_SIZE).each([
+    ['one-timer', 'elections', 2],
+    ['heartbeats-do-not-count', 'elections', 2],
+    ['timeouts-not-random', 'leaderless', 1.5],
+    ['candidate-keeps-term', 'leaderless', 2],
+  ] as const)('with the bug %s raise the metric %s', (bug, metric, times) => {
     expect(sum(metric, bug)).toBeGreaterThan(times * sum(metric, null));
   });
 

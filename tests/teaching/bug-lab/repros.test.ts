@@ -128,12 +128,10 @@ describe('a cluster that is left alone for ten seconds', () => {
     return all.reduce((sum, one) => sum + one, 0) / all.length;
   }
 
-  it.runIf(IS_FULL_SIZE).each(
-    sampleOf([
-      ['one-timer', 26, 32],
-      ['heartbeats-do-not-count', 52, 58],
-    ] as const),
-  )('keeps holding elections with the bug %s', (bug, min, max) => {
+  it.runIf(IS_FULL_SIZE).each([
+    ['one-timer', 26, 32],
+    ['heartbeats-do-not-count', 52, 58],
+  ] as const)('keeps holding elections with the bug %s', (bug, min, max) => {
     const elections = mean('elections', bug, BUG_REPROS[bug]);
     expect(elections).toBeGreaterThan(min);
     expect(elections).toBeLessThan(max);

@@ -30,6 +30,7 @@ import {
   findServer,
 } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
+import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 /* Whole searches with all sizes take minutes: see soak.ts. */
 
@@ -121,6 +122,9 @@ const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number,
     'commits-old-terms': [6],
   };
 
+/** The bugs from that table that `npm test` searches for. */
+const QUICKLY_FOUND = new Set(['half-is-majority', 'term-forgotten', 'commits-blindly']);
+
 /** Bugs for which any run will do, with the size of their cluster. */
 const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
   'match-not-reset': 5,
@@ -132,20 +136,21 @@ const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
 };
 
 describe('The search for a counterexample', { timeout: 120_000 }, () => {
-  it.each(Object.entries(SHORTEST_COUNTEREXAMPLES))(
-    'finds the shortest one with %s',
-    (name, [steps, nodes = 3]) => {
-      const { broken } = search(
-        { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
-        ({ broken }) =>
-          broken?.steps.every((step) => 'move' in step) === true && broken.steps.length <= steps,
-      );
-      expect(broken?.steps).toHaveLength(steps);
-      expectValidCounterexample(broken);
-    },
-  );
+  it.each(
+    Object.entries(SHORTEST_COUNTEREXAMPLES).filter(
+      ([name]) => IS_FULL_SIZE || QUICKLY_FOUND.has(name),
+    ),
+  )('finds the shortest one with %s', (name, [steps, nodes = 3]) => {
+    const { broken } = search(
+      { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
+      ({ broken }) =>
+        broken?.steps.every((step) => 'move' in step) === true && broken.steps.length <= steps,
+    );
+    expect(broken?.steps).toHaveLength(steps);
+    expectValidCounterexample(broken);
+  });
 
-  it.each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
+  it.runIf(IS_FULL_SIZE).each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
     'finds a counterexample with %s',
     (name, nodes) => {
       const { capabilities = [] } = BUG_REPROS[name];
@@ -183,14 +188,14 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(runGeneratorToEnd(confirmInSimulation(cluster, needed)));
   });
 
-  it('names the edited line at the step in which it changes the result', () => {
+  it.runIf(IS_FULL_SIZE)('names the edited line at the step in which it changes the result', () => {
     const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
     expect(
       broken?.steps.map((step) => ['move' in step && step.move.action.what, ...step.lines]),
     ).toEqual([['time-out'], ['restart', 'disk-vote'], ['time-out']]);
   });
 
-  it('finds no counterexample for Figure 2, and reports its coverage', () => {
+  it.runIf(IS_FULL_SIZE)('finds no counterexample for Figure 2, and reports its coverage', () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,
@@ -208,11 +213,11 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     'raises no false alarm with %j',
     (capabilities) => {
       const random = new RandomSearcher(createModelCluster(3, {}, capabilities), SEED);
-      for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
+      for (let i = 0; i < sampleSize(500); i++) expect(random.next()).toBeNull();
     },
   );
 
-  it.each([
+  it.runIf(IS_FULL_SIZE).each([
     ['an empty heartbeat', { 'follower-commit': 'leaderCommit' }, 'early-beat'],
     ['a late reply, for any edited line', { 'newer-reply': 'term ≠ currentTerm' }, 'late'],
   ])('has a model that includes %s', (_, edits, what) => {
@@ -235,7 +240,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(broken);
   });
 
-  it.each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
+  it.runIf(IS_FULL_SIZE).each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
     'finds a long variant of Figure 8 with three servers for %j',
     (edits) => {
       const { broken } = search({ edits }, (found) => found.broken !== null);
@@ -244,7 +249,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     },
   );
 
-  it('finds the same counterexample when a size without one is added', () => {
+  it.runIf(IS_FULL_SIZE)('finds the same counterexample when a size without one is added', () => {
     // This edit needs a long random run, and is harmless with a single server.
     const edits = { 'log-after-leading': 'commitIndex + 1' };
     const firstFound = (nodes: readonly number[]): Counterexample | null =>
@@ -255,7 +260,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expect(firstFound([3, 4, 5])).not.toBeNull();
   });
 
-  it('counts a crash in the runs that measure performance', () => {
+  it.runIf(IS_FULL_SIZE)('counts a crash in the runs that measure performance', () => {
     // No other run of the search has such a long log.
     const edits = {
       'log-matches':
@@ -266,14 +271,17 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(broken);
   });
 
-  it('finds a bug that needs four nodes only when clusters of four are searched', () => {
-    const edits = { majority: '⌊(n + 1) / 2⌋' };
-    expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
-    expect(search({ edits, nodes: [3, 4] }).broken?.origin.nodes).toBe(4);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'finds a bug that needs four nodes only when clusters of four are searched',
+    () => {
+      const edits = { majority: '⌊(n + 1) / 2⌋' };
+      expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
+      expect(search({ edits, nodes: [3, 4] }).broken?.origin.nodes).toBe(4);
+    },
+  );
 });
 
-it('the cost of an edit includes elections that nobody wins', () => {
+it.runIf(IS_FULL_SIZE)('the cost of an edit includes elections that nobody wins', () => {
   const { figure2, edited } = runGeneratorToEnd(
     measureEditPerformance({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
   );

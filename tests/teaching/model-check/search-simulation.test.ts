@@ -33,15 +33,13 @@ function findByHand(bug: BugName): Counterexample {
 }
 
 describe('random runs on the simulation', { timeout: 60_000 }, () => {
-  it.runIf(IS_FULL_SIZE).each(
-    sampleOf([
-      ['half-is-majority', 3],
-      ['vote-forgotten', 6],
-      ['no-bounds-check', 4],
-      ['commits-old-terms', 12],
-      ['reads-unconfirmed', 8],
-    ] as const),
-  )('show the bug %s in at most %i steps, of which one is marked', (bug, maxSteps) => {
+  it.runIf(IS_FULL_SIZE).each([
+    ['half-is-majority', 3],
+    ['vote-forgotten', 6],
+    ['no-bounds-check', 4],
+    ['commits-old-terms', 12],
+    ['reads-unconfirmed', 8],
+  ] as const)('show the bug %s in at most %i steps, of which one is marked', (bug, maxSteps) => {
     const broken = findByHand(bug);
     const searched = { nodes: [3], steps: 0, randomRuns: 0 };
     const steps = listCounterexampleSteps({ broken, stall: null, searched }, en);

@@ -18,6 +18,21 @@ function crashesIn(cluster: Omit<Origin, 'seed'>) {
 const samplingErrorOf = (values: readonly number[]) =>
   (3 * (deviation(values) ?? 0)) / Math.sqrt(values.length);
 
+describe('A trial', () => {
+  const trialOf = (origin: Omit<Origin, 'seed'>) =>
+    runGeneratorToEnd(runCrashTrials({ seed: 1, ...origin }, 1))[0]!;
+
+  it('crashes the first leader, and measures the time until another is elected', () => {
+    const trial = trialOf({});
+    expect(trial).toMatchObject({ crashed: 'S1', successor: expect.stringMatching(/S[23]/) });
+    expect(hasCrash(trial) && trial.duration).toBeGreaterThan(50);
+  });
+
+  it('has no crash if no leader is ever elected', () => {
+    expect(hasCrash(trialOf({ settings: { loss: 1 } }))).toBe(false);
+  });
+});
+
 describe('The simulator agrees with chapter 9 of the dissertation', () => {
   // D§9.2: Pr(D₃,₄ ≤ 0.2) = 18.1 %, where the fixed latency is 0.2 of the range of timeouts.
   it.runIf(IS_FULL_SIZE)('splits 18 % of first elections with one of five servers down', () => {

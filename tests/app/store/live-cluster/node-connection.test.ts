@@ -6,28 +6,8 @@ import { createRaftarium } from '../../../../src/app/store/store.js';
 import { DEFAULT_SETTINGS } from '../../../../src/core/simulation/settings.js';
 import type { LiveNodeInfo } from '../../../../src/external/live/parse-node-responses.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { FakeEventSource } from '../../../support/fake-event-source.js';
 import { SimulatedProcesses } from '../../../support/simulated-processes.js';
-
-/** A browser's event stream with messages from a test. */
-class FakeEventSource extends EventTarget {
-  static opened: FakeEventSource[] = [];
-  readonly query: string;
-  isClosed = false;
-
-  constructor(url: string) {
-    super();
-    this.query = new URL(url).search;
-    FakeEventSource.opened.push(this);
-  }
-
-  emit(data: string): void {
-    this.dispatchEvent(new MessageEvent('message', { data }));
-  }
-
-  close(): void {
-    this.isClosed = true;
-  }
-}
 
 const nodeInfo: LiveNodeInfo = {
   id: 'S1',
