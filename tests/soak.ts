@@ -194,7 +194,7 @@ async function soak(numRuns: number, seed: number): Promise<void> {
     printLine('Every check passed.');
     if (values.with !== undefined) {
       printLine(
-        `Limits of Raft (docs/capabilities.md): ${limits['removed-server']} runs stalled until a removed server was shut down, and in ${limits['competing-election']} another election interrupted a change or a handover.`,
+        `Limits of Raft (tests/README.md): ${limits['removed-server']} runs stalled until a removed server was shut down, and in ${limits['competing-election']} another election interrupted a change or a handover.`,
       );
       return;
     }
@@ -237,7 +237,7 @@ async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
   }
   printLine('Every check passed.');
   printLine(
-    `Known limits (docs/capabilities.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
+    `Known limits (tests/README.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
   );
 }
 

@@ -9,7 +9,7 @@ import { findLeader } from '../../src/core/simulation/world.js';
 import { membersFor } from './capability-fault-scripts.js';
 import type { TestRun, TimedFact } from './test-run.js';
 
-/** The ways in which correct Raft can fail to make progress without any fault (docs/capabilities.md). */
+/** The ways in which correct Raft can fail to make progress without any fault (tests/README.md). */
 export type RaftLimit = 'removed-server' | 'competing-election';
 
 /** Time in ms for a cluster to settle. Without `fast-backup`, each missing entry can take a round trip. */

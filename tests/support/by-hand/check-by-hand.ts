@@ -9,7 +9,7 @@ import { InvariantChecker } from '../invariant-checker.js';
 import { ClientOracle } from './client-oracle.js';
 import { findStallByHand } from './progress-by-hand.js';
 
-/** What a run by hand may show without failing (docs/capabilities.md). */
+/** What a run by hand may show without failing (tests/README.md). */
 export type ByHandLimit = 'broken-lease' | 'old-rejection';
 
 export interface ByHandResult {

@@ -13,7 +13,7 @@ import {
   type Logs,
 } from './shortcuts.js';
 
-/* Prints the figures in docs/lessons.md. The assignment is fixed, because another sample could exceed a limit by luck. */
+/* Prints the figures in docs/measurements.md. The assignment is fixed, because another sample could exceed a limit. */
 
 const OPTIONS = {
   occur: () => ['yes'],
