@@ -1,9 +1,12 @@
-/** Runs all checks and tests, even after one of them has failed, and then prints the totals. */
+/**
+ * Runs all checks and tests, even after one of them has failed, and then prints the totals. Arguments name further npm
+ * scripts to run first.
+ */
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { formatFailedUnitTests, formatTotals } from './total.mjs';
 
-const SCRIPTS = ['test', 'typecheck', 'lint', 'test:unit', 'test:browser'];
+const SCRIPTS = [...process.argv.slice(2), 'typecheck', 'lint', 'test:unit', 'test:browser'];
 
 rmSync('test-results', { recursive: true, force: true });
 

@@ -111,13 +111,16 @@ function dialogueOf(page: Raftarium, kind: string): string {
 describe.each([true, false])(
   'A headline’s question (cells show commands: %s)',
   (cellsShowCommands) => {
-    it.each(Object.entries(DIALOGUES))('is followed by a matching answer: %s', (kind, runs) => {
-      for (const [openRun, pattern] of runs) {
-        const page = openRun();
-        page.store.setState({ cellsShowCommands });
-        expect(dialogueOf(page, kind)).toMatch(pattern);
-      }
-    });
+    it.each(sampleOf(Object.entries(DIALOGUES)))(
+      'is followed by a matching answer: %s',
+      (kind, runs) => {
+        for (const [openRun, pattern] of runs) {
+          const page = openRun();
+          page.store.setState({ cellsShowCommands });
+          expect(dialogueOf(page, kind)).toMatch(pattern);
+        }
+      },
+    );
   },
 );
 

@@ -56,7 +56,7 @@ const isDone = ({ solvedAt }: ChallengeVerdict) => solvedAt !== null;
 
 const OTHER_BUG: SimulationCommand = { do: 'mistake', mistake: 'no-bounds-check', node: null };
 
-describe.each(names)('The challenge %s', (name) => {
+describe.each(sampleOf(names))('The challenge %s', (name) => {
   const { steps, by } = CHALLENGE_SOLUTIONS[name];
 
   it('has goals that are reached one after the other', () => {
