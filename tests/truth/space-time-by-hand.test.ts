@@ -84,8 +84,8 @@ test('An arrow and its sentence go from the sending event to the event that ends
       expect.arrayContaining(deliveries),
     );
   });
-  if (IS_FULL_SIZE)
-    expect(seen).toEqual(new Set([undefined, 'delivered', 'overtaken', 'lost', 'waiting']));
+  const rareKinds = IS_FULL_SIZE ? ['overtaken', 'lost', 'waiting'] : [];
+  expect([...seen]).toEqual(expect.arrayContaining([undefined, 'delivered', ...rareKinds]));
 });
 
 test('An arrow that was handled by hand has the same ends in every window', () => {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findOriginalOfRerun } from '../../../src/core/history/corrected-rerun.js';
 import { actionsLeadingTo } from '../../../src/core/history/run-commands.js';
-import type { RunData } from '../../../src/core/history/run-source.js';
-import { Run } from '../../../src/core/history/run.js';
+import { Run, type RunData } from '../../../src/core/history/run.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 
 function runWithEvents(count: number): Run {
@@ -34,13 +33,16 @@ describe('A branch with a fork at event 5', () => {
 
 describe('A branch that replaces a bug', () => {
   it.each<[SimulationCommand, number | null]>([
-    [{ do: 'mistake', mistake: null }, 0],
-    [{ do: 'mistake', mistake: 'one-timer' }, null],
+    [{ do: 'mistake', mistake: null, node: null }, 0],
+    [{ do: 'mistake', mistake: 'one-timer', node: null }, null],
     [{ do: 'kill', node: 'S1' }, null],
   ])('with %j is a rerun of branch %j', (command, original) => {
     const run = new Run({ seed: 1 });
     const start = run.at(0, 0);
-    run.addAction(0, start, { at: 0, command: { do: 'mistake', mistake: 'half-is-majority' } });
+    run.addAction(0, start, {
+      at: 0,
+      command: { do: 'mistake', mistake: 'half-is-majority', node: null },
+    });
     const { id } = run.addAction(0, start, { at: 0, command });
     expect(findOriginalOfRerun(run, id)).toBe(original);
   });

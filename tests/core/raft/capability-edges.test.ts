@@ -63,13 +63,15 @@ it('An unknown capability is refused, and a repeated one is not', () => {
   expect(resolveCapabilities(['no-op', 'no-op'])).toEqual(['no-op']);
 });
 
+const preVote = (changes: object) => ({ ...requestVote(changes), path: '/pre_vote' });
+
+const preVoteReply = (term: number, requestTerm: number) => ({
+  ...voteReply('S2', { term, voteGranted: true }, { term: requestTerm }),
+  path: '/pre_vote',
+});
+
 describe('Pre-vote', () => {
   const step = stepperWith(['pre-vote']);
-  const preVote = (changes: object) => ({ ...requestVote(changes), path: '/pre_vote' });
-  const preVoteReply = (term: number, requestTerm: number) => ({
-    ...voteReply('S2', { term, voteGranted: true }, { term: requestTerm }),
-    path: '/pre_vote',
-  });
   const preCandidate = () =>
     step(nodeWith({ currentTerm: 1, electionTimer: { deadline: 1000, duration: 150 } }), DEADLINE)
       .node;
@@ -181,13 +183,14 @@ describe('CheckQuorum', () => {
   });
 });
 
+const timeoutNow = (term: number) => ({
+  kind: 'request',
+  path: '/timeout_now',
+  body: { term, leaderId: 'S2' },
+});
+
 describe('A handover', () => {
   const step = stepperWith(['transfer']);
-  const timeoutNow = (term: number) => ({
-    kind: 'request',
-    path: '/timeout_now',
-    body: { term, leaderId: 'S2' },
-  });
 
   it.each([
     ['by a follower', nodeWith(), 'S2'],
@@ -255,14 +258,15 @@ describe('A read by lease before the leader’s first commit', () => {
   });
 });
 
+const snapshotAt = (lastIncludedIndex: number) => ({
+  lastIncludedIndex,
+  lastIncludedTerm: 1,
+  lastConfig: null,
+  data: {},
+});
+
 describe('Snapshots', () => {
   const step = stepperWith(['snapshots']);
-  const snapshotAt = (lastIncludedIndex: number) => ({
-    lastIncludedIndex,
-    lastIncludedTerm: 1,
-    lastConfig: null,
-    data: {},
-  });
   const compacted = {
     log: Log.of(entriesFrom(3, 1, 1), snapshotAt(2)),
     commitIndex: 3,

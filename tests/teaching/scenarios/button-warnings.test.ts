@@ -3,11 +3,12 @@ import { findMislabelledStepButtons } from '../../../src/teaching/scenarios/butt
 
 const crash = (node: string, at: number, by = 'you') => ({ at, by, command: { do: 'kill', node } });
 
+const labelsOf = (command: object) => [`Crash ${(command as { node: string }).node}`];
+
 /** The problems of a step in a run that crashes S1 and S2. */
 function problemsOf(step: object, commands: readonly object[]) {
   const run = { origin: { agenda: [crash('S1', 10), crash('S2', 20)] }, branches: [] };
-  const labelsOf = (command: object) => [`Crash ${(command as { node: string }).node}`];
-  return findMislabelledStepButtons(step as never, { commands } as never, run as never, labelsOf);
+  return findMislabelledStepButtons(step, { commands } as never, run as never, labelsOf);
 }
 
 describe('A button that says “Crash S1”', () => {

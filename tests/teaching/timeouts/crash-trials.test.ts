@@ -18,10 +18,10 @@ function crashesIn(cluster: Omit<Origin, 'seed'>) {
 const samplingErrorOf = (values: readonly number[]) =>
   (3 * (deviation(values) ?? 0)) / Math.sqrt(values.length);
 
-describe('A trial', () => {
-  const trialOf = (origin: Omit<Origin, 'seed'>) =>
-    runGeneratorToEnd(runCrashTrials({ seed: 1, ...origin }, 1))[0]!;
+const trialOf = (origin: Omit<Origin, 'seed'>) =>
+  runGeneratorToEnd(runCrashTrials({ seed: 1, ...origin }, 1))[0]!;
 
+describe('A trial', () => {
   it('crashes the first leader, and measures the time until another is elected', () => {
     const trial = trialOf({});
     expect(trial).toMatchObject({ crashed: 'S1', successor: expect.stringMatching(/S[23]/) });

@@ -31,9 +31,9 @@ it('Work in slices is closed when it should not continue', async () => {
   expect(onEnd).toHaveBeenCalledOnce();
 });
 
-describe('Loading', () => {
-  const openPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
+const openPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
+describe('Loading', () => {
   it('shows its progress in steps of at least 1 %, and removes it at the end', async () => {
     const page = openPage();
     const shown: (number | undefined)[] = [];
