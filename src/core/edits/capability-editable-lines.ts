@@ -21,116 +21,91 @@ const commitTermScope = { committedTerm: 'number', currentTerm: 'number' } as co
 /** The decisions that capabilities add to Figure 2. `compile-capability-rules.ts` turns them into rules. */
 export const CAPABILITY_EDITABLE_LINES = {
   /** The term of the empty entry with which a leader begins. */
-  'first-entry': noOpLine(
-    'the first entry’s term ←',
-    'number',
-    'currentTerm',
-    { currentTerm: 'number', lastLogTerm: 'number' },
-    { handler: 'elected' },
-  ),
+  'first-entry': noOpLine('the first entry’s term ←', 'number', 'currentTerm', {
+    handler: 'elected',
+    since: { currentTerm: 2, lastLogTerm: 2 },
+  }),
   'skips-no-op': noOpLine('the state machine skips the empty entry if', 'boolean', 'true'),
 
   'too-short': fastBackupLine(
     'reply with the log’s length if',
     'boolean',
     'prevLogIndex > lastLogIndex',
-    { prevLogIndex: 'number', lastLogIndex: 'number' },
-    { handler: 'append-entries' },
+    { handler: 'append-entries', since: { prevLogIndex: 2, lastLogIndex: 2 } },
   ),
-  'tells-conflict': fastBackupLine(
-    'tell the leader where its term begins if',
-    'boolean',
-    'true',
-    {},
-    { handler: 'append-entries' },
-  ),
+  'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'boolean', 'true', {
+    handler: 'append-entries',
+  }),
   /** `hint` is the next index to try, judging by what the follower said about its log. */
-  'after-hint': fastBackupLine(
-    'after a hint: nextIndex ←',
-    'number',
-    'min(nextIndex - 1, hint)',
-    { nextIndex: 'number', hint: 'number' },
-    { handler: 'append-reply' },
-  ),
+  'after-hint': fastBackupLine('after a hint: nextIndex ←', 'number', 'min(nextIndex - 1, hint)', {
+    own: { nextIndex: 'number', hint: 'number' },
+    handler: 'append-reply',
+  }),
   /** `since` is the time at which the leader began to send from nextIndex. */
   'late-rejection': fastBackupLine(
     'ignore the rejection if',
     'boolean',
     'sentAt < since or prevLogIndex ≠ nextIndex - 1',
-    { prevLogIndex: 'number', sentAt: 'number', nextIndex: 'number', since: 'number' },
-    { handler: 'append-reply' },
+    { handler: 'append-reply', since: { prevLogIndex: 2, sentAt: 2, nextIndex: 2, since: 2 } },
   ),
 
-  'pre-vote-answer': preVoteLine(
-    'count the answer if',
-    'boolean',
-    'isPreVote = isAsking',
-    { isPreVote: 'boolean', isAsking: 'boolean' },
-    { handler: 'vote-reply' },
-  ),
-  'pre-vote-resets-timer': preVoteLine(
-    'reset election timer if',
-    'boolean',
-    'false',
-    {},
-    { handler: 'request-vote' },
-  ),
+  'pre-vote-answer': preVoteLine('count the answer if', 'boolean', 'isPreVote = isAsking', {
+    handler: 'vote-reply',
+    since: { isPreVote: 2, isAsking: 2 },
+  }),
+  'pre-vote-resets-timer': preVoteLine('reset election timer if', 'boolean', 'false', {
+    handler: 'request-vote',
+  }),
   'newer-pre-vote': preVoteLine(
     'on an answer to a pre-vote, adopt its term if',
     'boolean',
     'term > currentTerm',
-    { term: 'number', currentTerm: 'number' },
-    { handler: 'vote-reply' },
+    { handler: 'vote-reply', since: { term: 2, currentTerm: 2 } },
   ),
 
   'hears-leader': {
-    ...checkQuorumLine(
-      'a leader was heard lately if',
-      'boolean',
-      'ago < electionTimeout',
-      { ago: 'number', ...timeoutScope },
-      { handler: 'request-vote' },
-    ),
+    ...checkQuorumLine('a leader was heard lately if', 'boolean', 'ago < electionTimeout', {
+      own: { ago: 'number', ...timeoutScope },
+      handler: 'request-vote',
+    }),
     alsoUsedBy: 'pre-vote' as const,
   },
   'adopts-ignored-term': checkQuorumLine(
     'adopt the term of an ignored request if',
     'boolean',
     'false',
-    {},
     { handler: 'request-vote' },
   ),
   'checks-quorum': checkQuorumLine('step down without a majority if', 'boolean', 'true'),
   'leader-contact': checkQuorumLine('a reply shows contact at', 'number', 'sentAt', {
-    sentAt: 'number',
-    arrivedAt: 'number',
+    own: { sentAt: 'number', arrivedAt: 'number' },
   }),
 
   'caught-up': transferLine('its log is complete if', 'boolean', 'matchIndex = lastLogIndex', {
-    matchIndex: 'number',
-    lastLogIndex: 'number',
+    own: { matchIndex: 'number', lastLogIndex: 'number' },
   }),
   'commands-in-transfer': transferLine('take commands during a transfer if', 'boolean', 'false'),
   'transfer-fails': transferLine('give up the transfer if', 'boolean', 'waited ≥ electionTimeout', {
-    waited: 'number',
-    ...timeoutScope,
+    own: { waited: 'number', ...timeoutScope },
   }),
 
   'knows-committed': readIndexLine(
     'everything committed is known if',
     'boolean',
     'committedTerm = currentTerm',
-    commitTermScope,
+    { own: commitTermScope },
   ),
   'confirms-read': readIndexLine(
     'a follower confirms the read if',
     'boolean',
     'heardRound ≥ readRound',
-    { heardRound: 'number', readRound: 'number', heardAt: 'number', askedAt: 'number' },
-    { addedIn: { 6: ['heardRound', 'readRound'] } },
+    {
+      own: { heardRound: 'number', readRound: 'number', heardAt: 'number', askedAt: 'number' },
+      since: { heardRound: 6, readRound: 6 },
+    },
   ),
 
-  lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
+  lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', { own: timeoutScope }),
   'lease-after-restart': leaseLine('a restart counts as hearing a leader if', 'boolean', 'true'),
   'lease-in-transfer': createEditableLineFactory('lease-reads', 'transfer')(
     'keep the lease during a transfer if',
@@ -138,63 +113,48 @@ export const CAPABILITY_EDITABLE_LINES = {
     'false',
   ),
 
-  'snapshot-state': snapshotLine(
-    'save the state as of index',
-    'number',
-    'lastIncludedIndex',
-    compactionScope,
-  ),
+  'snapshot-state': snapshotLine('save the state as of index', 'number', 'lastIncludedIndex', {
+    own: compactionScope,
+  }),
   'old-snapshot': snapshotLine(
     'ignore the snapshot if',
     'boolean',
     'lastIncludedIndex ≤ commitIndex',
-    { lastIncludedIndex: 'number', commitIndex: 'number' },
-    { handler: 'install-snapshot' },
+    { handler: 'install-snapshot', since: { lastIncludedIndex: 2, commitIndex: 2 } },
   ),
   'keeps-entries': snapshotLine(
     'keep the entries after the snapshot if',
     'boolean',
     'hasLastEntry',
-    { hasLastEntry: 'boolean' },
-    { handler: 'install-snapshot' },
+    { handler: 'install-snapshot', since: { hasLastEntry: 2 } },
   ),
   'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'boolean', 'true'),
 
-  duplicate: sessionLine(
-    'skip the command if',
-    'boolean',
-    'sequence ≤ lastSequence',
-    sessionScope,
-    { addedIn: { 7: ['isLeader'] } },
-  ),
-  'records-session': sessionLine(
-    'remember the number and the result if',
-    'boolean',
-    'true',
-    sessionScope,
-    { addedIn: { 7: ['sequence', 'lastSequence'] } },
-  ),
+  duplicate: sessionLine('skip the command if', 'boolean', 'sequence ≤ lastSequence', {
+    own: sessionScope,
+    since: { isLeader: 7 },
+  }),
+  'records-session': sessionLine('remember the number and the result if', 'boolean', 'true', {
+    own: sessionScope,
+    since: { sequence: 7, lastSequence: 7 },
+  }),
   'snapshot-sessions': createEditableLineFactory('sessions', 'snapshots')(
     'put the sessions into snapshots if',
     'boolean',
     'true',
-    compactionScope,
-    { addedIn: { 7: ['lastIncludedIndex', 'lastApplied'] } },
+    { own: compactionScope, since: { lastIncludedIndex: 7, lastApplied: 7 } },
   ),
 
   'counts-learners': learnerLine('count learners in majorities if', 'boolean', 'false'),
   'learner-election': learnerLine('a learner starts elections if', 'boolean', 'false'),
-  'considers-vote': learnerLine(
-    'consider a RequestVote if',
-    'boolean',
-    'true',
-    { isVoter: 'boolean', isCandidateVoter: 'boolean' },
-    { handler: 'request-vote' },
-  ),
+  'considers-vote': learnerLine('consider a RequestVote if', 'boolean', 'true', {
+    handler: 'request-vote',
+    since: { isVoter: 2, isCandidateVoter: 2 },
+  }),
 
   /** `changed` is the number of voters that are added or removed. */
   'needs-joint': jointConsensusLine('go through a joint configuration if', 'boolean', 'true', {
-    changed: 'number',
+    own: { changed: 'number' },
   }),
   'both-majorities': jointConsensusLine(
     'old and new voters each need a majority if',
@@ -207,25 +167,18 @@ export const CAPABILITY_EDITABLE_LINES = {
     'boolean',
     'false',
   ),
-  'change-open': singleServerLine(
-    'refuse another change if',
-    'boolean',
-    'isChanging',
-    { isChanging: 'boolean' },
-    { handler: 'change-members' },
-  ),
-  'small-change': singleServerLine(
-    'allow the change only if',
-    'boolean',
-    'changed ≤ 1',
-    { changed: 'number' },
-    { handler: 'change-members' },
-  ),
+  'change-open': singleServerLine('refuse another change if', 'boolean', 'isChanging', {
+    handler: 'change-members',
+    since: { isChanging: 2 },
+  }),
+  'small-change': singleServerLine('allow the change only if', 'boolean', 'changed ≤ 1', {
+    handler: 'change-members',
+    since: { changed: 2 },
+  }),
   'ready-to-change': singleServerLine(
     'start a change only if',
     'boolean',
     'committedTerm = currentTerm',
-    commitTermScope,
-    { handler: 'change-members' },
+    { handler: 'change-members', since: { committedTerm: 2, currentTerm: 2 } },
   ),
 } as const;

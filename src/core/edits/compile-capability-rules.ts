@@ -1,6 +1,5 @@
-import { termAt } from '../raft/node.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
-import { clampToInteger, type RuleBuilders } from './rule-builders.js';
+import { clampToInteger, fromLine, type RuleBuilders } from './rule-builders.js';
 
 /**
  * Evaluates a line only if its capability is enabled. An edit can switch off part of a capability, but cannot switch it
@@ -12,32 +11,36 @@ export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
   firstEntryTerm(getLine, base) {
     const term = getLine('first-entry');
     return (currentTerm, log) =>
-      base.firstEntryTerm(currentTerm, log) === null
-        ? null
-        : clampToInteger(term(currentTerm, termAt(log, log.length)), 1, MAX_TERM);
+      base.firstEntryTerm(currentTerm, log) === null ? null : clampToInteger(term(), 1, MAX_TERM);
   },
 
   appliesNoOp: (getLine) => getLine('skips-no-op'),
   isTooShort: (getLine) => getLine('too-short'),
   hintsConflict: (getLine, base) => ifEnabled(base.hintsConflict(), getLine('tells-conflict')),
-
-  isLateRejection(getLine) {
-    const isLate = getLine('late-rejection');
-    return ({ prevLogIndex }, ...others) => isLate(prevLogIndex, ...others);
-  },
-
+  isLateRejection: (getLine) => getLine('late-rejection'),
   checksQuorum: (getLine, base) => ifEnabled(base.checksQuorum(), getLine('checks-quorum')),
-  hasRecentLeader: (getLine) => getLine('hears-leader'),
+  hasRecentLeader: fromLine('hears-leader', (ago, electionTimeout) => ({ ago, electionTimeout })),
   isExpectedVoteReply: (getLine) => getLine('pre-vote-answer'),
   preVoteRestartsTimer: (getLine) => getLine('pre-vote-resets-timer'),
   adoptsIgnoredTerm: (getLine) => getLine('adopts-ignored-term'),
-  contactAt: (getLine) => getLine('leader-contact'),
-  isCaughtUp: (getLine) => getLine('caught-up'),
+  contactAt: fromLine('leader-contact', (sentAt, arrivedAt) => ({ sentAt, arrivedAt })),
+  isCaughtUp: fromLine('caught-up', (matchIndex, lastLogIndex) => ({ matchIndex, lastLogIndex })),
   takesCommandsInTransfer: (getLine) => getLine('commands-in-transfer'),
-  givesUpTransfer: (getLine) => getLine('transfer-fails'),
-  knowsCommitted: (getLine) => getLine('knows-committed'),
-  confirmsRead: (getLine) => getLine('confirms-read'),
-  leaseDuration: (getLine) => getLine('lease'),
+  givesUpTransfer: fromLine('transfer-fails', (waited, electionTimeout) => ({
+    waited,
+    electionTimeout,
+  })),
+  knowsCommitted: fromLine('knows-committed', (committedTerm, currentTerm) => ({
+    committedTerm,
+    currentTerm,
+  })),
+  confirmsRead: fromLine('confirms-read', (heardRound, readRound, heardAt, askedAt) => ({
+    heardRound,
+    readRound,
+    heardAt,
+    askedAt,
+  })),
+  leaseDuration: fromLine('lease', (electionTimeout) => ({ electionTimeout })),
   keepsLeaseInTransfer: (getLine) => getLine('lease-in-transfer'),
   assumesLeaderAfterRestart: (getLine, base) =>
     ifEnabled(base.assumesLeaderAfterRestart(), getLine('lease-after-restart')),
@@ -45,19 +48,30 @@ export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
   snapshotStateAt(getLine) {
     const index = getLine('snapshot-state');
     return (lastIncludedIndex, lastApplied) =>
-      clampToInteger(index(lastIncludedIndex, lastApplied), 0);
+      clampToInteger(index({ lastIncludedIndex, lastApplied }), 0);
   },
 
   isOldSnapshot: (getLine) => getLine('old-snapshot'),
   keepsAfterSnapshot: (getLine) => getLine('keeps-entries'),
   restoresState: (getLine) => getLine('loads-snapshot'),
-  isDuplicate: (getLine) => getLine('duplicate'),
-  recordsSession: (getLine) => getLine('records-session'),
-  snapshotHasSessions: (getLine) => getLine('snapshot-sessions'),
+  isDuplicate: fromLine('duplicate', (sequence, lastSequence, isLeader) => ({
+    sequence,
+    lastSequence,
+    isLeader,
+  })),
+  recordsSession: fromLine('records-session', (sequence, lastSequence, isLeader) => ({
+    sequence,
+    lastSequence,
+    isLeader,
+  })),
+  snapshotHasSessions: fromLine('snapshot-sessions', (lastIncludedIndex, lastApplied) => ({
+    lastIncludedIndex,
+    lastApplied,
+  })),
   countsLearners: (getLine) => getLine('counts-learners'),
   learnerCampaigns: (getLine) => getLine('learner-election'),
   considersVote: (getLine) => getLine('considers-vote'),
-  needsJoint: (getLine) => getLine('needs-joint'),
+  needsJoint: fromLine('needs-joint', (changed) => ({ changed })),
   needsBothMajorities: (getLine) => getLine('both-majorities'),
   outsiderCountsItself: (getLine) => getLine('outsider-counts'),
   isChangeInProgress: (getLine) => getLine('change-open'),

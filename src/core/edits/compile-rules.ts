@@ -2,7 +2,7 @@
  * Turns edited lines of Figure 2 into `Rules`. Each line is an expression, which is parsed, type-checked and compiled
  * into closures. It is never run as JavaScript. A builder for each rule combines one or more lines into the function
  * that the node calls, and clamps indexes, terms and times to usable integers. Only the rules that use an edited line
- * are rebuilt.
+ * are rebuilt. A builder passes a line's own variables by name. The line reads those of its handler from the step.
  */
 import { MissingEntryError } from '../raft/missing-entry-error.js';
 import type { Entry } from '../raft/node.js';
@@ -11,12 +11,17 @@ import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
 import {
   EDITABLE_LINES,
-  sharedVariablesOf,
-  variablesOfEditableLine,
+  lineVariablesOf,
   type LineEdits,
   type EditableLineName,
 } from './editable-lines.js';
-import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
+import type { LineCall } from './handler-variables.js';
+import {
+  clampToInteger,
+  fromLine,
+  type CompiledLineLookup,
+  type RuleBuilders,
+} from './rule-builders.js';
 import { termLookupOf } from './term-lookup.js';
 import { usesVariable } from './uses-variable.js';
 import { parseExpression } from './parse-expression.js';
@@ -26,67 +31,46 @@ import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 const TIMER_RANGE_MS = [10, 60_000] as const;
 
 const RULE_BUILDERS: RuleBuilders = {
-  majority: (getLine) => getLine('majority'),
+  majority: fromLine('majority', (n) => ({ n })),
 
   electionTerm(getLine) {
     const next = getLine('election-term');
-    return (currentTerm) => clampToInteger(next(currentTerm), 0, MAX_TERM);
+    return (currentTerm) => clampToInteger(next({ currentTerm }), 0, MAX_TERM);
   },
 
-  isStale: (getLine) => getLine('stale'),
-  isNewer: (getLine) => getLine('newer-request'),
+  isStale: fromLine('stale', (term, currentTerm) => ({ term, currentTerm })),
+  isNewer: fromLine('newer-request', (term, currentTerm) => ({ term, currentTerm })),
 
   replyHasNewerTerm(getLine) {
     const [reply, preVote] = [getLine('newer-reply'), getLine('newer-pre-vote')];
     return (term, currentTerm, path) =>
-      path === '/pre_vote' ? preVote(term, currentTerm) : reply(term, currentTerm);
+      path === '/pre_vote' ? preVote() : reply({ term, currentTerm });
   },
 
   mayVoteFor: (getLine) => getLine('vote'),
-
-  isUpToDate(getLine) {
-    const isGoodEnough = getLine('up-to-date');
-    return (candidate, voter, request, node) =>
-      isGoodEnough(
-        candidate.term,
-        candidate.index,
-        voter.term,
-        voter.index,
-        request?.term,
-        node?.currentTerm,
-        node?.commitIndex,
-      );
-  },
+  isUpToDate: (getLine) => getLine('up-to-date'),
 
   isCurrentReply(getLine) {
     const [vote, append] = [getLine('vote-reply'), getLine('append-reply')];
-    return (requestTerm, currentTerm, path, term) =>
-      (path === '/request_vote' ? vote : append)(requestTerm, currentTerm, term);
+    return (_requestTerm, _currentTerm, path) => (path === '/request_vote' ? vote() : append());
   },
 
   countVote(getLine) {
     const counts = getLine('count-vote');
-    return (granted, voter) => (counts(voter, granted) ? [...granted, voter] : granted);
+    return (granted, voter) => (counts() ? [...granted, voter] : granted);
   },
 
-  voteAfterYielding: (getLine) => getLine('vote-after-yielding'),
-  voteRestartsTimer: (getLine) => getLine('vote-resets-timer'),
+  voteAfterYielding: fromLine('vote-after-yielding', (votedFor) => ({ votedFor })),
+  voteRestartsTimer: fromLine('vote-resets-timer', (voteGranted) => ({ voteGranted })),
+  appendRestartsTimer: (getLine) => getLine('append-resets-timer'),
+  isChecked: (getLine) => getLine('checked'),
 
-  appendRestartsTimer(getLine) {
-    const resets = getLine('append-resets-timer');
-    return ({ term, entries }, currentTerm) => resets(term, currentTerm, entries);
-  },
-
-  isChecked(getLine) {
-    const isChecked = getLine('checked');
-    return ({ entries }) => isChecked(entries);
-  },
-
-  logMatches(getLine) {
-    const matches = getLine('log-matches');
-    return (log, prevLogIndex, prevLogTerm) =>
-      matches(prevLogIndex, prevLogTerm, termLookupOf(log), log.length);
-  },
+  logMatches: fromLine('log-matches', (log, prevLogIndex, prevLogTerm) => ({
+    prevLogIndex,
+    prevLogTerm,
+    log: termLookupOf(log),
+    lastLogIndex: log.length,
+  })),
 
   store(getLine) {
     const conflicts = getLine('conflict');
@@ -103,23 +87,23 @@ const RULE_BUILDERS: RuleBuilders = {
         }
       };
       let stored = log;
-      const valuesAt = (i: number) => [
+      const valuesAt = (i: number) => ({
         i,
         lastNewIndex,
-        newTerm,
-        termLookupOf(stored),
-        stored.length,
-      ];
+        new: newTerm,
+        log: termLookupOf(stored),
+        lastLogIndex: stored.length,
+      });
       for (let i = prevLogIndex + 1; i <= stored.length; i++) {
-        if (!conflicts(...valuesAt(i))) continue;
-        const to = clampToInteger(deleteTo(...valuesAt(i)));
+        if (!conflicts(valuesAt(i))) continue;
+        const to = clampToInteger(deleteTo(valuesAt(i)));
         if (to >= stored.length) stored = stored.truncate(i - 1);
         // A log cannot have a hole. The new entries fill the deleted range, and later entries move up to close the rest.
         else if (to >= i)
           stored = stored.splice(i, to, entries.slice(i - prevLogIndex - 1, to - prevLogIndex));
       }
       for (let i = prevLogIndex + 1; i <= lastNewIndex; i++) {
-        if (appends(...valuesAt(i))) stored = stored.append(newEntry(i));
+        if (appends(valuesAt(i))) stored = stored.append(newEntry(i));
       }
       return stored;
     };
@@ -127,28 +111,15 @@ const RULE_BUILDERS: RuleBuilders = {
 
   followerCommit(getLine) {
     const commit = getLine('follower-commit');
-    return (commitIndex, { leaderCommit, prevLogIndex, entries }, log) =>
-      clampToInteger(
-        commit(commitIndex, leaderCommit, prevLogIndex, entries, log.length),
-        log.start,
-      );
+    return (_commitIndex, _request, log) => clampToInteger(commit(), log.start);
   },
 
   matchAfter(getLine) {
     const match = getLine('match-index');
-    // A follower uses this line for its reply. It has no nextIndex or matchIndex, so it takes them from the request.
-    return (
-      { prevLogIndex, entries },
-      log,
-      nextIndex = prevLogIndex + 1,
-      matchIndex = prevLogIndex,
-    ) => clampToInteger(match(prevLogIndex, entries, log.length, nextIndex, matchIndex));
+    return () => clampToInteger(match());
   },
 
-  isSuccess(getLine) {
-    const isSuccess = getLine('success');
-    return ({ success, term }, currentTerm) => isSuccess(success, term, currentTerm);
-  },
+  isSuccess: (getLine) => getLine('success'),
 
   hintsLogLength(getLine, base) {
     const hintsLength = getLine('tells-length');
@@ -162,43 +133,43 @@ const RULE_BUILDERS: RuleBuilders = {
       const { lastLogIndex, conflictTerm } = reply;
       const nextIndex = prevLogIndex + 1;
       if (lastLogIndex === undefined && conflictTerm === undefined)
-        return clampToInteger(next(nextIndex, log.length), 1);
+        return clampToInteger(next({ nextIndex }), 1);
       const hint =
         lastLogIndex === undefined
           ? base.nextIndexAfterRejection(request, reply, log)
           : lastLogIndex + 1;
-      return clampToInteger(hinted(nextIndex, hint), 1, log.length + 1);
+      return clampToInteger(hinted({ nextIndex, hint }), 1, log.length + 1);
     };
   },
 
   leaderCommit(getLine) {
     const commits = getLine('commit');
-    return (commitIndex, matches, majority, log, term) => {
-      const terms = termLookupOf(log);
+    return (oldCommitIndex, matchIndex, majority, entries, currentTerm) => {
+      const [log, n] = [termLookupOf(entries), matchIndex.length];
       // Start at most one index past the log, because an edited matchIndex can be too large to count down from.
-      const highest = Math.min(Math.max(...matches), log.length + 1);
-      let committed = commitIndex;
+      const highest = Math.min(Math.max(...matchIndex), entries.length + 1);
+      let commitIndex = oldCommitIndex;
       let N = highest;
-      while (N > committed) {
+      while (N > commitIndex) {
         // commitIndex is an input of the line, so try the higher indexes again after each commit.
-        if (commits(matches, N, majority, terms, term, committed, matches.length))
-          [committed, N] = [N, highest];
+        if (commits({ matchIndex, N, majority, log, currentTerm, commitIndex, n }))
+          [commitIndex, N] = [N, highest];
         else N--;
       }
-      return committed;
+      return commitIndex;
     };
   },
 
   electionTimeout(getLine) {
     const timeout = getLine('election-timeout');
-    return (drawn, heartbeatInterval) =>
-      clampToInteger(timeout(drawn, heartbeatInterval), ...TIMER_RANGE_MS);
+    return (random, heartbeatInterval) =>
+      clampToInteger(timeout({ random, heartbeatInterval }), ...TIMER_RANGE_MS);
   },
 
   heartbeatInterval(getLine) {
     const interval = getLine('heartbeat-interval');
-    return (configured, electionTimeout) =>
-      clampToInteger(interval(configured, electionTimeout), ...TIMER_RANGE_MS);
+    return (heartbeatInterval, electionTimeout) =>
+      clampToInteger(interval({ heartbeatInterval, electionTimeout }), ...TIMER_RANGE_MS);
   },
 
   leaderTimer(getLine) {
@@ -208,12 +179,13 @@ const RULE_BUILDERS: RuleBuilders = {
 
   heartbeatEntries(getLine) {
     const count = getLine('heartbeat-entries');
-    return (missing) => missing.slice(0, clampToInteger(count(missing.length), 0));
+    return (missing) => missing.slice(0, clampToInteger(count({ missing: missing.length }), 0));
   },
 
   logAfterStepDown(getLine) {
     const last = getLine('log-after-leading');
-    return (log, commitIndex) => log.truncate(clampToInteger(last(log.length, commitIndex)));
+    return (log, commitIndex) =>
+      log.truncate(clampToInteger(last({ lastLogIndex: log.length, commitIndex })));
   },
 
   matchIndexAfterStepDown(getLine, _, edits) {
@@ -232,22 +204,22 @@ const RULE_BUILDERS: RuleBuilders = {
       const { log, commitIndex, rememberedMatch } = node;
       const oldMatchIndex = base.firstMatchIndex(node, follower);
       const ledBefore = rememberedMatch?.[follower] === undefined ? 0 : 1;
-      return clampToInteger(
-        first(oldMatchIndex, log.length, commitIndex, log.length + 1, ledBefore),
-        0,
-      );
+      const [lastLogIndex, nextIndex] = [log.length, log.length + 1];
+      const own = { oldMatchIndex, lastLogIndex, commitIndex, nextIndex, ledBefore };
+      return clampToInteger(first(own), 0);
     };
   },
 
   stateAfterCrash(getLine) {
     const [term, vote, last] = [getLine('disk-term'), getLine('disk-vote'), getLine('disk-log')];
     return (node) => {
-      const values = [node.currentTerm, node.votedFor, node.log.length, node.commitIndex];
+      const { currentTerm, votedFor, log, commitIndex } = node;
+      const values = { currentTerm, votedFor, lastLogIndex: log.length, commitIndex };
       return {
         ...FIGURE_2_RULES.stateAfterCrash(node),
-        currentTerm: clampToInteger(term(...values), 0, MAX_TERM),
-        votedFor: vote(...values),
-        log: node.log.truncate(clampToInteger(last(...values))),
+        currentTerm: clampToInteger(term(values), 0, MAX_TERM),
+        votedFor: vote(values),
+        log: log.truncate(clampToInteger(last(values))),
       };
     };
   },
@@ -265,26 +237,23 @@ export function compileEditedRules(
     linesUsedBy(build, base).some((name) => Object.hasOwn(edits, name)),
   );
   const names = builders.flatMap(([, build]) => linesUsedBy(build, base));
-  const lines = new Map(names.map((name) => [name, compileLine(name, edits[name], clusterSize)]));
+  const lines = new Map(names.map((name) => [name, compileLine(name, edits[name])]));
 
   function buildRules(unedited: Rules, step?: StepInProgress): Partial<Rules> {
-    const getLine = ((name) => {
-      const { evaluate } = lines.get(name)!;
-      return (...values) => evaluate(values, step);
+    const getLine = ((name: EditableLineName) => {
+      const evaluate = lines.get(name)!;
+      return (own: LineCall['own']) => evaluate({ own, step, clusterSize });
     }) as CompiledLineLookup;
     return Object.fromEntries(
       builders.map(([rule, build]) => [rule, build(getLine, unedited, edits)]),
     );
   }
 
-  const needsStep = base.inStep !== undefined || [...lines.values()].some((line) => line.needsStep);
+  const needsStep = base.inStep || names.some((name) => EDITABLE_LINES[name].handler);
   if (!needsStep) return buildRules(base);
   return {
     ...buildRules(base),
-    inStep(step) {
-      const unedited = rulesInStep(base, step);
-      return { ...unedited, ...buildRules(unedited, step) };
-    },
+    inStep: (step) => ({ ...base.inStep?.(step), ...buildRules(rulesInStep(base, step), step) }),
   };
 }
 
@@ -302,32 +271,18 @@ function linesUsedBy(
   return names;
 }
 
-interface CompiledLine {
-  /** True if the line uses a variable that its rule does not pass to it. */
-  readonly needsStep: boolean;
-  readonly evaluate: (values: unknown[], step: StepInProgress | undefined) => unknown;
-}
-
 /** Compiles a line from its edited text, or else from its default text. */
 function compileLine(
-  name: EditableLineName,
+  line: EditableLineName,
   edited: string | undefined,
-  clusterSize: number,
-): CompiledLine {
-  const { text: original, type, scope } = EDITABLE_LINES[name];
-  const text = edited ?? original;
-  const shared = sharedVariablesOf(name).filter((variable) => usesVariable(text, variable.name));
-  const usedScope = variablesOfEditableLine(name).filter(
-    ([word], i) => i < scope.length || usesVariable(text, word),
+): (call: LineCall) => unknown {
+  const text = edited ?? EDITABLE_LINES[line].text;
+  // `count` goes through the indexes even if its condition does not name them.
+  const used = lineVariablesOf(line).filter(
+    ({ name, type }) => type === 'indexes' || usesVariable(text, name),
   );
-  const compute = compileExpression(parseExpression(text), usedScope, type);
-  return {
-    needsStep: shared.length > 0,
-    evaluate(values, step) {
-      let slot = scope.length;
-      for (const { read } of shared) values[slot++] = read(step!);
-      if (slot < usedScope.length) values[slot] = clusterSize;
-      return compute(values);
-    },
-  };
+  const scope = used.map(({ name, type }) => [name, type] as const);
+  const compute = compileExpression(parseExpression(text), scope, EDITABLE_LINES[line].type);
+  // Read the variables first. Reading `committedTerm` can crash a server, even if `and` or `or` then skips it.
+  return (call) => compute(used.map(({ read }) => read(call)));
 }

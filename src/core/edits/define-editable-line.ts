@@ -1,23 +1,30 @@
 import type { CapabilityName } from '../raft/capabilities.js';
-import type { ExpressionScope } from './compile-expression.js';
 import type { ExpressionType } from './expression-types.js';
 import type { HandlerName } from './handler-variables.js';
 
-interface LineOptions {
-  /** The handler whose variables the line can use in addition to its `scope`. */
+type TypesByName = Readonly<Record<string, ExpressionType>>;
+
+interface LineOptions<Own> {
+  /** The variables that the line's rule passes to it. They hide the handler's variables of the same name. */
+  readonly own?: Own;
+  /** The handler whose variables the line can use. */
   readonly handler?: HandlerName;
-  /** The variables of `scope` that were added later, keyed by the first file version that has them. */
-  readonly addedIn?: Readonly<Record<number, readonly string[]>>;
+  /**
+   * The first file version in which the line has a variable. By default, that is 2 for its own variables, and the
+   * version in `handler-variables.ts` for those of its handler.
+   */
+  readonly since?: Readonly<Record<string, number>>;
 }
 
 /** A line that can be edited: an expression, and the names that it can use. */
-export interface EditableLine<T extends ExpressionType> extends LineOptions {
+export interface EditableLine<
+  T extends ExpressionType,
+  Own = TypesByName,
+> extends LineOptions<Own> {
   /** The pseudocode before the expression. */
   readonly label: string;
   readonly type: T;
   readonly text: string;
-  /** The values that the line's rule passes to it, in order. */
-  readonly scope: ExpressionScope;
   /** The capabilities that add this line; none for Figure 2. */
   readonly needs: readonly CapabilityName[];
   /** Another capability with which the line takes effect. */
@@ -27,12 +34,11 @@ export interface EditableLine<T extends ExpressionType> extends LineOptions {
 /** Returns a function that defines the lines of these capabilities. */
 export const createEditableLineFactory =
   (...needs: readonly CapabilityName[]) =>
-  <T extends ExpressionType>(
+  <T extends ExpressionType, const Own extends TypesByName = never>(
     label: string,
     type: T,
     text: string,
-    scope: Readonly<Record<string, ExpressionType>> = {},
-    options: LineOptions = {},
-  ): EditableLine<T> => ({ label, type, text, scope: Object.entries(scope), needs, ...options });
+    options: LineOptions<Own> = {},
+  ): EditableLine<T, Own> => ({ label, type, text, needs, ...options });
 
 export const defineFigure2Line = createEditableLineFactory();

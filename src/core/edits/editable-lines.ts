@@ -3,7 +3,7 @@ import { defineFigure2Line, type EditableLine } from './define-editable-line.js'
 import { CAPABILITY_EDITABLE_LINES } from './capability-editable-lines.js';
 import type { ExpressionScope } from './compile-expression.js';
 import type { ExpressionType } from './expression-types.js';
-import { HANDLER_VARIABLES, type HandlerVariable } from './handler-variables.js';
+import { HANDLER_VARIABLES, type LineVariable } from './handler-variables.js';
 import { usesVariable } from './uses-variable.js';
 
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;
@@ -14,9 +14,7 @@ const crashScope = {
   lastLogIndex: 'number',
   commitIndex: 'number',
 } as const;
-const requestScope = { prevLogIndex: 'number', entries: 'entries' } as const;
 const termScope = { term: 'number', currentTerm: 'number' } as const;
-const replyScope = { requestTerm: 'number', currentTerm: 'number', term: 'number' } as const;
 
 /**
  * Every decision of Figure 2 as an expression. `compile-rules.ts` turns the expressions into rules. Never rename a key,
@@ -26,185 +24,170 @@ export const EDITABLE_LINES = {
   // Elections
 
   /** The votes, or copies of an entry, that a cluster of n servers needs. */
-  majority: defineFigure2Line('votes or copies needed:', 'number', '⌊n / 2⌋ + 1', { n: 'number' }),
+  majority: defineFigure2Line('votes or copies needed:', 'number', '⌊n / 2⌋ + 1', {
+    own: { n: 'number' },
+  }),
   'election-term': defineFigure2Line('currentTerm ←', 'number', 'currentTerm + 1', {
-    currentTerm: 'number',
+    own: { currentTerm: 'number' },
   }),
   vote: defineFigure2Line(
     'grant the vote if',
     'boolean',
     'votedFor = null or votedFor = candidateId',
-    { votedFor: 'node', candidateId: 'node' },
-    { handler: 'request-vote' },
+    { handler: 'request-vote', since: { votedFor: 2, candidateId: 2 } },
   ),
   'up-to-date': defineFigure2Line(
     'grant the vote only if',
     'boolean',
     '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
     {
-      lastLogTerm: 'number',
-      lastLogIndex: 'number',
-      myLastTerm: 'number',
-      myLastIndex: 'number',
-      ...termScope,
-      commitIndex: 'number',
+      handler: 'request-vote',
+      since: {
+        lastLogTerm: 2,
+        lastLogIndex: 2,
+        myLastTerm: 2,
+        myLastIndex: 2,
+        term: 6,
+        currentTerm: 6,
+        commitIndex: 6,
+      },
     },
-    { handler: 'request-vote', addedIn: { 6: ['term', 'currentTerm', 'commitIndex'] } },
   ),
-  'count-vote': defineFigure2Line(
-    'count the vote if',
-    'boolean',
-    'voter ∉ votes',
-    { voter: 'node', votes: 'nodes' },
-    { handler: 'vote-reply' },
-  ),
+  'count-vote': defineFigure2Line('count the vote if', 'boolean', 'voter ∉ votes', {
+    handler: 'vote-reply',
+    since: { voter: 2, votes: 2 },
+  }),
   'vote-reply': defineFigure2Line(
     'use a reply to RequestVote if',
     'boolean',
     'requestTerm = currentTerm',
-    replyScope,
-    { handler: 'vote-reply', addedIn: { 6: ['term'] } },
+    { handler: 'vote-reply', since: { requestTerm: 2, currentTerm: 2, term: 6 } },
   ),
   /** The vote of a candidate after it has recognised the leader of its term. */
   'vote-after-yielding': defineFigure2Line(
     'a candidate that follows: votedFor ←',
     'node',
     'votedFor',
-    { votedFor: 'node' },
+    { own: { votedFor: 'node' } },
   ),
 
   // Terms
 
-  stale: defineFigure2Line('reject the request if', 'boolean', 'term < currentTerm', termScope),
+  stale: defineFigure2Line('reject the request if', 'boolean', 'term < currentTerm', {
+    own: termScope,
+  }),
   'newer-request': defineFigure2Line(
     'on a request, adopt its term if',
     'boolean',
     'term > currentTerm',
-    termScope,
+    { own: termScope },
   ),
   'newer-reply': defineFigure2Line(
     'on a reply, adopt its term if',
     'boolean',
     'term > currentTerm',
-    termScope,
+    { own: termScope },
   ),
 
   // Timers
 
-  'vote-resets-timer': defineFigure2Line(
-    'reset election timer if',
-    'boolean',
-    'voteGranted',
-    { voteGranted: 'boolean' },
-    { handler: 'request-vote' },
-  ),
+  'vote-resets-timer': defineFigure2Line('reset election timer if', 'boolean', 'voteGranted', {
+    own: { voteGranted: 'boolean' },
+    handler: 'request-vote',
+  }),
   'append-resets-timer': defineFigure2Line(
     'after adopting a higher term, reset election timer if',
     'boolean',
     'term ≥ currentTerm',
-    { ...termScope, entries: 'entries' },
-    { handler: 'append-entries' },
+    { handler: 'append-entries', since: { term: 2, currentTerm: 2, entries: 2 } },
   ),
   'election-timeout': defineFigure2Line('election timeout ←', 'number', 'random', {
-    random: 'number',
-    heartbeatInterval: 'number',
+    own: { random: 'number', heartbeatInterval: 'number' },
   }),
   'heartbeat-interval': defineFigure2Line('heartbeat interval ←', 'number', 'heartbeatInterval', {
-    heartbeatInterval: 'number',
-    electionTimeout: 'number',
+    own: { heartbeatInterval: 'number', electionTimeout: 'number' },
   }),
   /** True if a new leader starts a timer of its own, instead of going on with the election timer. */
-  'leader-timer': defineFigure2Line(
-    'a new leader starts a new timer:',
-    'boolean',
-    'true',
-    {},
-    { handler: 'elected' },
-  ),
+  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'boolean', 'true', {
+    handler: 'elected',
+  }),
 
   // The log of a follower
 
   /** True if a request must pass the consistency check. */
-  checked: defineFigure2Line(
-    'check the previous entry if',
-    'boolean',
-    'true',
-    { entries: 'entries' },
-    { handler: 'append-entries' },
-  ),
+  checked: defineFigure2Line('check the previous entry if', 'boolean', 'true', {
+    handler: 'append-entries',
+    since: { entries: 2 },
+  }),
   'log-matches': defineFigure2Line(
     'accept the entries if',
     'boolean',
     'prevLogIndex ≤ lastLogIndex and log[prevLogIndex].term = prevLogTerm',
-    { prevLogIndex: 'number', prevLogTerm: 'number', ...logScope },
-    { handler: 'append-entries' },
+    {
+      own: { prevLogIndex: 'number', prevLogTerm: 'number', ...logScope },
+      handler: 'append-entries',
+    },
   ),
   /** Evaluated for each entry `i` after prevLogIndex. The first one that conflicts is deleted. */
   conflict: defineFigure2Line(
     'entry i conflicts if',
     'boolean',
     'i ≤ lastNewIndex and log[i].term ≠ new[i].term',
-    storeScope,
-    { handler: 'append-entries' },
+    { own: storeScope, handler: 'append-entries' },
   ),
   /** The last entry that is deleted together with a conflicting one. */
-  'delete-to': defineFigure2Line('delete from i to', 'number', 'lastLogIndex', storeScope, {
+  'delete-to': defineFigure2Line('delete from i to', 'number', 'lastLogIndex', {
+    own: storeScope,
     handler: 'append-entries',
-    addedIn: { 7: ['lastNewIndex', 'new', 'log'] },
+    since: { lastNewIndex: 7, new: 7, log: 7 },
   }),
   /** Decides whether to append the request's entry at index `i`. */
-  append: defineFigure2Line('append new entry i if', 'boolean', 'i > lastLogIndex', storeScope, {
+  append: defineFigure2Line('append new entry i if', 'boolean', 'i > lastLogIndex', {
+    own: storeScope,
     handler: 'append-entries',
-    addedIn: { 7: ['lastNewIndex', 'new', 'log'] },
+    since: { lastNewIndex: 7, new: 7, log: 7 },
   }),
   'follower-commit': defineFigure2Line(
     'commitIndex ←',
     'number',
     'max(commitIndex, min(leaderCommit, prevLogIndex + |entries|))',
-    { commitIndex: 'number', leaderCommit: 'number', ...requestScope, lastLogIndex: 'number' },
-    { handler: 'append-entries' },
+    {
+      handler: 'append-entries',
+      since: { commitIndex: 2, leaderCommit: 2, prevLogIndex: 2, entries: 2, lastLogIndex: 2 },
+    },
   ),
 
   // Replication
 
-  'match-index': defineFigure2Line(
-    'raise matchIndex to',
-    'number',
-    'prevLogIndex + |entries|',
-    { ...requestScope, lastLogIndex: 'number', nextIndex: 'number', matchIndex: 'number' },
-    { handler: 'append-reply', addedIn: { 6: ['nextIndex', 'matchIndex'] } },
-  ),
-  success: defineFigure2Line(
-    'treat as success if',
-    'boolean',
-    'success',
-    { success: 'boolean', ...termScope },
-    { handler: 'append-reply', addedIn: { 6: ['term', 'currentTerm'] } },
-  ),
+  'match-index': defineFigure2Line('raise matchIndex to', 'number', 'prevLogIndex + |entries|', {
+    handler: 'append-reply',
+    since: { prevLogIndex: 2, entries: 2, lastLogIndex: 2, nextIndex: 6, matchIndex: 6 },
+  }),
+  success: defineFigure2Line('treat as success if', 'boolean', 'success', {
+    handler: 'append-reply',
+    since: { success: 2, term: 6, currentTerm: 6 },
+  }),
   'append-reply': defineFigure2Line(
     'use a reply to AppendEntries if',
     'boolean',
     'requestTerm = currentTerm',
-    replyScope,
-    { handler: 'append-reply', addedIn: { 6: ['term'] } },
+    { handler: 'append-reply', since: { requestTerm: 2, currentTerm: 2, term: 6 } },
   ),
   'next-index': defineFigure2Line(
     'after a rejection without a hint: nextIndex ←',
     'number',
     'nextIndex - 1',
-    { nextIndex: 'number', lastLogIndex: 'number' },
-    { handler: 'append-reply' },
+    { own: { nextIndex: 'number' }, handler: 'append-reply', since: { lastLogIndex: 2 } },
   ),
   'tells-length': defineFigure2Line(
     'when the log is too short, report its length if',
     'boolean',
     'false',
-    {},
     { handler: 'append-entries' },
   ),
   /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
-    missing: 'number',
+    own: { missing: 'number' },
   }),
   /** Decides whether the leader commits index `N`. Each index above commitIndex is tried, the highest first. */
   commit: defineFigure2Line(
@@ -212,91 +195,100 @@ export const EDITABLE_LINES = {
     'boolean',
     'count(matchIndex[i] ≥ N) ≥ majority and log[N].term = currentTerm',
     {
-      matchIndex: 'indexes',
-      N: 'number',
-      majority: 'number',
-      log: 'log',
-      currentTerm: 'number',
-      commitIndex: 'number',
-      n: 'number',
+      own: {
+        matchIndex: 'indexes',
+        N: 'number',
+        majority: 'number',
+        log: 'log',
+        currentTerm: 'number',
+        commitIndex: 'number',
+        n: 'number',
+      },
     },
   ),
   /** The matchIndex that a new leader begins with. */
-  'first-match': defineFigure2Line(
-    'when elected: matchIndex[i] ←',
-    'number',
-    '0',
-    {
+  'first-match': defineFigure2Line('when elected: matchIndex[i] ←', 'number', '0', {
+    own: {
       oldMatchIndex: 'number',
       lastLogIndex: 'number',
       commitIndex: 'number',
       nextIndex: 'number',
       ledBefore: 'number',
     },
-    { handler: 'elected', addedIn: { 7: ['ledBefore'] } },
-  ),
+    handler: 'elected',
+    since: { ledBefore: 7 },
+  }),
   /** The last entry that a leader keeps after it steps down. */
   'log-after-leading': defineFigure2Line(
     'a leader that steps down keeps its log up to',
     'number',
     'lastLogIndex',
-    { lastLogIndex: 'number', commitIndex: 'number' },
+    { own: { lastLogIndex: 'number', commitIndex: 'number' } },
   ),
 
   // The disk
 
-  'disk-term': defineFigure2Line(
-    'after a crash: currentTerm ←',
-    'number',
-    'currentTerm',
-    crashScope,
-    { addedIn: { 7: ['votedFor', 'lastLogIndex', 'commitIndex'] } },
-  ),
-  'disk-vote': defineFigure2Line('after a crash: votedFor ←', 'node', 'votedFor', crashScope, {
-    addedIn: { 7: ['currentTerm', 'lastLogIndex', 'commitIndex'] },
+  'disk-term': defineFigure2Line('after a crash: currentTerm ←', 'number', 'currentTerm', {
+    own: crashScope,
+    since: { votedFor: 7, lastLogIndex: 7, commitIndex: 7 },
+  }),
+  'disk-vote': defineFigure2Line('after a crash: votedFor ←', 'node', 'votedFor', {
+    own: crashScope,
+    since: { currentTerm: 7, lastLogIndex: 7, commitIndex: 7 },
   }),
   /** The last entry on disk. */
-  'disk-log': defineFigure2Line(
-    'after a crash: keep the log up to',
-    'number',
-    'lastLogIndex',
-    crashScope,
-    { addedIn: { 7: ['currentTerm', 'votedFor'] } },
-  ),
+  'disk-log': defineFigure2Line('after a crash: keep the log up to', 'number', 'lastLogIndex', {
+    own: crashScope,
+    since: { currentTerm: 7, votedFor: 7 },
+  }),
 
   ...CAPABILITY_EDITABLE_LINES,
-} as const satisfies Record<string, EditableLine<ExpressionType>>;
+} as const;
 
 export type EditableLineName = keyof typeof EDITABLE_LINES;
 
-/** Returns the variables of a line's handler that the line's rule does not pass to it. */
-export function sharedVariablesOf(name: EditableLineName): readonly HandlerVariable[] {
-  const { scope, handler } = EDITABLE_LINES[name];
-  if (handler === undefined) return [];
-  return HANDLER_VARIABLES[handler].filter((shared) => scope.every(([own]) => own !== shared.name));
+/** The file version that introduced editable lines. */
+const FIRST_VERSION = 2;
+
+const CLUSTER_SIZE: LineVariable = {
+  name: 'n',
+  type: 'number',
+  since: FIRST_VERSION,
+  read: ({ clusterSize }) => clusterSize,
+};
+
+/** Returns a line's own variables, those of its handler, and `n`, unless the line has its own `n` to count voters. */
+export function lineVariablesOf(line: EditableLineName): readonly LineVariable[] {
+  const { own = {}, handler, since = {} }: EditableLine<ExpressionType> = EDITABLE_LINES[line];
+  const all = [
+    ...Object.entries(own).map(([name, type]): LineVariable => ({
+      name,
+      type,
+      since: FIRST_VERSION,
+      read: (call) => call.own[name],
+    })),
+    ...(handler === undefined ? [] : HANDLER_VARIABLES[handler]),
+    CLUSTER_SIZE,
+  ];
+  // The page offers the variables in this order.
+  const names = new Set([...Object.keys({ ...own, ...since }), ...all.map(({ name }) => name)]);
+  return [...names].map((name) => {
+    const variable = all.find((one) => one.name === name)!;
+    return { ...variable, since: since[name] ?? variable.since };
+  });
 }
 
-/**
- * Returns the variables that a line can use. Adds `n`, the number of servers, unless the line defines its own `n` to
- * count voters.
- */
-export function variablesOfEditableLine(name: EditableLineName): ExpressionScope {
-  const shared = sharedVariablesOf(name).map((variable) => [variable.name, variable.type] as const);
-  const scope = [...EDITABLE_LINES[name].scope, ...shared];
-  return scope.some(([word]) => word === 'n') ? scope : [...scope, ['n', 'number']];
-}
+export const variablesOfEditableLine = (line: EditableLineName): ExpressionScope =>
+  lineVariablesOf(line).map(({ name, type }) => [name, type]);
 
 /** The text of each edited line, keyed by the line's name. */
 export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;
 
-/** Returns the first file version that has all the variables of these edits, or 0 if their lines always had them. */
+/** Returns the first file version that has all the variables of these edits, or 0 if they use none. */
 export function fileVersionOfVariables(edits: LineEdits): number {
-  const used = (Object.entries(edits) as [EditableLineName, string][]).flatMap(([line, text]) => {
-    const added = Object.entries(EDITABLE_LINES[line].addedIn ?? {}).flatMap(([version, names]) =>
-      names.map((name) => ({ name, since: Number(version) })),
-    );
-    return [...added, ...sharedVariablesOf(line)].filter(({ name }) => usesVariable(text, name));
-  });
+  const used = (Object.entries(edits) as [EditableLineName, string][]).flatMap(([line, text]) =>
+    lineVariablesOf(line).filter(({ name }) => usesVariable(text, name)),
+  );
   return Math.max(0, ...used.map(({ since }) => since));
 }
 

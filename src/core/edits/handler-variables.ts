@@ -1,7 +1,4 @@
-/*
- * The variables that all lines of a handler share. A rule receives only the values that correct Raft needs, so an
- * edited line reads the others from the step in progress.
- */
+/* The variables that all lines of a handler share. They are read from the step in progress. */
 import { isVoter, newestVoterSet } from '../raft/configuration.js';
 import { countDifferences, isChangingMembers } from '../raft/membership-change.js';
 import type {
@@ -23,12 +20,21 @@ import { hasLastEntryOf } from '../raft/snapshots.js';
 import type { ExpressionType, ExpressionValueByType } from './expression-types.js';
 import { termLookupOf } from './term-lookup.js';
 
-export interface HandlerVariable {
+/** What the variables of a line are read from when a rule evaluates that line. */
+export interface LineCall {
+  /** The values of the line's own variables, keyed by name. */
+  readonly own: Readonly<Record<string, unknown>>;
+  /** Only a line without a handler can be evaluated outside a step. */
+  readonly step: StepInProgress | undefined;
+  readonly clusterSize: number;
+}
+
+export interface LineVariable {
   readonly name: string;
   readonly type: ExpressionType;
-  readonly read: (step: StepInProgress) => unknown;
-  /** The first file version in which every line of the handler has the variable. */
+  /** The first file version that has the variable. */
   readonly since: number;
+  readonly read: (call: LineCall) => unknown;
 }
 
 type Definition<Message> = {
@@ -45,12 +51,12 @@ const SHARED_VARIABLES_VERSION = 7;
 function defineHandler<Message>(
   messageOf: (step: StepInProgress) => Message,
   definitions: Readonly<Record<string, Definition<Message>>>,
-): readonly HandlerVariable[] {
+): readonly LineVariable[] {
   return Object.entries(definitions).map(
     ([name, [type, read, since = SHARED_VARIABLES_VERSION]]) => ({
       name,
       type,
-      read: (step) => read(step.node, messageOf(step)),
+      read: ({ step }) => read(step!.node, messageOf(step!)),
       since,
     }),
   );
@@ -64,6 +70,8 @@ interface Acknowledgement {
   readonly request: Pick<AppendEntries, 'term' | 'prevLogIndex' | 'entries'>;
   readonly body: { readonly term: number; readonly success: boolean };
   readonly sentAt: number;
+  /** Stands in for the matchIndex that only a leader has. */
+  readonly match?: number;
 }
 
 /** Returns a step's reply to AppendEntries, or the equivalent in the two other steps that use lines of that handler. */
@@ -72,7 +80,8 @@ function acknowledgementOf(step: StepInProgress): Acknowledgement {
   // A follower evaluates `match-index` for the reply that it is about to send.
   if (input?.kind !== 'reply') {
     const body = { term: node.currentTerm, success: true };
-    return { from: node.id, request: bodyOf(step) as AppendEntries, body, sentAt: 0 };
+    const request = bodyOf(step) as AppendEntries;
+    return { from: node.id, request, body, sentAt: 0, match: request.prevLogIndex };
   }
   if (input.path !== '/install_snapshot') return input as ReplyInput<'/append_entries'>;
   // `append-reply` also decides about the reply to a snapshot.
@@ -150,8 +159,14 @@ export const HANDLER_VARIABLES = {
     currentTerm,
     lastLogIndex: myLastIndex,
     commitIndex,
-    nextIndex: ['number', ({ leadership }, { from }) => leadership?.nextIndex[from] ?? 1],
-    matchIndex: ['number', ({ leadership }, { from }) => leadership?.matchIndex[from] ?? 0],
+    nextIndex: [
+      'number',
+      ({ leadership }, { from, match = 0 }) => leadership?.nextIndex[from] ?? match + 1,
+    ],
+    matchIndex: [
+      'number',
+      ({ leadership }, { from, match = 0 }) => leadership?.matchIndex[from] ?? match,
+    ],
     since: ['number', ({ leadership }, { from }) => leadership?.sent[from]?.since ?? -Infinity],
   }),
 

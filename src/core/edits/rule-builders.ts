@@ -1,11 +1,17 @@
 import type { Rules } from '../raft/rules.js';
 import type { EditableLineName, EDITABLE_LINES, LineEdits } from './editable-lines.js';
-import type { ExpressionValueByType } from './expression-types.js';
+import type { ExpressionType, ExpressionValueByType } from './expression-types.js';
 
-/** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
+type Lines = typeof EDITABLE_LINES;
+type ResultOf<L extends EditableLineName> = ExpressionValueByType[Lines[L]['type']];
+type OwnValuesOf<L extends EditableLineName, Own = NonNullable<Lines[L]['own']>> = {
+  readonly [Name in keyof Own]: ExpressionValueByType[Own[Name] & ExpressionType];
+};
+
+/** Returns a line as a function. If the line has variables of its own, the function takes their values by name. */
 export type CompiledLineLookup = <L extends EditableLineName>(
   line: L,
-) => (...values: unknown[]) => ExpressionValueByType[(typeof EDITABLE_LINES)[L]['type']];
+) => Lines[L]['own'] extends undefined ? () => ResultOf<L> : (own: OwnValuesOf<L>) => ResultOf<L>;
 
 /** For each rule, a function that builds it from its lines. `base` are the rules without edits. */
 export type RuleBuilders = {
@@ -15,6 +21,17 @@ export type RuleBuilders = {
     edits: LineEdits,
   ) => Rules[Rule];
 };
+
+/** Builds a rule that returns the value of one line. `ownValues` names the rule's arguments. */
+export const fromLine =
+  <L extends EditableLineName, Args extends unknown[]>(
+    name: L,
+    ownValues: (...args: Args) => OwnValuesOf<L>,
+  ) =>
+  (getLine: CompiledLineLookup) => {
+    const line: (own: OwnValuesOf<L>) => ResultOf<L> = getLine(name);
+    return (...args: Args) => line(ownValues(...args));
+  };
 
 /**
  * Rounds down and clamps to a range. An edited line can return any number, but an index, term or time must be an

@@ -1,4 +1,4 @@
-import type { AppendEntries, AppendEntriesReply } from './messages.js';
+import type { AppendEntriesReply } from './messages.js';
 import type { Entry, Log, LogIndexByNode, NodeId, RaftNode, Timer } from './node.js';
 
 /**
@@ -27,12 +27,12 @@ export const DEFAULT_BUG_HOOKS = {
   },
 
   /** Decides whether a request must pass the consistency check (AppendEntries 2). */
-  isChecked(_request: AppendEntries): boolean {
+  isChecked(): boolean {
     return true;
   },
 
   /** Decides whether the leader treats a reply as a success (Leaders 3). */
-  isSuccess(reply: AppendEntriesReply, _currentTerm: number): boolean {
+  isSuccess(reply: AppendEntriesReply): boolean {
     return reply.success;
   },
 

@@ -22,8 +22,8 @@ export function receiveAppendEntries(ctx: StepContext, request: AppendEntries): 
   resetTimerOnAppend(ctx, request);
 
   const success = tryAcceptEntries(ctx, request);
-  const { currentTerm: term, log } = ctx.node;
-  const reply = { term, success, matchIndex: success ? ctx.rules.matchAfter(request, log) : 0 };
+  const { currentTerm: term } = ctx.node;
+  const reply = { term, success, matchIndex: success ? ctx.rules.matchAfter(request) : 0 };
 
   // [capability: fast-backup] A rejection can include a hint about where the logs differ.
   ctx.reply = success ? reply : { ...reply, ...rejectionHint(ctx, request) };
@@ -48,10 +48,7 @@ function tryAcceptEntries(ctx: StepContext, request: AppendEntries): boolean {
 
   // AppendEntries 2: reject the request unless the log has an entry with prevLogTerm at prevLogIndex (§5.3).
   // [bug hook] `isChecked` is always true in correct Raft.
-  if (
-    rules.isChecked(request) &&
-    !rules.logMatches(log, trimmed.prevLogIndex, trimmed.prevLogTerm)
-  ) {
+  if (rules.isChecked() && !rules.logMatches(log, trimmed.prevLogIndex, trimmed.prevLogTerm)) {
     reportLogMismatch(ctx, request, trimmed, log);
     return false;
   }

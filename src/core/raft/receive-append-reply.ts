@@ -25,14 +25,14 @@ export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): v
   updateFollowerLastContact(ctx, reply);
 
   // The leader may have stepped down, or removed the follower, while the reply was in flight.
-  const { leadership, log, currentTerm } = ctx.node;
+  const { leadership, log } = ctx.node;
   const oldNextIndex = leadership?.nextIndex[from];
   if (leadership === null || oldNextIndex === undefined) return;
 
   // Leaders 3: record a success, or retry from an earlier entry after a rejection.
   // [bug hook] `isSuccess` returns `body.success` in correct Raft.
   // [capability: snapshots] Without a snapshot, `log.start` is 0, so nextIndex is always above it.
-  if (ctx.rules.isSuccess(body, currentTerm)) handleSuccess(ctx, leadership, reply, oldNextIndex);
+  if (ctx.rules.isSuccess(body)) handleSuccess(ctx, leadership, reply, oldNextIndex);
   else if (oldNextIndex > log.start) handleRejection(ctx, leadership, reply);
 
   // [capability: snapshots]
@@ -52,7 +52,7 @@ function handleSuccess(
 
   // Leaders 3, on success: update the follower's matchIndex and nextIndex.
   // Replies can be late or duplicated, so matchIndex never decreases.
-  const confirmed = rules.matchAfter(request, node.log, oldNextIndex, oldMatchIndex);
+  const confirmed = rules.matchAfter(request);
   const matchIndex = Math.max(oldMatchIndex, confirmed);
   reportAppendAcknowledged(ctx, reply, confirmed, oldMatchIndex, matchIndex);
   // nextIndex depends on the request and not on matchIndex, so a follower that has lost entries gets them again.

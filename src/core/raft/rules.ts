@@ -73,12 +73,7 @@ const FIGURE_2_DECISIONS = {
   },
 
   /** Checks whether the candidate's log is at least as up-to-date as the voter's (RequestVote 2, §5.4.1). */
-  isUpToDate(
-    candidate: LastLogIndexAndTerm,
-    voter: LastLogIndexAndTerm,
-    _request?: RequestVote,
-    _node?: RaftNode,
-  ): boolean {
+  isUpToDate(candidate: LastLogIndexAndTerm, voter: LastLogIndexAndTerm): boolean {
     return (
       candidate.term > voter.term ||
       (candidate.term === voter.term && candidate.index >= voter.index)
@@ -98,12 +93,7 @@ const FIGURE_2_DECISIONS = {
   },
 
   /** Checks whether a reply belongs to a request from the current term. Other replies are ignored (D§B.2). */
-  isCurrentReply(
-    requestTerm: number,
-    currentTerm: number,
-    _path: RpcPath,
-    _replyTerm: number,
-  ): boolean {
+  isCurrentReply(requestTerm: number, currentTerm: number, _path: RpcPath): boolean {
     return requestTerm === currentTerm;
   },
 
@@ -139,7 +129,7 @@ const FIGURE_2_DECISIONS = {
   // Leaders
 
   /** Returns the last index that a successful request confirms (Leaders 3, §5.3). */
-  matchAfter(request: AppendEntries, _log: Log, _nextIndex?: number, _matchIndex?: number): number {
+  matchAfter(request: AppendEntries): number {
     return request.prevLogIndex + request.entries.length;
   },
 
@@ -198,8 +188,8 @@ type Figure2Decisions = typeof FIGURE_2_DECISIONS;
  * logMatches: () => true }` is a Raft without the consistency check.
  */
 export interface Rules extends Figure2Decisions, CapabilityRules, BugHooks {
-  /** Returns the rules for one step. Edited rules need this if they read more than their arguments. */
-  readonly inStep?: (step: StepInProgress) => Rules;
+  /** Returns the edited rules for one step, from which they read their variables. */
+  readonly inStep?: (step: StepInProgress) => Partial<Rules>;
 }
 
 /** A node's state so far in a step, and the input that it handles. A leader that a run starts with has no input. */
@@ -209,7 +199,7 @@ export interface StepInProgress {
 }
 
 export const rulesInStep = (rules: Rules, step: StepInProgress): Rules =>
-  rules.inStep?.(step) ?? rules;
+  rules.inStep === undefined ? rules : { ...rules, ...rules.inStep(step) };
 
 /** Raft as Figure 2 of the extended paper defines it, without capabilities or bugs. */
 export const FIGURE_2_RULES: Rules = {
@@ -237,8 +227,6 @@ export function isCandidateUpToDate(request: RequestVote, voter: RaftNode, rules
   return rules.isUpToDate(
     { index: request.lastLogIndex, term: request.lastLogTerm },
     { index: lastLogIndex(log), term: lastLogTerm(log) },
-    request,
-    voter,
   );
 }
 

@@ -45,10 +45,10 @@ export function adoptNewerReplyTerm(ctx: StepContext, term: number, path: RpcPat
  */
 export function checkReplyIsCurrent(
   ctx: StepContext,
-  { from, path, request, body }: ReplyInput,
+  { from, path, request }: ReplyInput,
 ): boolean {
   const { node, rules } = ctx;
-  if (rules.isCurrentReply(request.term, node.currentTerm, path, body.term)) return true;
+  if (rules.isCurrentReply(request.term, node.currentTerm, path)) return true;
   reportReplyIgnored(ctx, 'older-term', from, request.term);
   return false;
 }

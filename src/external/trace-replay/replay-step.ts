@@ -166,8 +166,8 @@ function rulesMatchingStep(
       return role === 'leader' ? 0 : Infinity;
     },
     // Count a late vote if the recorded server became leader with it.
-    isCurrentReply: (requestTerm, own, path, replyTerm) =>
-      FIGURE_2_RULES.isCurrentReply(requestTerm, own, path, replyTerm) ||
+    isCurrentReply: (requestTerm, own, path) =>
+      FIGURE_2_RULES.isCurrentReply(requestTerm, own, path) ||
       (path === '/request_vote' && role === 'leader' && before.leadership === null),
     logAfterStepDown: (own) => (request?.path === '/request_vote' ? (log ?? own) : own),
     store: (own, prevLogIndex, entries) => {
@@ -189,8 +189,8 @@ function rulesMatchingStep(
         state.nextIndex?.[peer ?? ''] ?? Infinity,
         FIGURE_2_RULES.nextIndexAfterRejection(...args),
       ),
-    matchAfter: (request, now) => {
-      const confirmed = FIGURE_2_RULES.matchAfter(request, now);
+    matchAfter: (request) => {
+      const confirmed = FIGURE_2_RULES.matchAfter(request);
       const known = Math.max(confirmed, before.leadership?.matchIndex[peer ?? ''] ?? 0);
       const recordedMatch = matchIndex?.[peer ?? ''] ?? 0;
       return event === 'reply' && recordedMatch > known ? recordedMatch : confirmed;

@@ -124,10 +124,10 @@ describe('an editable line', () => {
 
 describe('rules compiled from edited lines', () => {
   it('replace only the rules whose lines were edited', () => {
-    const rules = compileEditedRules({ vote: 'votedFor ≠ candidateId' });
-    expect(Object.keys(rules)).toEqual(['mayVoteFor']);
-    expect(rules.mayVoteFor?.('S1', 'S1')).toBe(false);
-    expect(rules.mayVoteFor?.(null, 'S1')).toBe(true);
+    const rules = compileEditedRules({ stale: 'term ≠ currentTerm' });
+    expect(Object.keys(rules)).toEqual(['isStale']);
+    expect(rules.isStale?.(1, 1)).toBe(false);
+    expect(rules.isStale?.(2, 1)).toBe(true);
   });
 
   it.each(names)('can use n in the line %s', (name) => {
@@ -144,12 +144,8 @@ describe('rules compiled from edited lines', () => {
   });
 
   it('compare pairs from the left', () => {
-    const { isUpToDate } = compileEditedRules({
-      'up-to-date': '(lastLogIndex, lastLogTerm) > (2, 1)',
-    });
-    const isAccepted = (index: number, term: number) =>
-      isUpToDate?.({ index, term }, { index: 0, term: 0 });
-    expect([isAccepted(2, 1), isAccepted(2, 2), isAccepted(1, 9), isAccepted(3, 0)]).toEqual([
+    const { isNewer } = compileEditedRules({ 'newer-request': '(term, currentTerm) > (2, 1)' });
+    expect([isNewer?.(2, 1), isNewer?.(2, 2), isNewer?.(1, 9), isNewer?.(3, 0)]).toEqual([
       false,
       true,
       false,
@@ -160,6 +156,11 @@ describe('rules compiled from edited lines', () => {
   it('count the servers that satisfy a condition', () => {
     const { leaderCommit } = compileEditedRules({ commit: 'count(matchIndex[i] ≥ N) ≥ majority' });
     expect(leaderCommit?.(0, [3, 2, 1], 2, logOf(1, 1, 1), 2)).toBe(2);
+  });
+
+  it('count all servers if the condition does not name matchIndex', () => {
+    const { leaderCommit } = compileEditedRules({ commit: 'N ≤ count(true)' });
+    expect(leaderCommit?.(0, [3, 0], 2, logOf(1, 1, 1), 1)).toBe(2);
   });
 
   it('round terms down and keep timers between 10 ms and 60 s', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   EDITABLE_LINES,
-  sharedVariablesOf,
+  lineVariablesOf,
   variablesOfEditableLine,
   type EditableLineName,
   type LineEdits,
@@ -61,13 +61,13 @@ const runsWith = (edits: LineEdits): readonly string[] =>
 describe('a shared variable', { timeout: 60_000 }, () => {
   it('can be read wherever its line is evaluated', () => {
     const texts = LINES.map((line) => {
-      const { text, type } = EDITABLE_LINES[line];
-      const numbers = sharedVariablesOf(line)
+      const { text, type, handler } = EDITABLE_LINES[line];
+      const numbers = lineVariablesOf(line)
         .filter((one) => one.type === 'number')
         .map(({ name }) => name);
       // This is 0, unless a variable is undefined.
       const zero = `max(0, min(${[0, ...numbers].join()}))`;
-      if (numbers.length === 0) return [line, text];
+      if (handler === undefined) return [line, text];
       return [line, type === 'number' ? `${text} + ${zero}` : `(${text}) = (${zero} = 0)`];
     });
     expect(runsWith(Object.fromEntries(texts) as LineEdits)).toEqual(runsWith({}));

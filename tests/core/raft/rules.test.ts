@@ -44,7 +44,7 @@ describe('the rules of Figure 2', () => {
 
   it('a reply counts only in the term of its request (§5.1)', () => {
     for (const path of ['/request_vote', '/append_entries'] as const) {
-      const isCurrent = (term: number) => FIGURE_2_RULES.isCurrentReply(term, 3, path, term);
+      const isCurrent = (term: number) => FIGURE_2_RULES.isCurrentReply(term, 3, path);
       expect([2, 3, 4].map(isCurrent)).toEqual([false, true, false]);
     }
   });
@@ -111,7 +111,7 @@ describe('the rules of Figure 2', () => {
 
   it('matchAfter is the index of the request’s last entry (§5.3)', () => {
     const request = appendRequest({ prevLogIndex: 4, entries: entriesFrom(5, 1, 1) });
-    expect(FIGURE_2_RULES.matchAfter(request, logOf(1, 1, 1, 1, 1, 1, 1, 1, 1))).toBe(6);
+    expect(FIGURE_2_RULES.matchAfter(request)).toBe(6);
   });
 
   it('a current rejection lowers nextIndex by one or to the hinted length, but not below 1 (§5.3)', () => {
@@ -197,10 +197,8 @@ describe('the rules of Figure 2', () => {
     }
   });
 
-  it('the consistency check applies with and without entries (§5.3)', () => {
-    for (const entries of [[], entriesFrom(1, 1)]) {
-      expect(FIGURE_2_RULES.isChecked(appendRequest({ entries }))).toBe(true);
-    }
+  it('the consistency check always applies (§5.3)', () => {
+    expect(FIGURE_2_RULES.isChecked()).toBe(true);
   });
 
   it('a heartbeat carries all entries that a follower lacks (§5.3)', () => {
@@ -210,7 +208,7 @@ describe('the rules of Figure 2', () => {
 
   it('isSuccess returns the reply’s success field (§5.3)', () => {
     const results = [true, false].map((success) =>
-      FIGURE_2_RULES.isSuccess({ term: 1, success, matchIndex: 0 }, 1),
+      FIGURE_2_RULES.isSuccess({ term: 1, success, matchIndex: 0 }),
     );
     expect(results).toEqual([true, false]);
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { compileEditedRules } from '../../../src/core/edits/compile-rules.js';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../../src/core/raft/rules.js';
 import type { SafetyProperty } from '../../../src/core/safety/check-safety.js';
@@ -228,7 +229,7 @@ const bugCases: readonly BugCase[] = [
   },
   {
     what: 'a success counts for the leader’s whole log (§5.3)',
-    wrong: { matchAfter: (_, log) => log.length },
+    wrong: compileEditedRules({ 'match-index': 'lastLogIndex' }),
     breaks: 'leader-completeness',
     nodes: 3,
     run(cluster) {

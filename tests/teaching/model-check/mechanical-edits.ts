@@ -1,6 +1,10 @@
 /* Generates small edits from the syntax trees of the editable lines, so that nobody chooses what the search is tested on. */
 import { createHash } from 'node:crypto';
-import { EDITABLE_LINES, type EditableLineName } from '../../../src/core/edits/editable-lines.js';
+import {
+  EDITABLE_LINES,
+  lineVariablesOf,
+  type EditableLineName,
+} from '../../../src/core/edits/editable-lines.js';
 import { formatExpression } from '../../../src/core/edits/format-expression.js';
 import { parseExpression, type ExpressionTree } from '../../../src/core/edits/parse-expression.js';
 import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
@@ -123,9 +127,11 @@ function mutantsByNode(
 
 /** Returns the valid edits of a line. Any prefix of the list mixes the kinds of mutation and the places in the line. */
 export function mechanicalEditsOfLine(line: EditableLineName): readonly string[] {
-  const { text: original, scope, needs, addedIn } = EDITABLE_LINES[line];
+  const { text: original, own = {}, needs } = EDITABLE_LINES[line];
   // Leave out the newer variables, so that the edits stay those that the guide has measured.
-  const variables = scope.map(([name]) => name).filter((name) => !addedIn?.[7]?.includes(name));
+  const variables = lineVariablesOf(line)
+    .filter(({ name, since }) => since < 7 && (name !== 'n' || 'n' in own))
+    .map(({ name }) => name);
   const isValid = (text: string): boolean => text !== original && validateEditedLine(line, text).ok;
   const byMutation = (needs.length === 0 ? MUTATIONS : CAPABILITY_MUTATIONS).map((mutation) =>
     mutantsByNode(parseExpression(original), null, (tree, parent) =>

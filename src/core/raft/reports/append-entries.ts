@@ -120,6 +120,6 @@ export function reportCommitLearned(
     to: commitIndex,
     leaderCommit: request.leaderCommit,
   } as const;
-  const vouched = FIGURE_2_RULES.matchAfter(request, node.log);
+  const vouched = FIGURE_2_RULES.matchAfter(request);
   ctx.emit(commitIndex > vouched ? { ...fact, despite: { vouched } } : fact);
 }

@@ -76,13 +76,13 @@ type AcknowledgedFact = Extract<RaftFact, { kind: 'append-acknowledged' }>;
 
 /** Returns the reason why correct Raft would not count this reply as confirming an index, or null if it would. */
 function whyNotAcknowledgement(
-  { currentTerm, log }: RaftNode,
+  { currentTerm }: RaftNode,
   { request, body }: ReplyInput<'/append_entries'>,
   confirmed: number,
 ): NonNullable<AcknowledgedFact['despite']> | null {
   if (!body.success) return 'refused';
   if (request.term !== currentTerm) return 'older-term';
-  const vouched = FIGURE_2_RULES.matchAfter(request, log);
+  const vouched = FIGURE_2_RULES.matchAfter(request);
   return vouched === confirmed ? null : { vouched };
 }
 

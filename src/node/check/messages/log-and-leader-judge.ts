@@ -157,7 +157,7 @@ export class LogAndLeaderJudge {
   }
 
   #lastIndex(request: AppendEntries): number {
-    return FIGURE_2_RULES.matchAfter(request, this.#logs.likeliest);
+    return FIGURE_2_RULES.matchAfter(request);
   }
 
   #allowCommit(index: number): void {
