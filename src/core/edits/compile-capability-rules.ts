@@ -5,7 +5,7 @@ import { clampToInteger, fromLine, type RuleBuilders } from './rule-builders.js'
  * Evaluates a line only if its capability is enabled. An edit can switch off part of a capability, but cannot switch it
  * on.
  */
-const ifEnabled = (isEnabled: boolean, line: () => boolean) => () => isEnabled && line();
+const ifEnabled = (isEnabled: () => boolean, line: () => boolean) => () => isEnabled() && line();
 
 export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
   firstEntryTerm(getLine, base) {
@@ -16,9 +16,10 @@ export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
 
   appliesNoOp: (getLine) => getLine('skips-no-op'),
   isTooShort: (getLine) => getLine('too-short'),
-  hintsConflict: (getLine, base) => ifEnabled(base.hintsConflict(), getLine('tells-conflict')),
+  hintsConflict: (getLine, base) =>
+    ifEnabled(() => base.hintsConflict(), getLine('tells-conflict')),
   isLateRejection: (getLine) => getLine('late-rejection'),
-  checksQuorum: (getLine, base) => ifEnabled(base.checksQuorum(), getLine('checks-quorum')),
+  checksQuorum: (getLine, base) => ifEnabled(() => base.checksQuorum(), getLine('checks-quorum')),
   hasRecentLeader: fromLine('hears-leader', (ago, electionTimeout) => ({ ago, electionTimeout })),
   isExpectedVoteReply: (getLine) => getLine('pre-vote-answer'),
   preVoteRestartsTimer: (getLine) => getLine('pre-vote-resets-timer'),
@@ -43,7 +44,7 @@ export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
   leaseDuration: fromLine('lease', (electionTimeout) => ({ electionTimeout })),
   keepsLeaseInTransfer: (getLine) => getLine('lease-in-transfer'),
   assumesLeaderAfterRestart: (getLine, base) =>
-    ifEnabled(base.assumesLeaderAfterRestart(), getLine('lease-after-restart')),
+    ifEnabled(() => base.assumesLeaderAfterRestart(), getLine('lease-after-restart')),
 
   snapshotStateAt(getLine) {
     const index = getLine('snapshot-state');

@@ -124,6 +124,13 @@ describe('a shared variable', { timeout: 60_000 }, () => {
     expect(run.factsOfKind('vote-refused')).toHaveLength(2);
   });
 
+  it('is not read while a bug is added to the edits', () => {
+    const run = new StillRun(['fast-backup'], { edits: { 'tells-conflict': 'term > 1' } });
+    run.do({ do: 'mistake', mistake: 'one-timer', node: null });
+    run.timeOut('S2');
+    expect(run.world.servers[1]!.node.leadership).not.toBeNull();
+  });
+
   it('leaves the explanation of a crash intact', () => {
     const edits = { 'log-matches': 'log[prevLogIndex].term = term' };
     const run = new StillRun([], { edits, nodes: 2, disks: [diskWithTerms(1), diskWithTerms()] });
