@@ -1,7 +1,7 @@
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import type { World } from '../../src/core/simulation/world.js';
-import type { RunJudge } from '../../src/teaching/model-check/driver/driven-run.js';
+import type { RunJudge } from '../../src/core/simulation/script-recorder.js';
 
 export type ClientFinding = 'state-machine-safety' | 'fresh-reads' | 'exactly-once';
 

@@ -1,6 +1,6 @@
 import type { Entry, RaftNode } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
-import type { RunJudge } from '../../src/teaching/model-check/driver/driven-run.js';
+import type { RunJudge } from '../../src/core/simulation/script-recorder.js';
 
 export type Figure3Finding =
   | 'election-safety'

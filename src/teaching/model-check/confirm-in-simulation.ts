@@ -2,7 +2,7 @@ import type { TimedCommand } from '../../core/simulation/command.js';
 import { linkName, type Origin } from '../../core/simulation/world.js';
 import { MODEL_LATENCY_MS, STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import { isLocalAction, type ModelMove } from './model-move.js';
-import { SimulationScriptBuilder } from './script-builder.js';
+import { ModelMovePlayer } from './model-move-player.js';
 import {
   applyMove,
   initialModelState,
@@ -33,14 +33,14 @@ export function* confirmInSimulation(
   moves: readonly ModelMove[],
 ): Generator<void, Counterexample | null> {
   const played = yield* movesToSimulationScript(cluster, moves);
-  if (played?.script.violation == null) return null;
-  const origin = { ...cluster.origin, agenda: played.script.agenda };
+  if (played?.player.violation == null) return null;
+  const { origin } = played.player.script;
   const steps = annotateMovesWithResults(origin, played.steps);
-  return { origin, steps, violation: played.script.violation };
+  return { origin, steps, violation: played.player.violation };
 }
 
 interface ScriptedMoves {
-  readonly script: SimulationScriptBuilder;
+  readonly player: ModelMovePlayer;
   readonly steps: readonly TimedMove[];
 }
 
@@ -50,31 +50,29 @@ export function* movesToSimulationScript(
   moves: readonly ModelMove[],
 ): Generator<void, ScriptedMoves | null> {
   const steps: TimedMove[] = [];
-  let script = SimulationScriptBuilder.create(cluster.origin);
+  let player = new ModelMovePlayer(cluster.origin);
   let state = initialModelState(cluster);
   for (const move of moves) {
-    const start: SimulationScriptBuilder =
-      move.action.what === 'silence' ? cutAllLinks(script, script.world.time + 1) : script;
+    if (move.action.what === 'silence') cutAllLinks(player, player.world.time + 1);
     const isAtLeader = modelNodeAt(state, move.node).leadership !== null;
     const next: ScriptedMove | null =
-      (yield* scriptMove(start, state, move, false)) ??
-      (isAtLeader ? yield* scriptMove(start, state, move, true) : null);
+      (yield* scriptMove(player, state, move, false)) ??
+      (isAtLeader ? yield* scriptMove(player, state, move, true) : null);
     if (next === null) return null;
-    steps.push({ move, from: next.from, to: next.script.world.time });
-    script = next.script;
-    if (script.violation !== null) break;
+    player = next.player;
+    steps.push({ move, from: next.from, to: player.world.time });
+    if (player.violation !== null) break;
     state = applyMove(state, move);
   }
-  return { script, steps };
+  return { player, steps };
 }
 
-function cutAllLinks(script: SimulationScriptBuilder, at: number): SimulationScriptBuilder {
-  const groups = script.world.servers.map(({ id }) => [id]);
-  return script.advanceUntil(at).withCommands(at, [{ do: 'partition', groups }]);
+function cutAllLinks(player: ModelMovePlayer, at: number): void {
+  player.doAt(at, [{ do: 'partition', groups: player.world.servers.map(({ id }) => [id]) }]);
 }
 
 interface ScriptedMove {
-  readonly script: SimulationScriptBuilder;
+  readonly player: ModelMovePlayer;
   readonly from: number;
 }
 
@@ -83,7 +81,7 @@ interface ScriptedMove {
  * action with a heartbeat, because a real leader holds new entries back while it waits for lost ones.
  */
 function* scriptMove(
-  script: SimulationScriptBuilder,
+  player: ModelMovePlayer,
   state: ModelState,
   move: ModelMove,
   addsBeat: boolean,
@@ -91,26 +89,25 @@ function* scriptMove(
   const target = applyMove(state, move);
   const messages = move.delay === null ? [] : messagesOfMove(state, move);
   const isBeat = move.action.what === 'beat' || move.action.what === 'early-beat';
-  for (const links of linkCommandOptions(script, move)) {
+  for (const links of linkCommandOptions(player, move)) {
     for (const pause of PAUSES_MS) {
       yield;
       for (const isAutomatic of isBeat ? [false, true] : [false]) {
-        const heartbeat = isAutomatic ? script.nextHeartbeatAt(move.node) : null;
+        const heartbeat = isAutomatic ? player.nextHeartbeatAt(move.node) : null;
         const from =
           heartbeat ??
-          script.world.time + pause + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : 0);
-        const next = script.advanceUntil(from).withCommands(from, links);
-        const acted = isAutomatic ? next : next.startMove(move, state, from);
-        const started = addsBeat
-          ? acted.startMove({ ...move, action: { what: 'beat' } }, state, from)
-          : acted;
-        const settled =
-          move.trips === undefined
-            ? started.settle(move, messages, next.world.nextExchangeId)
-            : cutAllLinks(started, from + 2 * MODEL_LATENCY_MS * move.trips + 1);
+          player.world.time + pause + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : 0);
+        const trial = new ModelMovePlayer(state.cluster.origin, player);
+        trial.doAt(from, links);
+        const firstExchange = trial.world.nextExchangeId;
+        if (!isAutomatic) trial.doAt(from, trial.commandsOf(move, state));
+        if (addsBeat)
+          trial.doAt(from, trial.commandsOf({ ...move, action: { what: 'beat' } }, state));
+        if (move.trips === undefined) trial.settle(move, messages, firstExchange);
+        else cutAllLinks(trial, from + 2 * MODEL_LATENCY_MS * move.trips + 1);
         const matchesModel =
-          settled.violation !== null || (target.violation === null && settled.matchesModel(target));
-        if (matchesModel) return { script: settled, from };
+          trial.violation !== null || (target.violation === null && trial.matchesModel(target));
+        if (matchesModel) return { player: trial, from };
       }
     }
   }
@@ -119,7 +116,7 @@ function* scriptMove(
 
 /** Ways to restrict a move to its group: keep the current links, split into two groups, or isolate every other node. */
 function linkCommandOptions(
-  { world }: SimulationScriptBuilder,
+  { world }: ModelMovePlayer,
   { action, group }: ModelMove,
 ): readonly (readonly TimedCommand['command'][])[] {
   const ids = world.servers.map(({ id }) => id);

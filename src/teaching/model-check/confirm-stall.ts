@@ -51,8 +51,9 @@ export function* confirmStall(
   const voters = cluster.origin.members ?? cluster.world.servers.map(({ id }) => id);
   const majority = voters.filter((_, at) => positions.includes(at));
   const crashed = voters.filter((id) => !majority.includes(id));
-  const from = played.script.world.time + PAUSE_MS;
-  const { agenda, world, violation } = played.script.advanceUntil(from).withCommands(from, [
+  const { player } = played;
+  const from = player.world.time + PAUSE_MS;
+  player.doAt(from, [
     // Shorten the election timeouts, because the model's timeouts are too long for elections to start by themselves.
     {
       do: 'configure',
@@ -60,11 +61,11 @@ export function* confirmStall(
     },
     { do: 'spread' },
     ...crashed.map((node) => ({ do: 'kill', node }) as const),
-    ...(played.script.world.cuts.length > 0 ? [{ do: 'heal-all' } as const] : []),
+    ...(player.world.cuts.length > 0 ? [{ do: 'heal-all' } as const] : []),
     KEEP_WRITING,
   ]);
-  if (violation !== null) return null;
-  const origin = { ...cluster.origin, agenda };
+  if (player.violation !== null) return null;
+  const { origin, world } = player.script;
   const kind = yield* findKindOfStall(origin, from, STALL_SECONDS);
   if (kind === null) return null;
   const steps = annotateMovesWithResults(origin, played.steps);

@@ -15,7 +15,8 @@ import {
   driveRandomly,
   type DriverOptions,
 } from '../../../src/teaching/model-check/driver/drive-randomly.js';
-import { DrivenRun, type RunJudge } from '../../../src/teaching/model-check/driver/driven-run.js';
+import type { RunJudge } from '../../../src/core/simulation/script-recorder.js';
+import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { shrinkDrivenRun } from '../../../src/teaching/model-check/driver/shrink-driven-run.js';
 import { randomCluster } from '../../support/driven-runs.js';
 import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';

@@ -6,7 +6,8 @@ import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { findAllLeaders, type Origin } from '../../../src/core/simulation/world.js';
 import { Dice } from '../../../src/teaching/model-check/dice.js';
-import { DrivenRun, type RunJudge } from '../../../src/teaching/model-check/driver/driven-run.js';
+import type { RunJudge } from '../../../src/core/simulation/script-recorder.js';
+import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { createClientJudge, type ClientFinding } from '../../support/client-judge.js';
 import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
 

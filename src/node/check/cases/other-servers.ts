@@ -11,7 +11,7 @@ import {
 } from '../../../core/simulation/exchange.js';
 import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
+import { ScriptRecorder } from '../../../core/simulation/script-recorder.js';
 import { commandForPeer } from '../case-commands.js';
 import { TESTED_SERVER, type Rejection } from '../node-under-test.js';
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
@@ -58,6 +58,7 @@ export class SimulatedPeers {
       seed: 1,
       nodes: servers,
       settings: SETTINGS,
+      generated: true,
     });
     this.ids = this.script.world.servers.map(({ id }) => id).filter((id) => id !== TESTED_SERVER);
     this.script.do({ do: 'configure', settings: { electionTimeout: SIMULATED_ELECTION_TIMEOUT } });

@@ -5,7 +5,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../../core/simulation/world.js';
 import type { LogQuestion, LeaderRound, TermLog } from '../log-question.js';
 import { currentTermOf } from '../solver/log-shape.js';
-import { ScriptRecorder } from './script-recorder.js';
+import { ScriptRecorder } from '../../../core/simulation/script-recorder.js';
 import {
   commonPrefixLength,
   isPrefixOf,
@@ -54,6 +54,7 @@ export class LeaderRoundSimulator {
       seed: 1,
       nodes: this.#servers.length,
       settings: SETTINGS,
+      generated: true,
     });
     this.script.wait(PAUSE);
   }

@@ -1,17 +1,8 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { advanceWorldOneEvent } from '../../../core/simulation/advance-world.js';
-import { applyCommand } from '../../../core/simulation/apply-command.js';
-import type { SimulationCommand, TimedCommand } from '../../../core/simulation/command.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
-import {
-  createWorld,
-  nextEventAt,
-  type Origin,
-  type World,
-} from '../../../core/simulation/world.js';
-
-/** Looks at each event of one run, and returns what went wrong in it, or null. */
-export type RunJudge<Finding> = (before: World, after: World) => Finding | null;
+import { ScriptRecorder, type RunJudge } from '../../../core/simulation/script-recorder.js';
+import type { Origin, World } from '../../../core/simulation/world.js';
 
 /** One thing that the user did: let time pass, or give a command. The ids rise along a run. */
 export type DriverStep = { readonly id: number } & ({ readonly waitMs: number } | CommandStep);
@@ -39,33 +30,17 @@ export interface PlayedStep {
   readonly elapsedMs: number;
 }
 
-/** A run that a program operates as a user would. It stops for good at the judge's first finding. */
-export class DrivenRun<Finding = unknown> {
-  readonly #start: Omit<Origin, 'agenda'>;
-  readonly #createJudge: (first: World) => RunJudge<Finding>;
-  readonly #judge: RunJudge<Finding>;
+/** A recorded run that a program operates as a user would. It keeps its steps, so that it can be replayed with fewer. */
+export class DrivenRun<Finding = unknown> extends ScriptRecorder<Finding> {
+  readonly #restart: () => DrivenRun<Finding>;
   readonly #played: PlayedStep[] = [];
-  readonly #agenda: TimedCommand[] = [];
   /** The id of the step that began each exchange, by the exchange's id. */
   readonly #causes: number[] = [];
-  #world: World;
-  #finding: Finding | null = null;
-  #now = 0;
 
   /** A judge may remember the past of its run, so each run and each replay creates its own. */
-  constructor(start: Omit<Origin, 'agenda'>, createJudge: (first: World) => RunJudge<Finding>) {
-    this.#start = start;
-    this.#createJudge = createJudge;
-    this.#world = createWorld(start);
-    this.#judge = createJudge(this.#world);
-  }
-
-  get world(): World {
-    return this.#world;
-  }
-
-  get finding(): Finding | null {
-    return this.#finding;
+  constructor(start: Omit<Origin, 'agenda'>, createJudge?: (first: World) => RunJudge<Finding>) {
+    super(start, createJudge);
+    this.#restart = () => new DrivenRun(start, createJudge);
   }
 
   get steps(): readonly DriverStep[] {
@@ -76,20 +51,15 @@ export class DrivenRun<Finding = unknown> {
     return [...this.#played];
   }
 
-  /** The run so far as a script. Playing its first `world.events` events leads to `world`. */
-  get origin(): Origin {
-    return { ...this.#start, agenda: [...this.#agenda] };
-  }
-
   /** The messages that are on their way and have not been lost. */
   get messages(): readonly Exchange[] {
-    return this.#world.exchanges.filter((one) => isInFlight(one) && one.lost === null);
+    return this.world.exchanges.filter((one) => isInFlight(one) && one.lost === null);
   }
 
   /** Carries out a command without moving the clock. A command that the simulation refuses is left out of the run. */
-  do(command: SimulationCommand): void {
+  override do(command: SimulationCommand): void {
     const exchange =
-      'exchange' in command && this.#world.exchanges.find(({ id }) => id === command.exchange);
+      'exchange' in command && this.world.exchanges.find(({ id }) => id === command.exchange);
     this.#play({
       id: this.#nextId,
       command,
@@ -103,14 +73,13 @@ export class DrivenRun<Finding = unknown> {
     this.do({ do: 'restart', node });
   }
 
-  /** Lets the clock run, so that messages arrive and timers expire by themselves. */
-  wait(waitMs: number): void {
+  override wait(waitMs: number): void {
     this.#play({ id: this.#nextId, waitMs });
   }
 
   /** Plays other steps from the same start, as a new run. Steps that have become impossible are left out. */
   replay(steps: readonly DriverStep[]): DrivenRun<Finding> {
-    const run = new DrivenRun(this.#start, this.#createJudge);
+    const run = this.#restart();
     for (const step of steps) {
       if ('waitMs' in step || step.message === undefined) {
         run.#play(step);
@@ -142,28 +111,15 @@ export class DrivenRun<Finding = unknown> {
   }
 
   #play(step: DriverStep): void {
-    if (this.#finding !== null) return;
-    const [before, from] = [this.#world, this.#now];
-    if ('waitMs' in step) {
-      this.#now += step.waitMs;
-      // Events at exactly the new time have to wait, because a script's commands come first.
-      while (this.#finding === null && nextEventAt(this.#world) < this.#now)
-        this.#moveTo(advanceWorldOneEvent(this.#world), step);
-    } else {
-      const timed = { at: this.#now, command: step.command };
-      const next = applyCommand(this.#world, timed, 'script');
-      if (next.event.facts[0]?.kind === 'command-refused') return;
-      this.#agenda.push(timed);
-      this.#moveTo(next, step);
-    }
-    const to = this.#finding === null ? this.#now : this.#world.time;
-    this.#played.push({ step, before, after: this.#world, elapsedMs: to - from });
-  }
-
-  #moveTo(next: World, step: DriverStep): void {
-    const before = this.#world;
-    for (let id = before.nextExchangeId; id < next.nextExchangeId; id++) this.#causes[id] = step.id;
-    this.#world = next;
-    this.#finding = this.#judge(before, next);
+    if (this.finding !== null) return;
+    const [before, from] = [this.world, this.now];
+    if ('waitMs' in step) super.wait(step.waitMs);
+    else super.do(step.command, { skipsRefused: true });
+    const after = this.world;
+    if ('command' in step && after === before) return;
+    for (let id = before.nextExchangeId; id < after.nextExchangeId; id++)
+      this.#causes[id] = step.id;
+    const to = this.finding === null ? this.now : after.time;
+    this.#played.push({ step, before, after, elapsedMs: to - from });
   }
 }
