@@ -57,6 +57,10 @@ const countIn = (set: readonly NodeId[], ids: readonly NodeId[]) =>
 export const votersExcept = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(voterSetsOf(node).flat())].filter((id) => !others.includes(id));
 
+/** Checks whether the voters that have not refused a candidate are too few to elect it. */
+export const isOutvoted = (candidate: RaftNode, refusing: readonly NodeId[]): boolean =>
+  !hasQuorum(voterSetsOf(candidate), votersExcept(candidate, refusing));
+
 /** Votes, copies or replies from one set of voters. */
 export interface QuorumTally {
   readonly count: number;

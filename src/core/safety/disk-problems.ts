@@ -1,4 +1,5 @@
 import type { NodeId } from '../raft/node.js';
+import { FIGURE_2_RULES } from '../raft/rules.js';
 import type { InitialDisk, Origin } from '../simulation/world.js';
 
 /** A reason why correct Raft cannot produce a run's initial disks. `disk` is the index in `disks`. */
@@ -35,7 +36,7 @@ export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): Di
   const named = disks.slice(0, nodes).map((one, disk) => ({ ...one, disk, node: `S${disk + 1}` }));
   const voters = named.filter(({ node }) => members?.includes(node) ?? true);
   const holdsForMajority = (test: (disk: NamedDisk) => boolean) =>
-    2 * voters.filter(test).length > (members?.length ?? nodes);
+    voters.filter(test).length >= FIGURE_2_RULES.majority(members?.length ?? nodes);
   return named.flatMap((one) => {
     const { disk, node, log, currentTerm, committed = 0 } = one;
     const problems: DiskProblem[] = [];

@@ -3,7 +3,7 @@ import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { isSplitVote } from '../../core/history/split-vote.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { otherVotersOf } from '../../core/raft/quorum.js';
+import { isOutvoted } from '../../core/raft/quorum.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import {
   findLeader,
@@ -177,11 +177,11 @@ function connectedLeaderOf(world: World, node: NodeId): NodeId | null {
   return leader !== undefined && nodesConnectedTo(world, leader).includes(node) ? leader : null;
 }
 
-/** Returns true if most of the other voters have refused a candidate because of its log. */
+/** Returns true if so many voters have refused a candidate because of its log that it cannot win. */
 function isRefusedForLog(candidate: RaftNode, facts: readonly Fact[]): boolean {
   const voters = facts
     .filter((fact) => fact.kind === 'vote-refused')
     .filter((fact) => fact.candidate === candidate.id && fact.term === candidate.currentTerm)
     .flatMap((fact) => (fact.reason === 'log-behind' ? [fact.node] : []));
-  return 2 * new Set(voters).size > otherVotersOf(candidate).length;
+  return isOutvoted(candidate, voters);
 }

@@ -1,7 +1,7 @@
 import { ageOf } from '../../core/history/event-age.js';
 import { nextMoment, type Moment, type TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { otherVotersOf } from '../../core/raft/quorum.js';
+import { isOutvoted } from '../../core/raft/quorum.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
@@ -67,14 +67,14 @@ export function findLostElection(moment: Moment): LostElection | null {
     isViableElectionStart(world, fact) &&
     (fact.node !== candidate || refusals.length > 0);
   if (starts.some(isNewRound)) return null;
-  const isOutvoted = 2 * votersOf(refusals).length > otherVotersOf(node).length;
-  if (!isOutvoted && !isConnectedToMajority(world, candidate))
+  const cannotWin = isOutvoted(node, votersOf(refusals));
+  if (!cannotWin && !isConnectedToMajority(world, candidate))
     return { ...lost, reason: 'no-majority' };
   const hasRetried = starts.some(
     (fact) => fact !== start && fact.node === candidate && fact.kind === start.kind,
   );
   const hasGivenUp = node.candidacy === null && !isAskingForVotes(world, candidate);
-  if (!isOutvoted && !hasRetried && !hasGivenUp) return null;
+  if (!cannotWin && !hasRetried && !hasGivenUp) return null;
   for (const reason of REFUSAL_REASONS) {
     const voters = votersOf(refusals.filter((fact) => fact.reason === reason));
     if (voters.length > 0) return { ...lost, reason, voters };
