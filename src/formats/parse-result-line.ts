@@ -25,7 +25,6 @@ export function parseResultLine(line: string): LessonResult | null {
   if (`${prefix}.` !== RESULT_LINE_PREFIX || checksum !== resultChecksum(text)) return null;
   try {
     const packed: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
-    if (!Array.isArray(packed)) return null;
     const [about, studentName, word, firstAnswers, correctAnswers, minutes, run, ...optional] =
       packed as unknown[];
     const [at, version, answerTexts, title, wrote, restarts, packedExercise] = optional;

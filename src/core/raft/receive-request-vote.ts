@@ -24,6 +24,7 @@ export function receiveRequestVote(ctx: StepContext, request: RequestVote): void
     ctx.editNode().electionTimer = ctx.newElectionTimer();
   }
 
+  // The vote is stored last, so that an edited rule for the timer still sees the earlier vote.
   if (voteGranted) ctx.editNode().votedFor = request.candidateId;
   ctx.reply = { term: ctx.node.currentTerm, voteGranted };
 }

@@ -47,8 +47,6 @@ const FIGURE_2_DECISIONS = {
 
   /** Returns the log with the request's entries stored in it (§5.3). */
   store(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log {
-    if (entries.length === 0) return log;
-
     // AppendEntries 3: delete the first conflicting entry and everything after it.
     const conflict = firstConflictIndex(log, prevLogIndex, entries);
     let stored = conflict === null ? log : log.truncate(conflict - 1);
