@@ -24,8 +24,8 @@ interface Shown {
 }
 
 /**
- * Measures a first visit to each kind of address on a slow phone, until the servers are drawn. A lesson must also show
- * its first button.
+ * Measures a first visit to each kind of address on a slow phone, until the live page has drawn the servers. A lesson
+ * must also show its first button.
  */
 export async function measureLinkStartup(
   { browser, folder }: BenchBrowser,

@@ -271,9 +271,9 @@ async function measureLoading({ browser, url, loads }: PageBench): Promise<reado
   ];
 }
 
-/** Runs in the page before any other script: records when the controls are painted, and when the cluster is drawn. */
+/** Runs in the page before any other script: records when the controls are painted, and when the live page starts. */
 function markControlTimes(): void {
-  const marks = { controls: '.transport .play', ready: '.stage svg' };
+  const marks = { controls: '.transport .play', ready: '.stage [data-node]' };
   for (const [name, selector] of Object.entries(marks)) {
     requestAnimationFrame(function checkFrame() {
       if (document.querySelector(selector) === null) requestAnimationFrame(checkFrame);
@@ -284,7 +284,7 @@ function markControlTimes(): void {
 }
 
 /**
- * Measures the compressed size of the HTML, scripts and styles: what loads before the stage is visible (in a window and
+ * Measures the compressed size of the HTML, scripts and styles: what loads before the live page starts (in a window and
  * in an iframe), what loads when the page is idle, and the total.
  */
 async function measureDownloadSizes({
@@ -321,7 +321,7 @@ async function measureDownloadSizes({
   ];
 }
 
-/** A requested file, and whether the stage was visible by then. */
+/** A requested file, and whether it was requested before the live page started. */
 interface FetchedFile {
   readonly path: string;
   readonly isInitial: boolean;
@@ -339,10 +339,10 @@ function listFetchedFiles(): readonly FetchedFile[] {
   }));
 }
 
-/** Runs in the page before anything else: marks when the stage becomes visible. */
+/** Runs in the page before anything else: marks when the live page draws the stage. */
 function markStageTime(): void {
   const observer = new MutationObserver(() => {
-    if (document.querySelector('.stage svg') === null) return;
+    if (document.querySelector('.stage [data-node]') === null) return;
     performance.mark('stage');
     observer.disconnect();
   });

@@ -6,48 +6,87 @@ import { median, type Measurement } from './measurements.js';
 const CHANGED_FRAMES = 10;
 const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latency: 60 };
 
-/** Measures the time from navigation to the tenth frame in which the drawing has changed, with an empty cache. */
+/** The moments of a first visit, each with the largest allowed ratio of its time to the release's time. */
+const MILESTONES = [
+  { name: 'first_paint', entry: 'first-contentful-paint', maxRatio: 1.05 },
+  { name: 'servers_visible', entry: 'servers-visible', maxRatio: 1.05 },
+  { name: 'page_usable', entry: 'page-usable', maxRatio: 1.05 },
+  { name: 'moving', entry: 'moving', maxRatio: 1 },
+] as const;
+
+/**
+ * Measures a first visit with an empty cache: the time from navigation until the first paint, until the servers are
+ * visible, until the page is usable, and until the tenth frame in which the drawing has changed.
+ */
 export async function measureStartup(
   { browser, folder }: BenchBrowser,
   releaseFolder: string,
   rounds = 9,
 ): Promise<readonly Measurement[]> {
   const folders = { page: folder, release: releaseFolder };
-  const times = await measureInTurn(folders, rounds, (url) => msUntilMoving(browser, url));
-  const [pageMs, releaseMs] = [median(times.page), median(times.release)];
-  return [
-    { name: 'startup.moving_ms', value: pageMs, unit: 'ms' },
-    { name: 'startup.release.moving_ms', value: releaseMs, unit: 'ms' },
-    { name: 'startup.per_release', value: pageMs / releaseMs, unit: '×', atMost: 1 },
-  ];
+  const visits = await measureInTurn(folders, rounds, (url) => timeMilestones(browser, url));
+  return MILESTONES.flatMap(({ name, maxRatio }, i) => {
+    const pageMs = median(visits.page.map((times) => times[i] ?? NaN));
+    const releaseMs = median(visits.release.map((times) => times[i] ?? NaN));
+    return [
+      { name: `startup.${name}_ms`, value: pageMs, unit: 'ms' },
+      { name: `startup.release.${name}_ms`, value: releaseMs, unit: 'ms' },
+      {
+        name: `startup.${name}.per_release`,
+        value: pageMs / releaseMs,
+        unit: '×',
+        atMost: maxRatio,
+      },
+    ];
+  });
 }
 
-async function msUntilMoving(browser: Browser, url: string): Promise<number> {
+/** Returns the time of each milestone, in ms. */
+async function timeMilestones(browser: Browser, url: string): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
   await throttle(page, NETWORK);
-  await page.addInitScript(watchDrawing, CHANGED_FRAMES);
+  await page.addInitScript(markMilestones, CHANGED_FRAMES);
   await page.goto(url, { waitUntil: 'commit' });
-  const movingAt = await page.waitForFunction(
-    (): unknown => Reflect.get(window, 'movingAt'),
-    null,
+  const found = await page.waitForFunction(
+    (names) => {
+      const times = names.map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN);
+      return times.every(Number.isFinite) ? times : null;
+    },
+    MILESTONES.map(({ entry }) => entry),
     { polling: 200 },
   );
-  const ms = await movingAt.jsonValue();
+  const times = await found.jsonValue();
   await page.close();
-  return Number(ms);
+  return times ?? [];
 }
 
-/** Runs in the page before any other script. Sets `movingAt` once the stage has changed in this many frames. */
-function watchDrawing(frames: number): void {
+/** Runs in the page before any other script. `frames` is the number of frames in which the live stage must change. */
+function markMilestones(frames: number): void {
+  // Only the live page has servers that can be pressed.
+  const liveServer = '.stage [data-node]';
+  const markWhenPainted = (name: string, selector: string) =>
+    requestAnimationFrame(() => {
+      // The frame has been painted by the time the next task runs.
+      void scheduler.postTask(
+        () => {
+          if (document.querySelector(selector) === null) markWhenPainted(name, selector);
+          else performance.mark(name);
+        },
+        { priority: 'user-blocking' },
+      );
+    });
+  markWhenPainted('servers-visible', '.stage .disc');
+  markWhenPainted('page-usable', liveServer);
+
   let hasChanged = false;
   let count = 0;
   new MutationObserver((records) => {
     hasChanged ||= records.some(({ target }) => target.parentElement?.closest('.stage') != null);
   }).observe(document, { attributes: true, childList: true, subtree: true });
   requestAnimationFrame(function countFrame() {
-    if (hasChanged) count++;
+    if (hasChanged && document.querySelector(liveServer) !== null) count++;
     hasChanged = false;
     if (count < frames) requestAnimationFrame(countFrame);
-    else Reflect.set(window, 'movingAt', performance.now());
+    else performance.mark('moving');
   });
 }
