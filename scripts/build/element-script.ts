@@ -1,4 +1,5 @@
-import { build, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
+import { buildClassicScript } from './classic-script.js';
 
 /**
  * Builds `element.js`, which defines `<raftarium-run>` in any page that loads it (docs/embed.md). It works as a module
@@ -8,19 +9,12 @@ export const elementScriptPlugin: Plugin = {
   name: 'element',
   apply: 'build',
   async generateBundle() {
-    const output = await build({
-      configFile: false,
-      logLevel: 'warn',
-      build: {
-        // This is lower than the page's target, so that an old browser can still show the page's "too old" notice.
-        target: 'es2017',
-        write: false,
-        copyPublicDir: false,
-        lib: { entry: 'src/api/element/element.ts', formats: ['iife'], name: 'raftariumElement' },
-      },
-    });
-    const [chunk] = [output].flat().flatMap((one) => ('output' in one ? one.output : []));
-    if (chunk?.type !== 'chunk') throw new Error('the element was not built');
-    this.emitFile({ type: 'asset', fileName: 'element.js', source: chunk.code });
+    // The target is lower than the page's, so that an old browser can still show the page's "too old" notice.
+    const source = await buildClassicScript(
+      'src/api/element/element.ts',
+      'raftariumElement',
+      'es2017',
+    );
+    this.emitFile({ type: 'asset', fileName: 'element.js', source });
   },
 };

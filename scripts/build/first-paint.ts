@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGE_NAMES } from '../../src/i18n/languages.js';
+import { buildClassicScript } from './classic-script.js';
 
 /** Replaces CSS imports with empty modules, because prerendering needs only the markup. */
 const withoutStyles: Plugin = {
@@ -11,8 +12,8 @@ const withoutStyles: Plugin = {
 };
 
 /**
- * Puts the bar, headline and controls into the built HTML, so that they appear before any script has loaded. The normal
- * components draw them; `index.html` chooses among the templates.
+ * Puts the bar, headline, controls and opening cluster into the built HTML, so that they appear before any other file
+ * has loaded. The normal components draw them; `index.html` chooses among the templates.
  */
 const prerenderPlugin: Plugin = {
   name: 'first-paint',
@@ -30,7 +31,11 @@ const prerenderPlugin: Plugin = {
         plugins: [withoutStyles],
       });
       Reflect.deleteProperty(globalThis, 'window');
-      return html.replace('<!-- templates -->', () => module.firstPaintTemplates);
+      const cluster = join(import.meta.dirname, 'opening-cluster.tsx');
+      const script = await buildClassicScript(cluster, 'openingCluster', 'es2023');
+      return html
+        .replace('<!-- templates -->', () => module.firstPaintTemplates)
+        .replace('<!-- opening cluster -->', () => `<script>${script}</script>`);
     },
   },
 };

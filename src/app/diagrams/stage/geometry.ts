@@ -60,6 +60,13 @@ export function findNodePlacement(geometry: StageGeometry, id: NodeId): NodePlac
   return geometry.spots.find((spot) => spot.id === id);
 }
 
+/** Each pair of nodes, once. */
+export function nodePairs({
+  spots,
+}: StageGeometry): readonly (readonly [NodePlacement, NodePlacement])[] {
+  return spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
+}
+
 export function boxCenterOf({ x, y, width, height }: Box): Point {
   return { x: x + width / 2, y: y + height / 2 };
 }

@@ -6,6 +6,7 @@ import type { NetworkSide } from '../../../teaching/annotations/network-sides.js
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import {
   MAX_LABELLED_SERVERS,
+  nodePairs,
   type StageGeometry,
   type NodePlacement,
   type Point,
@@ -83,13 +84,6 @@ export function StaticNetworkLinks(props: NetworkLinksProps) {
       ))}
     </g>
   );
-}
-
-/** Each pair of nodes, once. */
-export function nodePairs({
-  spots,
-}: StageGeometry): readonly (readonly [NodePlacement, NodePlacement])[] {
-  return spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 }
 
 /**

@@ -14,7 +14,8 @@ import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
 import { PlayheadSvgSpan } from '../../ui/playhead-text.js';
-import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM } from '../../ui/text-width.js';
+import { DiscDrawing } from './disc-drawing.js';
 import type { Box, LabelBox, StageGeometry, NodePlacement } from './geometry.js';
 import { latestWriteLabel } from './latest-write.js';
 import {
@@ -98,12 +99,6 @@ export function nodeClassNames(server: RaftServer, selected: boolean): string {
   return `node ${roleOrStatusOf(server)} ${termColorClass(server.node.currentTerm)} ${selected ? 'selected' : ''}`;
 }
 
-/** Width of the highlight around a selected node, in em. */
-const HALO_WIDTH_EM = 0.4;
-
-/** Number of dashes in a candidate's rim. */
-const CANDIDATE_DASH_COUNT = 16;
-
 /** Draws a server's disc. Its shape shows the role, and its colour shows the term. */
 export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) {
   const write = useAppState((state) =>
@@ -112,68 +107,27 @@ export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) 
   const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
   const hasRole = useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
   const role = roleOrStatusOf(server);
-  const { disc, em, outerRadius } = geometry;
-  const crownPlacement = crownPlacementOn(disc);
-  const dash = (2 * Math.PI * disc) / CANDIDATE_DASH_COUNT;
   const leads = useIsUnseenLeader(server) || role === 'leader';
-  const hasCrown = hasRole && leads && disc > 1.65 * em;
-  const idSize = clamp(0.56 * disc, 0.95 * em, 1.85 * em);
-  const termSize = clamp(0.32 * disc, 0.88 * em, (hasTerm ? 1.1 : 1.6) * em);
-  // A tiny disc has room only for the name. The term is in the server's row.
-  const hasTwoLines = disc > 1.2 * em && (hasTerm || write !== '');
-  const idBaseline = !hasTwoLines
-    ? 0.36 * idSize
-    : Math.min(0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc, 0.7 * disc - 1.12 * termSize);
-  const termBaseline = idBaseline + 1.12 * termSize;
-  function secondLine(): string {
+  function details(): readonly string[] {
     const { currentTerm } = server.node;
-    if (write !== '') return hasTerm ? `t${currentTerm} ${write}` : write;
-    if (wasNeverReached(server)) return '?';
-    return termTextThatFits(currentTerm, 2 * halfChord(disc, termBaseline), termSize, words);
+    if (write !== '') return [hasTerm ? `t${currentTerm} ${write}` : write];
+    if (!hasTerm) return [];
+    return wasNeverReached(server) ? ['?'] : termTextsOf(currentTerm, words);
   }
   return (
-    <g transform={`translate(${spot.x},${spot.y})`}>
-      <circle className="halo" r={outerRadius + HALO_WIDTH_EM * em} />
-      <circle className="focus" r={outerRadius + 0.25 * em} />
-      <circle
-        className="disc"
-        r={disc}
-        strokeDasharray={role === 'candidate' ? `${0.58 * dash} ${0.42 * dash}` : undefined}
-      />
-      {hasCrown && (
-        <g
-          className="crown"
-          transform={`translate(0,${crownPlacement.y}) scale(${crownPlacement.scale})`}
-        >
-          {crown ?? <path d={CROWN_PATH} />}
-        </g>
-      )}
-      <text className="id" y={idBaseline} fontSize={idSize}>
-        {server.id}
-      </text>
-      {hasTwoLines && (
-        <text className="term" y={termBaseline} fontSize={termSize}>
-          {secondLine()}
-        </text>
-      )}
-    </g>
+    <DiscDrawing
+      {...{ spot, geometry }}
+      details={details()}
+      hasLargeDetail={!hasTerm}
+      isCandidate={role === 'candidate'}
+      crown={hasRole && leads ? (crown ?? <path d={CROWN_PATH} />) : null}
+    />
   );
 }
 
-/** The distance of the crown below the centre of a disc, in px, and its scale. */
-export function crownPlacementOn(disc: number): { readonly y: number; readonly scale: number } {
-  return { y: -0.62 * disc, scale: disc / 42 };
-}
-
-const clamp = (length: number, min: number, max: number) => Math.max(min, Math.min(length, max));
-
-/** Half the width of a disc at a distance below its centre. */
-const halfChord = (disc: number, below: number) => Math.sqrt(Math.max(0, disc ** 2 - below ** 2));
-
-/** A term in words or, if that is too wide, in the short form of a log cell. `size` is the letter size in px. */
-function termTextThatFits(term: number, width: number, size: number, words: Words): string {
-  const fullText = words.term(term);
-  return textWidth(fullText, size, 'bold') < 0.9 * width ? fullText : `t${term}`;
+/** Returns a term in words, and in the short form of a log cell. */
+export function termTextsOf(term: number, words: Words): readonly string[] {
+  return [words.term(term), `t${term}`];
 }
 
 /** Renders a server's role, and a status text if its countdown is not running. */

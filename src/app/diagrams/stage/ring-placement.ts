@@ -1,4 +1,8 @@
-import { cross, extent, greatest, min, pairs, pointRadial, range, scaleLinear } from 'd3';
+/*
+ * This file is also part of a script in the HTML (scripts/build/opening-cluster.tsx). It avoids D3's scales and shapes,
+ * which would make that script several times as large.
+ */
+import { cross, greatest, min, pairs, range } from 'd3';
 import { CAPTION_SIZES_EM } from './caption-layout.js';
 import {
   MAX_LABELLED_SERVERS,
@@ -48,8 +52,8 @@ const ROLE_MARGINS_EM = 0.6;
 /** The minimum stage height for a ring. Below it, the servers are placed in a row. */
 const MIN_RING_HEIGHT_EM = 3;
 
-/** Maps the stage's width to extra side padding, which keeps clients away from the window's edge. */
-const sidePaddingEm = scaleLinear([40, 48], [0, 0.8]).clamp(true);
+/** The extra side padding of a stage that is wider than 40 em, which keeps clients away from the window's edge. */
+const sidePaddingEm = (width: number) => 0.8 * Math.max(0, Math.min((width - 40) / 8, 1));
 
 /** The room that a ring leaves for its labels. */
 interface Arrangement {
@@ -185,14 +189,19 @@ function pointsOnRing(
   if (count <= 2)
     return (count === 1 ? [0] : [-1, 1]).map((to) => ({ x: width / 2 + to * halfWidth, y }));
   const halfHeight = Math.min(free.y, halfWidth * MAX_HEIGHT_RATIO) / 2;
-  const circle = range(count).map((i) => pointRadial((2 * Math.PI * i) / count, 1));
-  const scaleOf = (axis: 0 | 1, middle: number, half: number) =>
-    scaleLinear(extent(circle, (point) => point[axis]) as [number, number], [
-      middle - half,
-      middle + half,
-    ]);
-  const [toX, toY] = [scaleOf(0, width / 2, halfWidth), scaleOf(1, y, halfHeight)];
-  return circle.map((point) => ({ x: toX(point[0]), y: toY(point[1]) }));
+  const angles = range(count).map((i) => (2 * Math.PI * i) / count - Math.PI / 2);
+  const toX = stretch(angles.map(Math.cos), width / 2 - halfWidth, width / 2 + halfWidth);
+  const toY = stretch(angles.map(Math.sin), y - halfHeight, y + halfHeight);
+  return angles.map((angle) => ({ x: toX(Math.cos(angle)), y: toY(Math.sin(angle)) }));
+}
+
+/** Returns the linear function that maps the lowest value to `from`, and the highest value to `to`. */
+function stretch(values: readonly number[], from: number, to: number): (value: number) => number {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  return (value) => {
+    const share = (value - low) / (high - low);
+    return from * (1 - share) + to * share;
+  };
 }
 
 /** The smallest distance between the centres of two neighbours. */

@@ -7,7 +7,7 @@ import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import type { NodePlacement, StageGeometry } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
-import { crownPlacementOn } from './node-disc.js';
+import { crownPlacementOn } from './disc-drawing.js';
 import { TIMEOUT_RAYS_SIZE_EM } from './labels/label-candidates.js';
 
 interface Props {

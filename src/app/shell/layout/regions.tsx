@@ -54,7 +54,7 @@ export function PageRegionGrid({ isCovered, children }: Props) {
 const flag = (isSet: boolean) => (isSet ? '' : undefined);
 
 /** Returns the data attributes through which this folder's style sheets read the app's state. */
-function layoutAttributes(
+export function layoutAttributes(
   state: AppState,
   isRecorded: boolean,
 ): Record<`data-${string}`, string | undefined> {

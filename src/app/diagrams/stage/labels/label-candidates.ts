@@ -1,6 +1,7 @@
 import { cross, pairs, polygonContains, range } from 'd3';
 import type { NodeId } from '../../../../core/raft/node.js';
 import {
+  nodePairs,
   boxesCollide,
   distanceToBox,
   boxCenterOf,
@@ -16,7 +17,6 @@ import {
   pointOnLane,
   unitVector,
 } from '../messages/message-lanes.js';
-import { nodePairs } from '../network-links.js';
 
 /**
  * What a label belongs to. It is placed beside one of these servers, on a server's ring, or on the link between two.

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { layOutCaption } from '../../../../../src/app/diagrams/stage/caption-layout.js';
 import {
+  nodePairs,
   boxesCollide,
   distanceToBox,
   boxCenterOf,
@@ -13,7 +14,6 @@ import {
   linkCurveBetween,
   pointOnLane,
 } from '../../../../../src/app/diagrams/stage/messages/message-lanes.js';
-import { nodePairs } from '../../../../../src/app/diagrams/stage/network-links.js';
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
 import {
   firstMomentOfWorld,
