@@ -19,32 +19,43 @@ export interface OpeningServer {
   readonly details: readonly string[];
 }
 
-let frame = 0;
-drawInNextFrame();
-addEventListener('resize', drawInNextFrame);
-// A font can change the headline's height. If it fails to load, nothing changes.
-for (const font of document.fonts) font.loaded.then(drawInNextFrame, () => {});
-
-function drawInNextFrame(): void {
-  cancelAnimationFrame(frame);
-  frame = requestAnimationFrame(drawOpeningCluster);
+// Only the template of a first visit lists its servers.
+const firstVisitPage = document.querySelector<HTMLElement>('[data-opening-servers]');
+if (firstVisitPage !== null) {
+  keepHeadlineFitted(firstVisitPage);
+  keepClusterDrawn(firstVisitPage);
 }
 
-/** Does nothing on other visits, or once the live page has replaced the prerendered one. */
-function drawOpeningCluster(): void {
-  const page = document.querySelector<HTMLElement>('[data-opening-servers]');
-  const headline = page?.querySelector<HTMLElement>('.headline');
-  const stageBox = page?.querySelector('.stage-box');
-  const tabsRoom = page?.querySelector('.tabs-room');
-  if (!page || !headline || !stageBox || !tabsRoom) return;
-  // The stage gets the height that the headline leaves.
-  fitHeadline(headline);
+/** Fits the headline as the live page will, because the stage gets the height that the headline leaves. */
+function keepHeadlineFitted(page: HTMLElement): void {
+  const headline = page.querySelector<HTMLElement>('.headline');
+  let frame = 0;
+  function fitInNextFrame(): void {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(() => {
+      if (headline?.isConnected) fitHeadline(headline);
+    });
+  }
+  fitInNextFrame();
+  addEventListener('resize', fitInNextFrame);
+  // If a font fails to load, the headline stays as it is.
+  for (const font of document.fonts) font.loaded.then(fitInNextFrame, () => {});
+}
+
+/** Draws the cluster whenever the stage gets a new size, until the live page replaces `page`. */
+function keepClusterDrawn(page: HTMLElement): void {
   const servers = JSON.parse(page.dataset['openingServers'] ?? '') as readonly OpeningServer[];
   const ids = servers.map(({ id }) => id);
-  const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-  const { width, height } = tabsRoom.getBoundingClientRect();
-  const geometry = layOutStage(ids, stageBox.getBoundingClientRect(), em, { width, height });
-  stageBox.replaceChildren(...toSvgNodes(<OpeningCluster {...{ servers, geometry }} />));
+  const stageBox = page.querySelector('.stage-box');
+  const tabsRoom = page.querySelector('.tabs-room');
+  if (stageBox === null || tabsRoom === null) return;
+  new ResizeObserver(() => {
+    if (!page.isConnected) return;
+    const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+    const { width, height } = tabsRoom.getBoundingClientRect();
+    const geometry = layOutStage(ids, stageBox.getBoundingClientRect(), em, { width, height });
+    stageBox.replaceChildren(...toSvgNodes(<OpeningCluster {...{ servers, geometry }} />));
+  }).observe(stageBox);
 }
 
 interface Props {
