@@ -12,7 +12,7 @@ import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';
-import { sampleOf } from '../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 
 /** The page's state before and after each step plays. */
 async function playSteps(name: LessonName) {
@@ -79,18 +79,23 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
   });
 });
 
-it('The question about three copies of x = 2 highlights those copies, and then their overwrite', async () => {
-  const { before, after } = (await playSteps('own-term'))[6]!;
-  expect(annotationsOf(before)).toEqual(
-    ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
-  );
-  expect(after.highlight!.latest.fact.kind).toBe('entries-deleted');
-});
+it.runIf(IS_FULL_SIZE)(
+  'The question about three copies of x = 2 highlights those copies, and then their overwrite',
+  async () => {
+    const { before, after } = (await playSteps('own-term'))[6]!;
+    expect(annotationsOf(before)).toEqual(
+      ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
+    );
+    expect(after.highlight!.latest.fact.kind).toBe('entries-deleted');
+  },
+);
 
-it.each([
-  ['own-term', true],
-  ['leader', false],
-] as const)('In the lesson "%s", hiding the election timers is %s', async (name, isHidden) => {
+it.each(
+  sampleOf([
+    ['own-term', true],
+    ['leader', false],
+  ] as const),
+)('In the lesson "%s", hiding the election timers is %s', async (name, isHidden) => {
   const steps = await playSteps(name);
   expect(new Set(steps.map(({ before }) => areElectionsScripted(before)))).toEqual(
     new Set([isHidden]),

@@ -111,28 +111,25 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it.each([
-    ['S1', 'older-write-committed'],
-    ['S4', 'older-write-lost'],
-  ] as const)(
-    'says what happens to an entry on two of five servers after %s wins',
-    (winner, text) => {
-      const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
-      for (const commands of [
-        [timeOut('S3')],
-        [{ do: 'partition', groups: [['S1', 'S3']] }, write],
-        [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
-      ] as const) {
-        raftarium.dispatchAll(commands);
-        raftarium.seekBy(60);
-      }
-      raftarium.seekBy(200);
-      raftarium.dispatch({ ...write, command: 'SET z = 4' });
-      expect(watch(raftarium, 30_000).at(-1)).toMatch(
-        sideEffectPattern(text, { command: 'z = 3' }),
-      );
-    },
-  );
+  it.each(
+    sampleOf([
+      ['S1', 'older-write-committed'],
+      ['S4', 'older-write-lost'],
+    ] as const),
+  )('says what happens to an entry on two of five servers after %s wins', (winner, text) => {
+    const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+    for (const commands of [
+      [timeOut('S3')],
+      [{ do: 'partition', groups: [['S1', 'S3']] }, write],
+      [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
+    ] as const) {
+      raftarium.dispatchAll(commands);
+      raftarium.seekBy(60);
+    }
+    raftarium.seekBy(200);
+    raftarium.dispatch({ ...write, command: 'SET z = 4' });
+    expect(watch(raftarium, 30_000).at(-1)).toMatch(sideEffectPattern(text, { command: 'z = 3' }));
+  });
 
   it('does not call an entry safe after a server that confirmed it was wiped', () => {
     const raftarium = openingRunAt(1000);

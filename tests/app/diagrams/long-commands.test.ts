@@ -9,7 +9,7 @@ import { Log, type Entry } from '../../../src/core/raft/log.js';
 import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
 import { shortCommand } from '../../../src/i18n/short-command-formats.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** The room for all rows' cells in em, as measured on the page, and the number of entries that must be whole. */
 const SCREENS = [
@@ -124,7 +124,7 @@ describe.each(sampleOf(SCREENS))('Ordinary commands on $name with $nodes servers
     );
   });
 
-  it('keep their columns while a write is followed', () => {
+  it.runIf(IS_FULL_SIZE)('keep their columns while a write is followed', () => {
     const raftarium = createRaftarium({ seed: 1, nodes }, returningVisitorPreferences);
     raftarium.dispatch({ do: 'time-out', node: 'S1' });
     raftarium.seekBy(200);

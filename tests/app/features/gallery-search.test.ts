@@ -54,11 +54,14 @@ const COMMON = [
 ] as const;
 
 describe('The search', () => {
-  it.each(COMMON)('answers “%s” first, and finds it by “%s”', (question, keywords, name) => {
-    expect(runDescriptions(question, 1)).toEqual([`question/${name}`]);
-    expect(runDescriptions(keywords)).toContain(`question/${name}`);
-    expect([search(question).isAnswered, search(keywords).isAnswered]).toEqual([true, true]);
-  });
+  it.each(sampleOf(COMMON))(
+    'answers “%s” first, and finds it by “%s”',
+    (question, keywords, name) => {
+      expect(runDescriptions(question, 1)).toEqual([`question/${name}`]);
+      expect(runDescriptions(keywords)).toContain(`question/${name}`);
+      expect([search(question).isAnswered, search(keywords).isAnswered]).toEqual([true, true]);
+    },
+  );
 
   it.each(sampleOf(['en', 'zh'] as const))(
     'ranks each question first when its text is typed in %s',

@@ -26,7 +26,7 @@ import { expectationsOfStops } from '../../../src/teaching/scenarios/scenario-st
 import { descriptionWithOutline } from '../../../src/teaching/story/scenario-outline.js';
 import { arbitraryMixedScript, playMixedScript } from '../../support/mixed-runs.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
+import { sampleOf, sampleSize } from '../../support/sample.js';
 
 const newPage = (): Raftarium => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 const eventOf = (page: Raftarium): number => page.playhead().moment.world.events;
@@ -93,7 +93,7 @@ function askAt(author: Raftarium, events: readonly number[]): void {
 }
 
 describe('A lesson from a mixed run', () => {
-  it.each(['forwards', 'backwards'])(
+  it.each(sampleOf(['forwards', 'backwards']))(
     'written %s plays from each question exactly to the next',
     (order) => {
       forChosenEvents((author, events) => {

@@ -13,7 +13,7 @@ import {
   parseScenario,
   scenarioToJson,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { sampleOf } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 import { simulatedNodes } from './simulated-node.js';
 
 type Request = RequestVote | AppendEntries;
@@ -100,21 +100,24 @@ describe.each(sampleOf(PLAYS))(
       );
     });
 
-    it('is a valid scenario that ends at the expectation that failed', async () => {
-      const simulated = await simulatePlay(plan.servers, plan.play);
-      const ends =
-        simulated === null
-          ? []
-          : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
-      for (const [correct, at] of ends) {
-        const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
-        expect(story.runDescription?.end).toMatchObject({
-          at,
-          why: expect.stringContaining(correct),
-        });
-        expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
-      }
-    });
+    it.runIf(IS_FULL_SIZE)(
+      'is a valid scenario that ends at the expectation that failed',
+      async () => {
+        const simulated = await simulatePlay(plan.servers, plan.play);
+        const ends =
+          simulated === null
+            ? []
+            : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
+        for (const [correct, at] of ends) {
+          const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
+          expect(story.runDescription?.end).toMatchObject({
+            at,
+            why: expect.stringContaining(correct),
+          });
+          expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
+        }
+      },
+    );
   },
 );
 

@@ -129,12 +129,15 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     },
   );
 
-  it('with reply-term-ignored keep a leader in place after a reply from a later term', () => {
-    expect(sum('stale', 'reply-term-ignored')).toBeGreaterThan(0);
-    expect(sum('stale', null)).toBe(0);
-  });
+  it.runIf(IS_FULL_SIZE)(
+    'with reply-term-ignored keep a leader in place after a reply from a later term',
+    () => {
+      expect(sum('stale', 'reply-term-ignored')).toBeGreaterThan(0);
+      expect(sum('stale', null)).toBe(0);
+    },
+  );
 
-  it('with log-from-zero leave a request uncommitted', () => {
+  it.runIf(IS_FULL_SIZE)('with log-from-zero leave a request uncommitted', () => {
     expect(sum('committed', 'log-from-zero')).toBe(0);
     expect(sum('committed', null)).toBeGreaterThan(15);
   });

@@ -7,6 +7,7 @@ import {
 } from '../../../../src/app/diagrams/stage/server-band-shapes.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { distanceToSegment } from '../../../support/distance-to-segment.js';
+import { IS_FULL_SIZE } from '../../../support/sample.js';
 
 function covers(polygon: readonly Point[], neck: number, point: Point): boolean {
   return (
@@ -44,11 +45,11 @@ describe.each([
     });
   });
 
-  it('is one connected shape', () => {
+  it.runIf(IS_FULL_SIZE)('is one connected shape', () => {
     expect(bands.filter((band) => !isInOnePiece(band)).map(({ name }) => name)).toEqual([]);
   });
 
-  it('lies under no server of the other side', () => {
+  it.runIf(IS_FULL_SIZE)('lies under no server of the other side', () => {
     const faulty = bands.filter(({ polygons, others, neck }) =>
       cross(polygons, others).some(([polygon, spot]) => covers(polygon, neck, spot)),
     );

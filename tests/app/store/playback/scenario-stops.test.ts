@@ -20,6 +20,7 @@ import {
 } from '../../../../src/teaching/scenarios/scenario-document.js';
 import type { ScenarioName } from '../../../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { sampleOf } from '../../../support/sample.js';
 
 const FRAME_MS = 100;
 
@@ -105,7 +106,7 @@ describe('A built-in scenario', () => {
     expect([page.store.getState().playing, shownStop(page)?.place]).toEqual([false, 'start']);
   });
 
-  it.each(['first-election', 'figure-8-mistake'] as const)(
+  it.each(sampleOf(['first-election', 'figure-8-mistake'] as const))(
     'pauses at each stop after Next stop, and not at a violation: %s',
     (name) => {
       const page = openNamed(name);

@@ -8,6 +8,7 @@ import { Run } from '../../../../src/core/history/run.js';
 import { BUG_REPROS } from '../../../../src/teaching/bug-lab/repros.js';
 import type { BugName } from '../../../../src/core/edits/bugs.js';
 import { playBugToViolation, playBugRepro } from '../../../support/bug-repros.js';
+import { sampleOf } from '../../../support/sample.js';
 
 /** A short form of the evidence, with a cross for wrong steps. */
 function summarize(evidence: readonly ViolationEvidence[]): readonly string[] {
@@ -77,12 +78,14 @@ describe('The evidence for a violation', () => {
     expect(evidence[3]?.step).toMatchObject({ copies: 2, nodes: 3 });
   });
 
-  it.each([
-    ['reply-success-ignored', 1, 3],
-    ['match-is-last-index', 1, 3],
-    ['late-acks-counted', 2, 5],
-    ['match-not-reset', 2, 5],
-  ] as const)('shows a commit with too few copies for %s', (bug, copies, nodes) => {
+  it.each(
+    sampleOf([
+      ['reply-success-ignored', 1, 3],
+      ['match-is-last-index', 1, 3],
+      ['late-acks-counted', 2, 5],
+      ['match-not-reset', 2, 5],
+    ] as const),
+  )('shows a commit with too few copies for %s', (bug, copies, nodes) => {
     const wrong = evidenceFor(bug).filter((one) => one.wrong);
     expect(wrong.map(({ step }) => step)).toMatchObject([
       { kind: 'commit', copies, nodes },
