@@ -45,3 +45,7 @@ describe('In a generated run', () => {
     expect(restoring.map((command) => command.do)).toEqual(added);
   });
 });
+
+it('A run with a generator’s settings but without a script is not generated', () => {
+  expect(withGeneratedMark(SUPPRESSED).generated).toBeUndefined();
+});
