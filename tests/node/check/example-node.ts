@@ -9,11 +9,14 @@ export type Edit = readonly [string, string];
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
 deleteFolderOnExit(folder);
 
-/** No test cuts the power. The first timeouts are short, and grow to the usual ones for a busy machine. */
+/**
+ * No test cuts the power. Only the first timeout is short: on a busy machine, a second short one would interrupt every
+ * attempt at a case that begins with the node's first election.
+ */
 const LESS_WAITING: readonly Edit[] = [
   ['flush: true', 'flush: false'],
   ['const MIN_ELECTION_MS = 150;', 'let resets = 0;'],
-  ['MIN_ELECTION_MS', 'Math.min(150, 10 * 2 ** resets++)'],
+  ['MIN_ELECTION_MS', '(resets++ === 0 ? 10 : 150)'],
 ];
 
 /** The command that starts a copy of the example node, with each text replaced by the other of its pair. */
