@@ -20,7 +20,7 @@ const FIELDS = {
   restarts: 1,
 };
 
-/** A line with a correct checksum, whatever its content. */
+/** Encodes any value as a line with a correct checksum. */
 function lineOf(content: unknown): string {
   const text = toBase64Url(new TextEncoder().encode(JSON.stringify(content)));
   return `R1.${text}.${resultChecksum(text)}`;

@@ -177,7 +177,7 @@ function connectedLeaderOf(world: World, node: NodeId): NodeId | null {
   return leader !== undefined && nodesConnectedTo(world, leader).includes(node) ? leader : null;
 }
 
-/** Returns true if so many voters have refused a candidate because of its log that it cannot win. */
+/** Returns true if a candidate cannot win, because too many voters have rejected its log as out of date. */
 function isRefusedForLog(candidate: RaftNode, facts: readonly Fact[]): boolean {
   const voters = facts
     .filter((fact) => fact.kind === 'vote-refused')
