@@ -67,12 +67,21 @@ export function* searchForCounterexample(
  * so adding a size cannot lose one.
  */
 class CounterexampleSearch {
-  result: ModelCheckResult;
   readonly #searches: readonly ClusterSearch[];
+  #searched: SearchCoverage;
+  /** The shortest violation of safety so far. */
+  #unsafeRun: Counterexample | null = null;
 
   constructor({ edits, capabilities, nodes }: ModelCheckQuery) {
-    this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null, stall: null };
     this.#searches = nodes.map((size) => new ClusterSearch(size, edits, capabilities));
+    this.#searched = { nodes, steps: 0, randomRuns: 0 };
+  }
+
+  /** Includes a crash or a stall as soon as it is found, because the rest of that turn can take seconds. */
+  get result(): ModelCheckResult {
+    const broken = this.#unsafeRun ?? this.#shortestCrash;
+    const stall = this.#searches.find((search) => search.stall !== null)?.stall ?? null;
+    return { searched: this.#searched, broken, stall: broken === null ? stall : null };
   }
 
   *run(): Generator<void, void> {
@@ -87,10 +96,6 @@ class CounterexampleSearch {
     }
   }
 
-  get #unsafeRun(): Counterexample | null {
-    return verdictOf(this.result) === 'unsafe' ? this.result.broken : null;
-  }
-
   /** The shortest crash of all sizes. Of two equally long ones, it is that of the earlier size. */
   get #shortestCrash(): Counterexample | null {
     const crashes = this.#searches.flatMap(({ crash }) => crash ?? []);
@@ -103,26 +108,24 @@ class CounterexampleSearch {
   ): Generator<void, void> {
     for (const search of this.#searches) {
       if (this.#unsafeRun !== null) return;
-      const broken = (yield* play(search)) ?? this.#shortestCrash;
-      const searched = {
-        nodes: this.result.searched.nodes,
+      this.#unsafeRun = yield* play(search);
+      this.#searched = {
+        nodes: this.#searched.nodes,
         steps: this.#searches[0]?.clearedSteps ?? 0,
         randomRuns: this.#searches.reduce((sum, { randomRuns }) => sum + randomRuns, 0),
       };
-      const stall = broken === null ? (this.result.stall ?? search.stall) : null;
-      this.result = { searched, broken, stall };
     }
   }
 
   /** Looks for a shorter counterexample than one that was found at random. */
   *#shortenRandomRun(first: Counterexample): Generator<void, void> {
-    const search = this.#searches[this.result.searched.nodes.indexOf(first.origin.nodes ?? 0)]!;
+    const search = this.#searches[this.#searched.nodes.indexOf(first.origin.nodes ?? 0)]!;
     let best = first;
     for (let i = 0; i < MAX_SHORTENING_ROUNDS && best.steps.length > MAX_EXHAUSTIVE_STEPS; i++) {
       const other = yield* search.playModelRuns();
       if (other === null || other.steps.length >= best.steps.length) continue;
       best = other;
-      this.result = { ...this.result, broken: best };
+      this.#unsafeRun = best;
     }
     // Include the known length, because an equally long run with fewer nodes is easier to follow.
     // A run of the model is easier to follow than a run by hand, even if it has more steps.
@@ -138,7 +141,7 @@ class CounterexampleSearch {
       for (const search of this.#searches) {
         const broken = yield* search.searchLevelWithFaults(steps);
         if (broken === null) continue;
-        this.result = { ...this.result, broken };
+        this.#unsafeRun = broken;
         return;
       }
     }

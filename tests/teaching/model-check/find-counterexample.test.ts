@@ -19,6 +19,7 @@ import { RandomSearcher } from '../../../src/teaching/model-check/random-searche
 import { shrinkCounterexample } from '../../../src/teaching/model-check/shrink-counterexample.js';
 import {
   searchForCounterexample,
+  verdictOf,
   type ModelCheckQuery,
   type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
@@ -44,6 +45,8 @@ function search(
     if (done === true || isEnough(value)) return value;
   }
 }
+
+const isUnsafe = (found: ModelCheckResult) => verdictOf(found) === 'unsafe';
 
 /** Checks that the edit causes the violation, and that each step matches its description. */
 function expectValidCounterexample(broken: Counterexample | null): void {
@@ -141,11 +144,13 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
       ([name]) => IS_FULL_SIZE || QUICKLY_FOUND.has(name),
     ),
   )('finds the shortest one with %s', (name, [steps, nodes = 3]) => {
-    const { broken } = search(
-      { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
-      ({ broken }) =>
-        broken?.steps.every((step) => 'move' in step) === true && broken.steps.length <= steps,
-    );
+    const verdict = name === 'no-bounds-check' ? 'crash' : 'unsafe';
+    const { broken } = search({ edits: BUG_EDITS[name as BugName], nodes: [nodes] }, (found) => {
+      const run = found.broken?.steps ?? [];
+      return (
+        verdictOf(found) === verdict && run.length <= steps && run.every((step) => 'move' in step)
+      );
+    });
     expect(broken?.steps).toHaveLength(steps);
     expectValidCounterexample(broken);
   });
@@ -154,10 +159,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     'finds a counterexample with %s',
     (name, nodes) => {
       const { capabilities = [] } = BUG_REPROS[name];
-      const { broken } = search(
-        { edits: BUG_EDITS[name], capabilities, nodes: [nodes] },
-        (found) => found.broken !== null,
-      );
+      const { broken } = search({ edits: BUG_EDITS[name], capabilities, nodes: [nodes] }, isUnsafe);
       expect(broken).not.toBeNull();
       expectValidCounterexample(broken);
     },
@@ -243,7 +245,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
   it.runIf(IS_FULL_SIZE).each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
     'finds a long variant of Figure 8 with three servers for %j',
     (edits) => {
-      const { broken } = search({ edits }, (found) => found.broken !== null);
+      const { broken } = search({ edits }, isUnsafe);
       expect(broken?.steps.length).toBeGreaterThan(6);
       expectValidCounterexample(broken);
     },
@@ -253,7 +255,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     // This edit needs a long random run, and is harmless with a single server.
     const edits = { 'log-after-leading': 'commitIndex + 1' };
     const firstFound = (nodes: readonly number[]): Counterexample | null =>
-      search({ edits, nodes }, ({ broken }) => broken !== null).broken;
+      search({ edits, nodes }, isUnsafe).broken;
     const alone = firstFound([3]);
     expectValidCounterexample(alone);
     expect(firstFound([1, 3])).toEqual(alone);

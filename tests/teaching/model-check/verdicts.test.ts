@@ -92,6 +92,11 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     expect([...verdicts].slice(-2)).toEqual(['crash', 'unsafe']);
   });
 
+  it('reports a crash at once, without waiting for the end of the random runs', () => {
+    const edits = { 'log-matches': 'log[prevLogIndex].term = prevLogTerm' };
+    expect(search(edits, 'crash', [3]).searched.randomRuns).toBe(0);
+  });
+
   it('stays a crash after a whole search that finds no violation of safety', () => {
     const edits = { 'log-matches': 'log[prevLogIndex].term = prevLogTerm' };
     const question = { edits, capabilities: [], nodes: [3] };
