@@ -39,9 +39,11 @@ test('In By hand mode, each message shows its term, and Drop all removes all mes
   const rows = hand.getByRole('listitem');
   await expect(rows.filter({ hasText: 'x=5' })).toContainText([term(1), term(1)]);
   await expect(rows.filter({ hasText: 'S1 → S2' })).toContainText(term(2));
+  await expect(app.inFlight()).toHaveCount(4);
   await hand.getByRole('button', { name: messages.dropAll }).click();
   await expect(hand).toContainText(words.faults.hand.noMessages);
   await expect(page.locator('.messages .message:visible')).toHaveCount(0);
+  await expect(app.inFlight()).toHaveCount(0);
 });
 
 test('Inspect says at once that a dropped request is lost', async ({ app, page }) => {

@@ -12,7 +12,7 @@ import type { ServerGroup } from './server-groups.js';
 import { formatTallyLine } from './labels/tally-variants.js';
 import { visibleClients } from './clients/use-visible-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './clients/client-labels.js';
-import { describeMessageInFlight } from './messages/message-descriptions.js';
+import { MessageList } from './messages/message-list.js';
 import { isConnectionError } from './messages/messages-in-flight.js';
 import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 
@@ -74,16 +74,7 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
           </ul>
         </>
       )}
-      <h2>{words.stage.messages}</h2>
-      {flying.length === 0 ? (
-        <p>{words.stage.noMessages}</p>
-      ) : (
-        <ul>
-          {flying.map((exchange) => (
-            <li key={exchange.id}>{describeMessageInFlight(exchange, world.time, words)}</li>
-          ))}
-        </ul>
-      )}
+      <MessageList exchanges={flying} />
     </div>
   );
 }

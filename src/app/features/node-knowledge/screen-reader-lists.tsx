@@ -1,6 +1,6 @@
 import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
-import { describeMessageInFlight } from '../../diagrams/stage/messages/message-descriptions.js';
+import { MessageList } from '../../diagrams/stage/messages/message-list.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 
 /** A node's knowledge as text lists for screen readers. */
@@ -25,16 +25,7 @@ export function NodeViewScreenReaderLists({ view }: { readonly view: NodePerspec
           </li>
         ))}
       </ul>
-      <h2>{pageWords.stage.messages}</h2>
-      {world.exchanges.length === 0 ? (
-        <p>{pageWords.stage.noMessages}</p>
-      ) : (
-        <ul>
-          {world.exchanges.map((exchange) => (
-            <li key={exchange.id}>{describeMessageInFlight(exchange, time, pageWords)}</li>
-          ))}
-        </ul>
-      )}
+      <MessageList exchanges={world.exchanges} />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
-import { isQueued, listDrawnMessages, type MessageFilter } from './drawn-messages.js';
+import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
@@ -24,6 +24,7 @@ import {
   queuedMessageLaneFraction,
   type PlacedStageMessage,
 } from './message-placement.js';
+import { isQueued } from './queued-messages.js';
 import { drawCauseHighlight, drawStepLabel } from './step-drawing.js';
 import { placeStepLabels, type MessageText } from './step-label-placement.js';
 import { formatCauseLabel, formatMessageLabel } from './step-messages.js';
