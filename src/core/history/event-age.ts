@@ -15,3 +15,12 @@ export function ageOf(
     binarySearch(0, deliveries.length, (i) => deliveries.at(i + 1) > last);
   return now - at + SLOT_LENGTH * (countUpTo(world.events) - countUpTo(event));
 }
+
+/** Returns the number of the last event that later deliveries by hand have made at least `ms` old, or 0. */
+export function lastEventAgedByHand(
+  { deliveries }: Pick<Moment, 'deliveries'>,
+  ms: number,
+): number {
+  const older = deliveries.length - Math.ceil(ms / SLOT_LENGTH);
+  return older > 0 ? deliveries.at(older) : 0;
+}

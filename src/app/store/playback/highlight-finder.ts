@@ -1,4 +1,5 @@
 import { shallow } from 'zustand/vanilla/shallow';
+import { lastEventAgedByHand } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
@@ -198,11 +199,18 @@ export class HighlightFinder {
     return recent;
   }
 
-  #replayUpTo({ world: { time, events } }: Moment): RecentEvents {
-    const from = time - ANNOTATION_LIFETIME_MS.strike;
-    let moment = from < 0 ? this.#past.first() : this.#past.atTime(from);
+  /** Returns a moment whose events are too old to be shown at a later moment. */
+  #momentBeforeRecentEvents(later: Moment): Moment {
+    const from = later.world.time - ANNOTATION_LIFETIME_MS.strike;
+    const byClock = from < 0 ? this.#past.first() : this.#past.atTime(from);
+    const byHand = lastEventAgedByHand(later, ANNOTATION_LIFETIME_MS.strike);
+    return byHand > byClock.world.events ? this.#past.at(byHand) : byClock;
+  }
+
+  #replayUpTo(last: Moment): RecentEvents {
+    let moment = this.#momentBeforeRecentEvents(last);
     let recent: RecentEvents = [];
-    while (moment.world.events < events) {
+    while (moment.world.events < last.world.events) {
       const next = this.#past.peek(moment);
       if (next === moment) break;
       recent = addEventWithDeviationTiming(recent, moment, next);

@@ -40,8 +40,8 @@ const IDLE_MS = 2000;
 /** Limits the search in a run that has neither heartbeats nor significant events. */
 const MAX_EVENTS_PER_STEP = 20_000;
 
-/** Step back first searches this many ms of the past, and doubles that until it finds a step. */
-const FIRST_LOOKBACK_MS = 128;
+/** Step back first searches this many past events, and doubles that until it finds a step. */
+const FIRST_LOOKBACK_EVENTS = 16;
 
 const isLateVote = (fact: Fact): boolean =>
   fact.kind === 'reply-ignored' && fact.reason === 'election-over';
@@ -171,9 +171,9 @@ export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Pl
 /** Returns the last step before a playhead. If there is none, it returns the start of the run. */
 export function findPreviousStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   const first = branch.first();
-  for (let lookbackMs = FIRST_LOOKBACK_MS; ; lookbackMs *= 2) {
-    const since = from.time - lookbackMs;
-    const start = since < first.world.time ? first : branch.atTime(since);
+  for (let lookback = FIRST_LOOKBACK_EVENTS; ; lookback *= 2) {
+    const since = from.moment.world.events - lookback;
+    const start = since <= first.world.events ? first : branch.at(since);
     const step = findLastStepBetween(start, from, branch);
     if (step !== undefined || start === first) return step ?? playheadAt(first);
   }
