@@ -143,7 +143,10 @@ export class PlayheadController {
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
   recordMoment(moment: Moment, before: Moment): boolean {
     this.#unpublishedMoments.push(moment);
-    if (pausesForAnimations(this.store.getState())) this.#highlightFinder.addEvent(before, moment);
+    const state = this.store.getState();
+    // Fast playback shows few of its events, so annotating each one would be wasted.
+    if (!state.playing || pausesForAnimations(state))
+      this.#highlightFinder.addEvent(before, moment);
     return moment.safety.violations.length <= before.safety.violations.length;
   }
 

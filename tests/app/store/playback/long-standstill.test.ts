@@ -33,16 +33,15 @@ describe('While the clock stands still', () => {
   it.each<[string, (page: Raftarium) => void]>([
     ['a step back', (page) => page.stepOver(-1)],
     ['a jump to an event', (page) => page.seekEvent(worldOf(page).events - 2)],
-    [
-      'a click at a high playback speed',
-      (page) => {
-        page.setSpeed(1);
-        click(page);
-      },
-    ],
   ])('%s replays no more events in a long run than in a short one', (_, move) => {
     const inShortRun = countReplayedEvents(runByHand(10), move);
     expect(countReplayedEvents(runByHand(30), move)).toBe(inShortRun);
+  });
+
+  it.each([1 / 50, 1])('a click replays nothing, at a speed of %d', (speed) => {
+    const page = runByHand(1);
+    page.setSpeed(speed);
+    expect(countReplayedEvents(page, click)).toBe(0);
   });
 
   it('a jump strikes out a deleted entry for as long as the clicks did', () => {
