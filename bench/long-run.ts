@@ -8,8 +8,16 @@ import {
 } from './bench-browser.js';
 import { median, reportProgress, type Measurement } from './measurements.js';
 
-/** `ms` is the length of the short runs. The long ones have 1,000 s of random faults, or 3,000 actions. */
-const FULL_SIZE = { ms: { faults: 100_000, lecture: 60_000 }, rounds: 30, frames: 30 };
+/**
+ * `ms` and `eventsByHand` are the lengths of the short runs. The long ones have 1,000 s of random faults, 3,000
+ * actions, or 3,000 events.
+ */
+const FULL_SIZE = {
+  ms: { faults: 100_000, lecture: 60_000 },
+  eventsByHand: 300,
+  rounds: 30,
+  frames: 30,
+};
 const LENGTH_FACTOR = 10;
 /** Simulated time between rounds, so that each round measures a different state of the cluster. */
 const ROUND_MS = 170;
@@ -31,7 +39,7 @@ interface Tab {
  */
 export async function measureLongRuns(
   bench: BenchBrowser,
-  { ms, rounds, frames } = FULL_SIZE,
+  { ms, eventsByHand, rounds, frames } = FULL_SIZE,
 ): Promise<readonly Measurement[]> {
   const measurements: Measurement[] = [];
   for (const workload of ['faults', 'lecture'] as const) {
@@ -44,18 +52,57 @@ export async function measureLongRuns(
     while (costs.length < rounds)
       costs.push({ short: await timeRound(short, frames), long: await timeRound(long, frames) });
     for (const operation of OPERATIONS) {
-      const value = median(costs.map((round) => round.long[operation]));
-      const ratio = value / median(costs.map((round) => round.short[operation]));
-      measurements.push(
-        { name: `${name}.${operation}_ms`, value, unit: 'ms' },
-        { name: `${name}.${operation}.per_short`, value: ratio, unit: '×', atMost: 1.5 },
-      );
+      const pairs = costs.map((round) => [round.short[operation], round.long[operation]] as const);
+      measurements.push(...compareCosts(`${name}.${operation}`, pairs));
     }
     await short.page.close();
     measurements.push(...(await measureMemory(name, long)));
     await long.page.close();
   }
-  return measurements;
+  return [...measurements, ...(await measureClicksByHand(bench, eventsByHand, rounds))];
+}
+
+/** The CPU time in ms of one operation in the short run, and of the same operation in the long run. */
+type CostPair = readonly [short: number, long: number];
+
+function compareCosts(name: string, pairs: readonly CostPair[]): readonly Measurement[] {
+  const value = median(pairs.map(([, long]) => long));
+  const ratio = value / median(pairs.map(([short]) => short));
+  return [
+    { name: `${name}_ms`, value, unit: 'ms' },
+    { name: `${name}.per_short`, value: ratio, unit: '×', atMost: 1.5 },
+  ];
+}
+
+/** Times a click on Deliver while the clock stands still, so that all dropped messages are still in the world. */
+async function measureClicksByHand(
+  bench: BenchBrowser,
+  events: number,
+  rounds: number,
+): Promise<readonly Measurement[]> {
+  reportProgress('long.by_hand');
+  async function openByHand(length: number): Promise<Tab> {
+    const tab = await openTab(bench);
+    await tab.page.emulateMedia({ reducedMotion: 'reduce' });
+    await tab.raftarium.evaluate(runByHand, length);
+    await tab.page.keyboard.press('h');
+    return tab;
+  }
+  async function timeClick(tab: Tab): Promise<number> {
+    const { page } = tab;
+    await page.getByRole('button', { name: /S1.*heartbeat timer/ }).click();
+    // Finding the button uses the page's main thread, so it is done before the measurement.
+    await page.getByRole('button', { name: /^Deliver.*S1 → S2/ }).hover();
+    await page.mouse.down();
+    const ms = await timeUntilPainted(tab, () => page.mouse.up());
+    await page.getByRole('button', { name: 'Drop all' }).click();
+    return ms;
+  }
+  const [short, long] = [await openByHand(events), await openByHand(LENGTH_FACTOR * events)];
+  const pairs: CostPair[] = [];
+  while (pairs.length < rounds) pairs.push([await timeClick(short), await timeClick(long)]);
+  await Promise.all([short.page.close(), long.page.close()]);
+  return compareCosts('long.by_hand.click', pairs);
 }
 
 async function openTab({ browser, url }: BenchBrowser): Promise<Tab> {
@@ -73,24 +120,25 @@ async function readMetric({ session }: Tab, name: string): Promise<number> {
   return metrics.find((metric) => metric.name === name)?.value ?? NaN;
 }
 
+async function timeUntilPainted(tab: Tab, work: () => Promise<void>): Promise<number> {
+  const before = await readMetric(tab, 'ThreadTime');
+  await work();
+  await tab.page.evaluate(waitForPaint);
+  return 1000 * ((await readMetric(tab, 'ThreadTime')) - before);
+}
+
 async function timeRound(tab: Tab, frames: number): Promise<Costs> {
   const { page, raftarium } = tab;
-  async function timeUntilPainted(work: () => Promise<void>): Promise<number> {
-    const before = await readMetric(tab, 'ThreadTime');
-    await work();
-    await page.evaluate(waitForPaint);
-    return 1000 * ((await readMetric(tab, 'ThreadTime')) - before);
-  }
   await raftarium.evaluate((api, ms) => api.advance(ms), ROUND_MS);
   await page.evaluate(waitForPaint);
   return {
-    action: await timeUntilPainted(() => raftarium.evaluate(sendRequest)),
-    undo: await timeUntilPainted(() => page.keyboard.press('ControlOrMeta+z')),
+    action: await timeUntilPainted(tab, () => raftarium.evaluate(sendRequest)),
+    undo: await timeUntilPainted(tab, () => page.keyboard.press('ControlOrMeta+z')),
     ...(await withImmediateSteps(page, async () => ({
-      step_back: await timeUntilPainted(() => page.keyboard.press('ArrowLeft')),
-      step: await timeUntilPainted(() => page.keyboard.press('ArrowRight')),
+      step_back: await timeUntilPainted(tab, () => page.keyboard.press('ArrowLeft')),
+      step: await timeUntilPainted(tab, () => page.keyboard.press('ArrowRight')),
     }))),
-    frame: (await timeUntilPainted(() => raftarium.evaluate(playFrames, frames))) / frames,
+    frame: (await timeUntilPainted(tab, () => raftarium.evaluate(playFrames, frames))) / frames,
   };
 }
 
@@ -132,6 +180,19 @@ async function runLecture(raftarium: ConsoleApi, ms: number): Promise<void> {
     if (i % 10 === 3) raftarium.dispatch({ do: 'kill', node });
     else if (i % 10 === 7) raftarium.dispatch({ do: 'restart', node });
     else raftarium.dispatch({ do: 'request', to: 'leader', command: `SET x = ${i}` });
+  }
+}
+
+/** Runs in the page. Elects S1, and then drops its heartbeats to S3 and the other servers' replies. */
+function runByHand(raftarium: ConsoleApi, events: number): void {
+  const findMessage = () => raftarium.world().exchanges.find(({ lost }) => lost === null);
+  raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
+  raftarium.dispatch({ do: 'time-out', node: 'S1' });
+  for (let next = findMessage(); next || raftarium.world().events < events; next = findMessage()) {
+    const isDropped = next?.path === '/append_entries' && (next.to === 'S3' || next.reply !== null);
+    raftarium.dispatch(
+      next ? { do: isDropped ? 'drop' : 'deliver', exchange: next.id } : { do: 'beat', node: 'S1' },
+    );
   }
 }
 
