@@ -36,3 +36,10 @@ export function formatLogs({ logs, currentTerms, leader, crashed = [] }: LogQues
     ...(crashed.length === 0 ? [] : [`crashed: ${crashed.map(serverName).join(' ')}`]),
   ].join(' | ');
 }
+
+/** Returns the logs of a text with the kinds of its notes, or else its problem. */
+export function summarizeReading(text: string): string {
+  const parsed = parseLogs(text);
+  if ('problem' in parsed) return `${parsed.problem.kind} in line ${parsed.problem.line}`;
+  return [formatLogs(parsed.question), ...parsed.notes.map(({ kind }) => kind)].join('; ');
+}

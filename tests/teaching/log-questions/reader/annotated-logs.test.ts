@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import { formatLogs, impossibleAnswer, possibleAnswer, questionOf } from '../ask.js';
+import {
+  formatLogs,
+  impossibleAnswer,
+  possibleAnswer,
+  questionOf,
+  summarizeReading as read,
+} from '../ask.js';
 import { sampleOf } from '../../../support/sample.js';
-
-function read(text: string) {
-  const parsed = parseLogs(text);
-  if ('problem' in parsed) return `${parsed.problem.kind} in line ${parsed.problem.line}`;
-  return [formatLogs(parsed.question), ...parsed.notes.map(({ kind }) => kind)].join('; ');
-}
 
 /** Writes the logs 1 1 2, 1 1 and 1 3, with I and T in `form` standing for an entry's index and term. */
 const written = (form: string, separator = ' ', names = ['S1: ', 'S2: ', 'S3: ']) =>
