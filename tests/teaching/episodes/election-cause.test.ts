@@ -1,8 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment } from '../../../src/core/history/moment.js';
 import type { SimulationSettings } from '../../../src/core/simulation/settings.js';
-import { findSettingCausingElections } from '../../../src/teaching/episodes/election-cause.js';
-import { playFor } from '../../support/moments.js';
+import {
+  findElectionCause,
+  findSettingCausingElections,
+  findTieBreak,
+} from '../../../src/teaching/episodes/election-cause.js';
+import { findLatestAction } from '../../../src/teaching/episodes/latest-action.js';
+import { playFor, playUntil } from '../../support/moments.js';
+import {
+  crash,
+  playWithLeader,
+  restart,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
 
 describe('Elections that fail because all servers time out together', () => {
   const together = playFor(
@@ -22,3 +35,44 @@ describe('Elections that fail because all servers time out together', () => {
     expect(findSettingCausingElections({ ...together, world })?.kind).toBe(kind);
   });
 });
+
+describe('The election after a split vote', () => {
+  const SPLIT_VOTE = [crash('S1'), timeOut('S2'), timeOut('S3'), 30];
+  const inTerm3 = (moves: readonly Move[]) =>
+    playUntil(playWithLeader(moves), ({ world }) =>
+      world.servers.some(({ node }) => node.currentTerm === 3),
+    );
+
+  it('is put down to the random timeouts', () => {
+    expect(findTieBreak(inTerm3(SPLIT_VOTE))).toMatchObject({ kind: 'random-timeouts', term: 2 });
+  });
+
+  it('is not put down to them if the user forced it', () => {
+    expect(findTieBreak(inTerm3([...SPLIT_VOTE, timeOut('S2')]))).toBeNull();
+  });
+
+  it.each([
+    [5010, false],
+    [5011, true],
+  ])(
+    'is put down to timeouts of up to %i ms only if they differ by more than the latency',
+    (max, isTold) => {
+      const moment = inTerm3(SPLIT_VOTE);
+      const settings = { ...moment.world.settings, electionTimeout: [5000, max] as const };
+      expect(findTieBreak({ ...moment, world: { ...moment.world, settings } }) !== null).toBe(
+        isTold,
+      );
+    },
+  );
+});
+
+it.each([
+  [9, null],
+  [10, { kind: 'refused-for-log', node: 'S3' }],
+])(
+  'The cause of an election, %i ms after a server with a short log timed out, is %j',
+  (ms, cause) => {
+    const moment = playWithLeader([crash('S3'), write(1), 30, restart('S3'), timeOut('S3'), ms]);
+    expect(findElectionCause(moment, findLatestAction(moment)!)).toEqual(cause);
+  },
+);

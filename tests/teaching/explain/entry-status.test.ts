@@ -3,7 +3,22 @@ import { createFirstMoment, type Moment } from '../../../src/core/history/moment
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { explainClickedEntry } from '../../../src/teaching/explain/clicked-entry.js';
+import {
+  areCommitsSafe,
+  findEntryRisk,
+  followsCorrectRules,
+  isCorrectFixedMemberCluster,
+  lastCommittedEntry,
+} from '../../../src/teaching/explain/entry-status.js';
 import { applyUserCommand, playFor, playUntil } from '../../support/moments.js';
+import {
+  crash,
+  isolate,
+  playWithLeader,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
 
 const after = (moment: Moment, ...commands: readonly SimulationCommand[]) =>
   commands.reduce(applyUserCommand, moment);
@@ -82,5 +97,66 @@ describe('A clicked entry', () => {
     ],
   ])('gets no safety guarantee with %s', (_, play) => {
     expect(clicked(play())?.risk).toBeNull();
+  });
+});
+
+describe('The last committed entry', () => {
+  it.each([
+    ['does not exist while only the leader has the write', 9, 0],
+    ['is the write once a majority has it, before any server knows', 10, 1],
+    ['is still the write once the leader knows', 20, 1],
+  ])('%s', (_, ms, index) => {
+    expect(lastCommittedEntry(playWithLeader([write(1), ms])).index).toBe(index);
+  });
+});
+
+describe('Committed entries', () => {
+  const wipe = (node: string): Move => ({ do: 'wipe', node });
+
+  it.each<[string, Move[], boolean]>([
+    ['a crash', [crash('S2')], true],
+    ['the loss of one of three copies', [wipe('S2')], true],
+    ['the loss of two of three copies', [wipe('S2'), wipe('S3')], false],
+  ])('are safe or not after %s', (_, moves, areSafe) => {
+    expect(areCommitsSafe(playWithLeader([write(1), 30, ...moves]))).toBe(areSafe);
+  });
+
+  it('are not safe if the only follower with a copy loses its disk', () => {
+    expect(areCommitsSafe(playWithLeader([isolate('S3'), write(1), 30, wipe('S2')]))).toBe(false);
+  });
+});
+
+it.each<[string, Partial<Origin>, boolean, boolean]>([
+  ['Figure 2', {}, true, true],
+  ['an edited line', { edits: { 'next-index': '1' } }, false, false],
+  ['servers without disks', { preset: 'memory-only' }, false, false],
+  [
+    'a spare server',
+    { nodes: 4, members: ['S1', 'S2', 'S3'], capabilities: ['joint-consensus'] },
+    true,
+    false,
+  ],
+])(
+  'The page knows whether a cluster with %s is correct, and has fixed members',
+  (_, origin, isCorrect, isFixed) => {
+    const moment = playWithLeader([], origin);
+    expect([followsCorrectRules(moment), isCorrectFixedMemberCluster(moment)]).toEqual([
+      isCorrect,
+      isFixed,
+    ]);
+  },
+);
+
+describe('A write that only a cut-off leader has', () => {
+  const entry = { term: 1, command: 'SET x = 1' };
+  const riskAfter = (...moves: Move[]) => findEntryRisk(playWithLeader(moves), 2, entry);
+  const twoWrites = [isolate('S1'), write(0), write(1), timeOut('S2'), 50];
+
+  it('is at risk while the new leader has committed nothing', () => {
+    expect(riskAfter(...twoWrites)).toEqual({ kind: 'at-risk', rival: 'S2' });
+  });
+
+  it('is lost once an entry of a later term is committed, even at a lower index', () => {
+    expect(riskAfter(...twoWrites, write(2, 'S2'), 10)).toEqual({ kind: 'lost' });
   });
 });

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import {
+  findElectionResultEvent,
+  findLostElection,
+} from '../../../src/teaching/episodes/lost-election.js';
+import {
+  crash,
+  heal,
+  isolate,
+  playWithLeader,
+  restart,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
+
+/** S3 lacks a committed write, and has just come back. */
+const BEHIND = [crash('S3'), write(1), 30, restart('S3')];
+const PRE_VOTE = { capabilities: ['pre-vote'] } as const;
+
+describe('A forced election', () => {
+  it('is lost once both voters have refused for the candidate’s log', () => {
+    expect(findLostElection(playWithLeader([...BEHIND, timeOut('S3'), 9]))).toBeNull();
+    expect(findLostElection(playWithLeader([...BEHIND, timeOut('S3'), 10]))).toMatchObject({
+      candidate: 'S3',
+      term: 2,
+      reason: 'log-behind',
+      voters: ['S1', 'S2'],
+      leader: null,
+      isPreVote: false,
+    });
+  });
+
+  it('is lost at once without a majority, while the leader goes on', () => {
+    expect(findLostElection(playWithLeader([isolate('S3'), 1, timeOut('S3')]))).toMatchObject({
+      reason: 'no-majority',
+      leader: 'S1',
+    });
+  });
+
+  it('is lost as a pre-vote, and stays so after a commit', () => {
+    const moves = [...BEHIND, write(2), 1, timeOut('S3'), 30];
+    expect(findLostElection(playWithLeader(moves, PRE_VOTE))).toMatchObject({
+      isPreVote: true,
+      leader: 'S1',
+    });
+  });
+
+  it.each<[string, Move[]]>([
+    ['if it is won', [timeOut('S2'), 30]],
+    [
+      'if two servers were forced together',
+      [...BEHIND, isolate('S2'), 1, timeOut('S2'), timeOut('S3'), 15],
+    ],
+    ['after another action', [isolate('S3'), 1, timeOut('S3'), 15, heal]],
+    ['after a commit', [isolate('S3'), write(1), 1, timeOut('S3'), 30]],
+  ])('is not reported %s', (_, moves) => {
+    expect(findLostElection(playWithLeader(moves))).toBeNull();
+  });
+
+  it('is not reported under edited rules', () => {
+    const edits = { 'next-index': '1' };
+    expect(
+      findLostElection(playWithLeader([isolate('S3'), 1, timeOut('S3')], { edits })),
+    ).toBeNull();
+  });
+});
+
+describe('The event with the result of a forced election', () => {
+  it.each<[string, Move[], number]>([
+    ['is the first vote that comes back, after two requests', [], 3],
+    ['is the second refusal', BEHIND, 2],
+  ])('%s', (_, moves, eventsLater) => {
+    const timedOut = playWithLeader([...moves, 5, timeOut('S3')]);
+    expect(findElectionResultEvent(timedOut, 'S3')).toBe(timedOut.world.events + eventsLater);
+  });
+});

@@ -1,0 +1,129 @@
+import { describe, expect, it } from 'vitest';
+import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
+import {
+  crash,
+  heal,
+  isolate,
+  playWithLeader,
+  restart,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
+
+const outcomeOf = (...moves: Move[]) => findOutcome(playWithLeader(moves));
+
+describe('There is no outcome', () => {
+  it.each<[string, Move[]]>([
+    ['after the first election', []],
+    ['while nobody leads', [crash('S1')]],
+    ['while the leader is cut off', [isolate('S1')]],
+    ['while the leader replicates a write', [write(1), 5, crash('S3')]],
+    ['while a higher term is about to depose the leader', [isolate('S3'), timeOut('S3'), 20, heal]],
+  ])('%s', (_, moves) => {
+    expect(outcomeOf(...moves)).toBeNull();
+  });
+
+  it('if a later leader has committed more, and then crashed', () => {
+    const moves = [isolate('S1'), timeOut('S2'), 50, write(1, 'S2'), 30, crash('S2'), heal];
+    expect(outcomeOf(...moves)).toBeNull();
+  });
+});
+
+describe('A new leader', () => {
+  it('takes over from the previous one, which is absent', () => {
+    expect(outcomeOf(crash('S1'), timeOut('S2'), 50)).toMatchObject({
+      kind: 'took-over',
+      leader: 'S2',
+      previousLeader: 'S1',
+      present: ['S2', 'S3'],
+      absent: ['S1'],
+      deposed: null,
+      count: 0,
+      disruption: null,
+    });
+  });
+
+  it('has a rival if the previous one is only cut off', () => {
+    expect(outcomeOf(isolate('S1'), timeOut('S2'), 50)?.deposed).toBe('S1');
+  });
+
+  it.each([
+    ['knows of a commit that a heartbeat has announced', 150, false],
+    ['is unaware of a commit that only the old leader saw', 25, true],
+  ])('%s', (_, ms, isUnaware) => {
+    expect(outcomeOf(write(1), ms, crash('S1'), timeOut('S2'), 50)).toMatchObject({
+      count: 1,
+      isUnaware,
+      pending: null,
+    });
+  });
+
+  it('inherits a write that nobody has marked as committed', () => {
+    expect(outcomeOf(write(1), 15, crash('S1'), timeOut('S2'), 50)?.pending).toEqual({
+      command: 'SET x = 1',
+      index: 1,
+      isCommitted: true,
+    });
+  });
+
+  it('lacks a write that only the old leader has, which could still win', () => {
+    expect(outcomeOf(isolate('S1'), write(1), 20, timeOut('S2'), 50)?.dropped).toMatchObject({
+      writes: [{ index: 1, command: 'SET x = 1' }],
+      contender: 'S1',
+    });
+  });
+
+  it.each<[string, Move[], object | null]>([
+    [
+      'follows a disruption if one server timed out twice',
+      [timeOut('S3'), timeOut('S3')],
+      { disruptor: 'S3', deposed: 'S1' },
+    ],
+    ['follows no disruption if it timed out once', [timeOut('S3')], null],
+    [
+      'follows no disruption if another server timed out too',
+      [timeOut('S3'), timeOut('S2'), timeOut('S3')],
+      null,
+    ],
+  ])('%s', (_, timeouts, disruption) => {
+    const splitUp: Move = { do: 'partition', groups: [['S1'], ['S2'], ['S3']] };
+    const outcome = outcomeOf(splitUp, ...timeouts, 20, heal, 150);
+    expect(outcome).toMatchObject({ kind: 'took-over', disruption });
+  });
+});
+
+describe('A leader that survives an action', () => {
+  const missedWrite = [crash('S3'), write(1), 30];
+
+  it('goes on without a crashed follower', () => {
+    expect(outcomeOf(crash('S3'))).toMatchObject({
+      kind: 'still-leads',
+      present: ['S1', 'S2'],
+      absent: ['S3'],
+      behind: [],
+      longer: [],
+      ahead: [],
+      hasNonMembers: false,
+      unmarked: null,
+    });
+  });
+
+  it('has a follower that is behind after its restart', () => {
+    expect(outcomeOf(...missedWrite, restart('S3'))).toMatchObject({
+      behind: ['S3'],
+      caughtUp: [],
+    });
+  });
+
+  it('has a follower that has caught up after the next heartbeat', () => {
+    expect(outcomeOf(...missedWrite, restart('S3'), 150)).toMatchObject({
+      behind: [],
+      caughtUp: ['S3'],
+    });
+  });
+
+  it('has no follower that caught up if the restarted one missed nothing', () => {
+    expect(outcomeOf(crash('S3'), 30, restart('S3'), 150)).toMatchObject({ caughtUp: [] });
+  });
+});
