@@ -7,6 +7,7 @@ import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { mayMiscountVotes } from '../../src/i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
+import { IS_FULL_SIZE } from '../support/sample.js';
 import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import { knownRuns } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
@@ -72,12 +73,15 @@ function bandTexts(scene: Scene, moment: Moment, votes: Votes): readonly CountTe
   }));
 }
 
+/** The runs that `npm test` plays. One has a miscount, and the other a check that a bug passes over. */
+const SAMPLE_RUNS = new Set(['lab votes-counted-twice', 'lab commits-old-terms']);
+
 const texts: (CountText & { readonly run: string })[] = [];
 const valuesUnderBugs = new Set<string>();
 
 beforeAll(() => {
   for (const { name: run, worlds } of knownRuns()) {
-    if (!run.startsWith('lab ')) continue;
+    if (!run.startsWith('lab ') || !(IS_FULL_SIZE || SAMPLE_RUNS.has(run))) continue;
     const votes: Votes = new Map();
     for (const scene of scenesOf(worlds)) {
       const { moment } = scene;

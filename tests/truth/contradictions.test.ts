@@ -7,6 +7,7 @@ import { enVerdicts } from '../../src/i18n/en/verdicts.js';
 import { highlightOf } from '../../src/teaching/annotations/highlight.js';
 import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
 import type { IndexedEntry } from '../../src/teaching/annotations/annotation-types.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { entryIn, isSameEntry, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
@@ -98,12 +99,12 @@ function* untilLeaderLosesEntry(worlds: Iterable<World>): Generator<World> {
 }
 
 function* runs(): ReturnType<typeof knownRuns> {
-  for (const { name, worlds } of knownRuns()) {
-    if (name === 'scenario replication') yield { name, worlds: untilLeaderLosesEntry(worlds) };
-    else if (!name.startsWith('scenario')) yield { name, worlds };
-  }
-  for (const [name, origin] of Object.entries(EARLIER_LOG_RUNS))
-    yield { name, worlds: scriptedWorlds(origin, 100) };
+  const known = [...knownRuns()];
+  const { name, worlds } = known.find((run) => run.name === 'scenario replication')!;
+  yield { name, worlds: untilLeaderLosesEntry(worlds) };
+  yield* sampleOf(known.filter((run) => !run.name.startsWith('scenario')));
+  for (const [title, origin] of Object.entries(EARLIER_LOG_RUNS))
+    yield { name: title, worlds: scriptedWorlds(origin, 100) };
 }
 
 const drawn: { name: string; property: string; rows: readonly NodeId[] }[] = [];
@@ -139,8 +140,12 @@ beforeAll(() => {
   }
 });
 
-it('Every violation of the five properties shows two conflicting actions', () => {
+it.runIf(IS_FULL_SIZE)('Each of the five properties is violated in some run', () => {
   expect(new Set(drawn.map(({ property }) => property))).toEqual(new Set(PAPER_SAFETY_PROPERTIES));
+});
+
+it('Every violation of the five properties shows two conflicting actions', () => {
+  expect(drawn).not.toEqual([]);
   expect(drawn.filter(({ rows }) => rows.length !== 2)).toEqual([]);
 });
 

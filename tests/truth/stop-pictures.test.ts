@@ -11,6 +11,7 @@ import type { Highlight } from '../../src/teaching/annotations/annotation-types.
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 
 /** A stop as it looks when a link opens it. */
 interface StopPicture {
@@ -23,7 +24,7 @@ interface StopPicture {
 const pictures: StopPicture[] = [];
 
 beforeAll(async () => {
-  for (const name of SCENARIO_NAMES) {
+  for (const name of sampleOf(SCENARIO_NAMES)) {
     const { stops = [], end } = loadScenario(name).runDescription ?? {};
     if (end === undefined) continue;
     const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -78,7 +79,7 @@ describe('A stop that is opened directly', () => {
     ],
   ])('shows %s if its text mentions one', (_, pattern, isShown) => {
     const telling = pictures.filter(({ text }) => pattern.test(text));
-    expect(telling.length).toBeGreaterThan(0);
+    if (IS_FULL_SIZE) expect(telling.length).toBeGreaterThan(0);
     expect(telling.filter((picture) => !isShown(picture)).map(({ place }) => place)).toEqual([]);
   });
 });
