@@ -88,21 +88,23 @@ async function measureClicksByHand(
     await tab.page.keyboard.press('h');
     return tab;
   }
-  async function timeClick(tab: Tab): Promise<number> {
-    const { page } = tab;
-    await page.getByRole('button', { name: /S1.*heartbeat timer/ }).click();
-    // Finding the button uses the page's main thread, so it is done before the measurement.
-    await page.getByRole('button', { name: /^Deliver.*S1 → S2/ }).hover();
-    await page.mouse.down();
-    const ms = await timeUntilPainted(tab, () => page.mouse.up());
-    await page.getByRole('button', { name: 'Drop all' }).click();
-    return ms;
-  }
   const [short, long] = [await openByHand(events), await openByHand(LENGTH_FACTOR * events)];
   const pairs: CostPair[] = [];
-  while (pairs.length < rounds) pairs.push([await timeClick(short), await timeClick(long)]);
+  while (pairs.length < rounds)
+    pairs.push([await timeClickOnDeliver(short), await timeClickOnDeliver(long)]);
   await Promise.all([short.page.close(), long.page.close()]);
   return compareCosts('long.by_hand.click', pairs);
+}
+
+async function timeClickOnDeliver(tab: Tab): Promise<number> {
+  const { page } = tab;
+  await page.getByRole('button', { name: /S1.*heartbeat timer/ }).click();
+  // Finding the button uses the page's main thread, so it is done before the measurement.
+  await page.getByRole('button', { name: /^Deliver.*S1 → S2/ }).hover();
+  await page.mouse.down();
+  const ms = await timeUntilPainted(tab, () => page.mouse.up());
+  await page.getByRole('button', { name: 'Drop all' }).click();
+  return ms;
 }
 
 async function openTab({ browser, url }: BenchBrowser): Promise<Tab> {
