@@ -11,7 +11,7 @@ import type { Highlight } from '../../src/teaching/annotations/annotation-types.
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
+import { IS_FULL_SIZE } from '../support/sample.js';
 
 /** A stop as it looks when a link opens it. */
 interface StopPicture {
@@ -21,10 +21,13 @@ interface StopPicture {
   readonly messages: readonly Exchange[];
 }
 
+/** The scenarios that `npm test` opens. Together, they have each kind of stop. */
+const SAMPLE_SCENARIOS = ['retry', 'replication', 'minority-leader'] as const;
+
 const pictures: StopPicture[] = [];
 
 beforeAll(async () => {
-  for (const name of sampleOf(SCENARIO_NAMES)) {
+  for (const name of IS_FULL_SIZE ? SCENARIO_NAMES : SAMPLE_SCENARIOS) {
     const { stops = [], end } = loadScenario(name).runDescription ?? {};
     if (end === undefined) continue;
     const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -79,7 +82,7 @@ describe('A stop that is opened directly', () => {
     ],
   ])('shows %s if its text mentions one', (_, pattern, isShown) => {
     const telling = pictures.filter(({ text }) => pattern.test(text));
-    if (IS_FULL_SIZE) expect(telling.length).toBeGreaterThan(0);
+    expect(telling.length).toBeGreaterThan(0);
     expect(telling.filter((picture) => !isShown(picture)).map(({ place }) => place)).toEqual([]);
   });
 });

@@ -35,6 +35,7 @@ it.each([
   ['cluster.settings.snapshotAfter', { cluster: { settings: { snapshotAfter: 1.5 } } }],
   ['agenda[0].sequence', withCommand({ do: 'request', command: 'GET x', client: 'C1' })],
   ['agenda[0].client', withCommand({ do: 'request', command: 'GET x', sequence: 1 })],
+  ['agenda[0].client', withCommand({ do: 'request', command: 'GET x', client: ' ', sequence: 1 })],
   ['agenda[0].voters[0]', withCommand({ do: 'reconfigure', voters: ['S4'] })],
 ])('names %s as the problem in %j', (path, rest) => {
   expect(read(rest)).toMatchObject({ ok: false, problems: [{ path }] });

@@ -36,12 +36,13 @@ describe('Elections that fail because all servers time out together', () => {
   });
 });
 
+const inTerm3 = (moves: readonly Move[]) =>
+  playUntil(playWithLeader(moves), ({ world }) =>
+    world.servers.some(({ node }) => node.currentTerm === 3),
+  );
+
 describe('The election after a split vote', () => {
   const SPLIT_VOTE = [crash('S1'), timeOut('S2'), timeOut('S3'), 30];
-  const inTerm3 = (moves: readonly Move[]) =>
-    playUntil(playWithLeader(moves), ({ world }) =>
-      world.servers.some(({ node }) => node.currentTerm === 3),
-    );
 
   it('is put down to the random timeouts', () => {
     expect(findTieBreak(inTerm3(SPLIT_VOTE))).toMatchObject({ kind: 'random-timeouts', term: 2 });

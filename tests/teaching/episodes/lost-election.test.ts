@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { findLeader } from '../../../src/core/simulation/world.js';
 import {
   findElectionResultEvent,
   findLostElection,
 } from '../../../src/teaching/episodes/lost-election.js';
+import { playUntil } from '../../support/moments.js';
 import {
   crash,
   heal,
@@ -56,6 +58,14 @@ describe('A forced election', () => {
     ['after a commit', [isolate('S3'), write(1), 1, timeOut('S3'), 30]],
   ])('is not reported %s', (_, moves) => {
     expect(findLostElection(playWithLeader(moves))).toBeNull();
+  });
+
+  it('is no longer reported once another server wins a later term', () => {
+    const lost = playWithLeader([...BEHIND, timeOut('S3'), 30], {
+      settings: { electionTimeout: [150, 300] },
+    });
+    expect(findLostElection(lost)).not.toBeNull();
+    expect(findLostElection(playUntil(lost, ({ world }) => findLeader(world) !== null))).toBeNull();
   });
 
   it('is not reported under edited rules', () => {

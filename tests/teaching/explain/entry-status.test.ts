@@ -110,9 +110,9 @@ describe('The last committed entry', () => {
   });
 });
 
-describe('Committed entries', () => {
-  const wipe = (node: string): Move => ({ do: 'wipe', node });
+const wipe = (node: string): Move => ({ do: 'wipe', node });
 
+describe('Committed entries', () => {
   it.each<[string, Move[], boolean]>([
     ['a crash', [crash('S2')], true],
     ['the loss of one of three copies', [wipe('S2')], true],

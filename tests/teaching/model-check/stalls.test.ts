@@ -11,11 +11,11 @@ import { findStuckMajorities } from '../../../src/teaching/model-check/stuck-maj
 const NEEDS_ALL_VOTES = { majority: 'n' };
 const NEEDS_ALL_COPIES = { commit: 'count(matchIndex[i] ≥ N) ≥ n and log[N].term = currentTerm' };
 
-describe('The majorities that cannot commit in a new cluster', () => {
-  const stuckWith = (edits: LineEdits, seen = new Set<string>()) => [
-    ...findStuckMajorities(initialModelState(createModelCluster(3, edits, [])), seen),
-  ];
+const stuckWith = (edits: LineEdits, seen = new Set<string>()) => [
+  ...findStuckMajorities(initialModelState(createModelCluster(3, edits, [])), seen),
+];
 
+describe('The majorities that cannot commit in a new cluster', () => {
   it.each<[string, LineEdits, number[][]]>([
     ['none under the original rules', {}, []],
     ['one pair for all pairs, if every vote is needed', NEEDS_ALL_VOTES, [[0, 1]]],
@@ -42,15 +42,19 @@ describe('The majorities that cannot commit in a new cluster', () => {
   });
 });
 
-describe('A suspected stall', () => {
-  const confirm = (edits: LineEdits, majority: readonly number[]) =>
-    runGeneratorToEnd(confirmStall(createModelCluster(3, edits, []), [], majority));
+const confirmWith = (edits: LineEdits, majority: readonly number[]) =>
+  runGeneratorToEnd(confirmStall(createModelCluster(3, edits, []), [], majority));
 
+describe('A suspected stall', () => {
   it.each([
     [NEEDS_ALL_VOTES, 'no-leader'],
     [NEEDS_ALL_COPIES, 'no-commit'],
   ])('is confirmed for two of three servers with %j, as %s', (edits, kind) => {
-    expect(confirm(edits, [0, 2])).toMatchObject({ kind, majority: ['S1', 'S3'], crashed: ['S2'] });
+    expect(confirmWith(edits, [0, 2])).toMatchObject({
+      kind,
+      majority: ['S1', 'S3'],
+      crashed: ['S2'],
+    });
   });
 
   it.each<[string, LineEdits, number[]]>([
@@ -58,23 +62,25 @@ describe('A suspected stall', () => {
     ['the original rules commit nothing either', NEEDS_ALL_VOTES, [0]],
     ['a server crashes by its own error', { commit: 'log[N + 1].term = currentTerm' }, [0, 1]],
   ])('is dismissed if %s', (_, edits, majority) => {
-    expect(confirm(edits, majority)).toBeNull();
+    expect(confirmWith(edits, majority)).toBeNull();
   });
 });
 
-describe('The reason for a stall', () => {
-  const elect = (node: string, at = 0): TimedCommand => ({ at, command: { do: 'time-out', node } });
-  const crashS3: TimedCommand = { at: 50, command: { do: 'kill', node: 'S3' } };
-  const write = (at: number): TimedCommand => ({
-    at,
-    command: { do: 'request', to: 'S1', command: 'SET x = 1' },
-  });
+const elect = (node: string, at = 0): TimedCommand => ({ at, command: { do: 'time-out', node } });
 
-  /** No election starts by itself within the 500 ms that are examined. */
-  function reasonOf(edits: LineEdits, agenda: readonly TimedCommand[]) {
-    const settings = { latency: [10, 10], electionTimeout: [1000, 2000] } as const;
-    return runGeneratorToEnd(findStallReason({ seed: 1, edits, settings, agenda }, 0, 500));
-  }
+const write = (at: number): TimedCommand => ({
+  at,
+  command: { do: 'request', to: 'S1', command: 'SET x = 1' },
+});
+
+/** No election starts by itself within the 500 ms that are examined. */
+function reasonOf(edits: LineEdits, agenda: readonly TimedCommand[]) {
+  const settings = { latency: [10, 10], electionTimeout: [1000, 2000] } as const;
+  return runGeneratorToEnd(findStallReason({ seed: 1, edits, settings, agenda }, 0, 500));
+}
+
+describe('The reason for a stall', () => {
+  const crashS3: TimedCommand = { at: 50, command: { do: 'kill', node: 'S3' } };
 
   it.each<[string, LineEdits, TimedCommand[], object]>([
     ['nobody starts an election', {}, [], { kind: 'no-election', isDecidedByEdit: false }],

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { nextMoment } from '../../../src/core/history/moment.js';
+import { fieldChecksOf } from '../../../src/teaching/explain/field-checks.js';
+import {
+  isolate,
+  heal,
+  playWithLeader,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
+
+it.each<[string, Move[], object]>([
+  ['an acknowledgement', [write(1), 19], { term: true, success: true }],
+  ['a vote', [timeOut('S2'), 19], { term: true, voteGranted: true }],
+  [
+    'a reply with a later term, whose other fields are never read',
+    [
+      isolate('S2', 'S3'),
+      timeOut('S2'),
+      30,
+      { do: 'kill', node: 'S2' },
+      heal,
+      { do: 'cut', from: 'S1', to: 'S2' },
+      write(1),
+      19,
+    ],
+    { term: false },
+  ],
+])('The checked fields of %s', (_, moves, checks) => {
+  const before = playWithLeader(moves);
+  const [reply] = before.world.exchanges;
+  expect(fieldChecksOf(reply!, nextMoment(before).world.event.facts, before.world)).toEqual(checks);
+});
