@@ -241,7 +241,7 @@ export function compileEditedRules(
 
   function buildRules(unedited: Rules, step?: StepInProgress): Partial<Rules> {
     const getLine = ((name: EditableLineName) => {
-      const evaluate = lines.get(name)!;
+      const { evaluate } = lines.get(name)!;
       return (own: LineCall['own']) => evaluate({ own, step, clusterSize });
     }) as CompiledLineLookup;
     return Object.fromEntries(
@@ -249,7 +249,8 @@ export function compileEditedRules(
     );
   }
 
-  const needsStep = base.inStep || names.some((name) => EDITABLE_LINES[name].handler);
+  // Building the rules for each step makes a search about a tenth slower, so do it only where it is needed.
+  const needsStep = base.inStep || [...lines.values()].some((line) => line.needsStep);
   if (!needsStep) return buildRules(base);
   return {
     ...buildRules(base),
@@ -271,11 +272,13 @@ function linesUsedBy(
   return names;
 }
 
+interface CompiledLine {
+  readonly evaluate: (call: LineCall) => unknown;
+  readonly needsStep: boolean;
+}
+
 /** Compiles a line from its edited text, or else from its default text. */
-function compileLine(
-  line: EditableLineName,
-  edited: string | undefined,
-): (call: LineCall) => unknown {
+function compileLine(line: EditableLineName, edited: string | undefined): CompiledLine {
   const text = edited ?? EDITABLE_LINES[line].text;
   // `count` goes through the indexes even if its condition does not name them.
   const used = lineVariablesOf(line).filter(
@@ -283,6 +286,9 @@ function compileLine(
   );
   const scope = used.map(({ name, type }) => [name, type] as const);
   const compute = compileExpression(parseExpression(text), scope, EDITABLE_LINES[line].type);
-  // Read the variables first. Reading `committedTerm` can crash a server, even if `and` or `or` then skips it.
-  return (call) => compute(used.map(({ read }) => read(call)));
+  return {
+    // Read the variables first. Reading `committedTerm` can crash a server, even if `and` or `or` then skips it.
+    evaluate: (call) => compute(used.map(({ read }) => read(call))),
+    needsStep: used.some((variable) => variable.needsStep),
+  };
 }

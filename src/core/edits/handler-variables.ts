@@ -24,7 +24,7 @@ import { termLookupOf } from './term-lookup.js';
 export interface LineCall {
   /** The values of the line's own variables, keyed by name. */
   readonly own: Readonly<Record<string, unknown>>;
-  /** Only a line without a handler can be evaluated outside a step. */
+  /** It may be missing if the line uses no variable of its handler. */
   readonly step: StepInProgress | undefined;
   readonly clusterSize: number;
 }
@@ -35,6 +35,7 @@ export interface LineVariable {
   /** The first file version that has the variable. */
   readonly since: number;
   readonly read: (call: LineCall) => unknown;
+  readonly needsStep?: true;
 }
 
 type Definition<Message> = {
@@ -58,6 +59,7 @@ function defineHandler<Message>(
       type,
       read: ({ step }) => read(step!.node, messageOf(step!)),
       since,
+      needsStep: true,
     }),
   );
 }

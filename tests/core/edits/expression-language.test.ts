@@ -204,3 +204,10 @@ it.each([
 ] as const)('accepts a deeply nested line: %s = %s', (name, typed) => {
   expect(validateEditedLine(name, typed).ok).toBe(true);
 });
+
+it.each([
+  [{ 'next-index': '1' }, false],
+  [{ 'next-index': 'matchIndex + 1' }, true],
+])('Whether the rules of %j must be built again for each step is %s', (edits, isRebuilt) => {
+  expect(compileEditedRules(edits).inStep !== undefined).toBe(isRebuilt);
+});
