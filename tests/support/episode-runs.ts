@@ -5,6 +5,7 @@ import type { Origin } from '../../src/core/simulation/world.js';
 import type { Words } from '../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from './preferences.js';
 import { Reader } from './reader.js';
+import { crash, isolate, timeOut } from './short-runs.js';
 
 /** What a user does to the default run, in which S3 leads. */
 export interface EpisodeRun {
@@ -15,9 +16,6 @@ export interface EpisodeRun {
 }
 
 const send = (command: string, to = 'leader') => ({ do: 'request', to, command }) as const;
-const crash = (node: string) => ({ do: 'kill', node }) as const;
-const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
-const isolate = (node: string) => ({ do: 'partition', groups: [[node]] }) as const;
 const write = send('SET x = 5');
 const THREE = ['S1', 'S2', 'S3'];
 

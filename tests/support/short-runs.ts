@@ -10,12 +10,15 @@ import { nextEventAt, type Origin } from '../../src/core/simulation/world.js';
 /** A user's command, or a number of ms that pass. */
 export type Move = SimulationCommand | number;
 
-export const timeOut = (node: string): Move => ({ do: 'time-out', node });
-export const crash = (node: string): Move => ({ do: 'kill', node });
-export const restart = (node: string): Move => ({ do: 'restart', node });
-export const isolate = (...nodes: string[]): Move => ({ do: 'partition', groups: [nodes] });
-export const heal: Move = { do: 'heal-all' };
-export const write = (value: number, to = 'leader'): Move => ({
+export const timeOut = (node: string): SimulationCommand => ({ do: 'time-out', node });
+export const crash = (node: string): SimulationCommand => ({ do: 'kill', node });
+export const restart = (node: string): SimulationCommand => ({ do: 'restart', node });
+export const isolate = (...nodes: string[]): SimulationCommand => ({
+  do: 'partition',
+  groups: [nodes],
+});
+export const heal: SimulationCommand = { do: 'heal-all' };
+export const write = (value: number, to = 'leader'): SimulationCommand => ({
   do: 'request',
   to,
   command: `SET x = ${value}`,

@@ -2,10 +2,9 @@ import { describe, expect, it, vi } from 'vitest';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { listNextEventChoices } from '../../../../src/core/simulation/next-event-choices.js';
 import { findLeader } from '../../../../src/core/simulation/world.js';
+import { worldOf } from '../../../support/kinds-of-run.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
-
-const worldOf = (page: Raftarium) => page.playhead().moment.world;
 
 /** Delivers the next message, or makes the leader send its heartbeats if there is none. */
 function click(page: Raftarium): void {

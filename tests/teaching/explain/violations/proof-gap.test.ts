@@ -53,7 +53,7 @@ const vote = (node: string, candidate: string, term = 2, before: string | null =
   before,
 });
 
-describe('Two leaders of term 2 that both count the vote of S3', () => {
+describe('Two leaders of term 2 that both count S3’s vote', () => {
   const majorities = [{ leader: 'S1' }, { leader: 'S2' }];
   const proof = { kind: 'majorities', term: 2, majorities, shared: ['S3'] };
 

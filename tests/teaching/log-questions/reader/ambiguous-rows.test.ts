@@ -51,7 +51,7 @@ describe('A first row that counts up', () => {
       'no-name in line 1',
     ],
     [
-      'is the log of S1 above S2 and S3',
+      'is read as S1’s log if only S2 and S3 follow',
       '1 2 3\nS2: 1 2\nS3: 1',
       '1 2 3 | 1 2 | 1; named-by-order',
     ],
