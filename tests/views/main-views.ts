@@ -1,18 +1,9 @@
-import { expect, test } from '../browser/support/fixtures.js';
 import type { RaftariumPage } from '../browser/support/raftarium-page.js';
-
-const WINDOWS = {
-  laptop: { width: 1366, height: 625 },
-  projector: { width: 1280, height: 720 },
-  tablet: { width: 820, height: 1100 },
-  phone: { width: 390, height: 664 },
-  sideways: { width: 844, height: 340 },
-  frame: { width: 640, height: 400 },
-} as const;
+import type { Tour } from './tour.js';
 
 type Setup = (app: RaftariumPage) => Promise<unknown>;
 
-type View = readonly [name: string, window: keyof typeof WINDOWS, address: string, ...Setup[]];
+type View = readonly [name: string, window: Tour['window'], address: string, ...Setup[]];
 
 function seek(ms: number): Setup {
   return (app) => app.seek(ms);
@@ -79,27 +70,17 @@ const VIEWS: readonly View[] = [
   ['sheet-logs', 'laptop', '/#logs=1,2,4/1,2/1,2/1/1,3&terms=4&leader=1', waitFor('.log-safety')],
 ];
 
-for (const [name, window, address, ...setups] of VIEWS) {
-  test(`${name}-${window}`, async ({ app, page, baseURL }, { title }) => {
-    // Features load when they are first shown.
-    const requests = new Set<unknown>();
-    page.on('request', (request) => requests.add(request));
-    page.on('requestfinished', (request) => requests.delete(request));
-    page.on('requestfailed', (request) => requests.delete(request));
-    async function waitUntilLoaded(): Promise<void> {
-      await expect.poll(() => app.waitForFrame().then(() => requests.size)).toBe(0);
-    }
-
-    const url = new URL(address, baseURL);
-    url.searchParams.set('play', 'no');
-    await page.setViewportSize(WINDOWS[window]);
-    await app.open(url.href);
-    await waitUntilLoaded();
+/** A sample of the page's layouts and features, with one view in each tour. */
+export const MAIN_TOURS = VIEWS.map(([subject, window, address, ...setups]): Tour => ({
+  subject,
+  window,
+  address,
+  async visit(app, camera) {
     for (const setup of setups) {
       await setup(app);
-      await waitUntilLoaded();
+      await camera.waitUntilLoaded();
     }
-    await page.mouse.move(-1, -1);
-    await expect(page).toHaveScreenshot(`${title}.png`);
-  });
-}
+    await app.page.mouse.move(-1, -1);
+    await camera.takePicture('view');
+  },
+}));
