@@ -22,6 +22,7 @@ import {
   type VoteHistory,
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
+import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -59,6 +60,7 @@ export interface Moment {
    */
   readonly duplicated: readonly number[];
   readonly deviations: Deviations;
+  readonly activity: Activity;
 }
 
 export function createFirstMoment(origin: Origin): Moment {
@@ -82,6 +84,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     deliveries: PersistentList.empty,
     duplicated: [],
     deviations: NO_DEVIATIONS,
+    activity: NO_ACTIVITY,
   };
 }
 
@@ -146,6 +149,10 @@ export function momentFromWorldAndSafety(
     ? initialCommitHistory(world)
     : updateCommitHistory(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
+  const isNotable =
+    isDuplicated ||
+    deviations.current?.isRepeat === false ||
+    safety.violations.length > moment.safety.violations.length;
   return {
     world,
     safety,
@@ -159,6 +166,7 @@ export function momentFromWorldAndSafety(
     deliveries,
     duplicated,
     deviations,
+    activity: updateActivity(moment.activity, world, votes, isNotable),
   };
 }
 

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { isAtRest } from '../../../src/core/history/quiet-future.js';
+import type { Origin } from '../../../src/core/simulation/world.js';
+import {
+  crash,
+  isolate,
+  playMoves,
+  playWithLeader,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
+
+const stretchesOf = (moves: readonly Move[], origin?: Partial<Origin>) => [
+  ...playWithLeader(moves, origin).activity.quietStretches,
+];
+const TIMEOUTS = { settings: { electionTimeout: [200, 200] } } as const;
+
+describe('A quiet stretch', () => {
+  it('begins one round of heartbeats after the last news', () => {
+    expect(stretchesOf([79])).toEqual([]);
+    expect(stretchesOf([80])).toEqual([{ newsAt: 30, from: 130, causeAt: Infinity, to: Infinity }]);
+  });
+
+  it('ends with an action, and is dropped if it has no length', () => {
+    expect(stretchesOf([80, write(1)])).toEqual([]);
+    expect(stretchesOf([81, write(1)])).toEqual([{ newsAt: 30, from: 130, causeAt: 131, to: 131 }]);
+  });
+
+  it('does not begin while an election timer runs out', () => {
+    expect(stretchesOf([isolate('S3'), 4000])).toEqual([]);
+  });
+
+  it('begins without any event if all servers are down', () => {
+    expect(stretchesOf(['S1', 'S2', 'S3'].map(crash))).toMatchObject([{ from: 150 }]);
+  });
+
+  it('covers entries that are sent to a crashed server again', () => {
+    expect(stretchesOf([crash('S3'), write(1), 3000])).toMatchObject([{ from: 230, to: Infinity }]);
+  });
+
+  it('covers the elections of a cut-off server from the third on', () => {
+    expect(stretchesOf([isolate('S3'), 3000], TIMEOUTS)).toMatchObject([
+      { newsAt: 430, to: Infinity },
+    ]);
+  });
+
+  it('covers rejections that are repeated because their replies are lost', () => {
+    const cut = (to: string) => ({ do: 'cut', from: 'S3', to }) as const;
+    const moment = playWithLeader([cut('S1'), cut('S2'), timeOut('S3'), 3000], TIMEOUTS);
+    expect([...moment.feed].filter(({ fact }) => fact.kind === 'append-refused')).toHaveLength(30);
+    expect(moment.activity.newsAt).toBe(250);
+  });
+
+  it('ends when a client gives up', () => {
+    const stretches = stretchesOf([crash('S2'), crash('S3'), write(1), 3000]);
+    expect(stretches.map(({ causeAt }) => causeAt)).toEqual([1050, Infinity]);
+  });
+
+  it('records when the timer was set whose expiry ends it', () => {
+    const lossy = { do: 'configure', settings: { loss: 0.1 } } as const;
+    const stretches = stretchesOf([lossy, 9000], { settings: { electionTimeout: [250, 250] } });
+    expect(stretches.map(({ causeAt, to }) => to - causeAt)).toContain(250);
+  });
+});
+
+it('An active period lasts from the sending of the cause to the arrival of the effects', () => {
+  expect([...playWithLeader([write(1), 500]).activity.periods]).toMatchObject([
+    { from: 0, to: 40 },
+    { from: 50, to: 70 },
+    { from: 120, to: 140 },
+  ]);
+});
+
+it.each<[string, readonly Move[], Partial<Origin>, boolean]>([
+  ['only heartbeats', [], {}, true],
+  ['a crashed follower', [crash('S2')], {}, true],
+  ['a cut-off follower', [isolate('S2'), 2000], TIMEOUTS, false],
+  ['a client that waits', [crash('S2'), crash('S3'), write(1)], {}, false],
+
+  ['rare automatic requests', [{ do: 'stream', to: 'S1', every: 10_000 }], TIMEOUTS, false],
+  ['rare losses', [], { settings: { loss: 0.001 } }, false],
+  ['a timeout close to the heartbeats', [], { settings: { electionTimeout: [119, 9000] } }, false],
+])('A cluster with %s is at rest, or not', (_, moves, origin, expected) => {
+  expect(isAtRest(playWithLeader([...moves, 300], origin))).toBe(expected);
+});
+
+it('A cluster is not at rest while its script has a command left', () => {
+  const agenda = [{ at: 99_000, command: crash('S1') }];
+  expect([[], agenda].map((one) => isAtRest(playMoves([9500], { agenda: one })))).toEqual([
+    true,
+    false,
+  ]);
+});
