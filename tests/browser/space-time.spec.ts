@@ -75,6 +75,46 @@ test.describe('The space-time diagram', () => {
     ).toBeVisible();
   });
 
+  test('follows the distance that a trackpad scrolls, and keeps a pinch from zooming the page', async ({
+    app,
+    page,
+  }) => {
+    const diagram = await openDiagram(app);
+    const markers = diagram.locator('.lane-event .target');
+    const xOf = async (marker: Locator) => (await marker.boundingBox())!.x;
+    const spread = async () => (await xOf(markers.last())) - (await xOf(markers.nth(1)));
+    const before = await spread();
+    await diagram.hover();
+    for (let i = 0; i < 15; i++) await page.mouse.wheel(0, -2);
+    await expect.poll(async () => (await spread()) / before).toBeCloseTo(1.25 ** 0.3, 2);
+    const x = await xOf(markers.last());
+    for (let i = 0; i < 15; i++) await page.mouse.wheel(2, 0);
+    await expect.poll(() => xOf(markers.last())).toBeCloseTo(x - 30, 0);
+    for (const selector of ['.diagram', '.scrubber']) {
+      const zoomsPage = await page
+        .locator(selector)
+        .evaluate((element) =>
+          element.dispatchEvent(
+            new WheelEvent('wheel', { deltaY: -2, ctrlKey: true, bubbles: true, cancelable: true }),
+          ),
+        );
+      expect(zoomsPage).toBe(false);
+    }
+  });
+
+  test('keeps the story in view after a long wait, and says how long that was', async ({
+    app,
+    page,
+  }) => {
+    const diagram = await openDiagram(app);
+    await app.advance(11_000);
+    await expect(diagram.locator('.fold text').last()).toHaveText(/^\+1[01]\.\d s$/);
+    await expect(
+      diagram.getByRole('button', { name: words.spaceTime.events.commit(1) }),
+    ).toBeInViewport();
+    await expect(page.locator('.timeline .folds')).toBeVisible();
+  });
+
   test('selects a message, seeks to a clicked event, and selects a clicked node', async ({
     app,
     page,

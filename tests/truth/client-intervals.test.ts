@@ -13,7 +13,6 @@ import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import {
   clientIntervalsOf,
-  findRelatedRequests,
   type ClientInterval,
 } from '../../src/teaching/explain/client-intervals.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
@@ -77,12 +76,6 @@ test('A read is stale only if it misses a write that was confirmed before the re
     'GET owner: got bob',
     'DEL owner: waiting',
   ]);
-  const intervals = clientIntervalsOf(page.branch());
-  // The first read was sent while the second write was open, and the second read after it.
-  const related = intervals.map((one) =>
-    findRelatedRequests(one, intervals).map((other) => intervals.indexOf(other)),
-  );
-  expect(related).toEqual([[], [], [0, 1], [1], [1], []]);
 });
 
 test('Automatic requests are left out once they would crowd the lanes', () => {

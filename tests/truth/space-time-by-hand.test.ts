@@ -106,15 +106,18 @@ const entriesOf = ({ servers }: World): string[] =>
     Array.from(node.log, ({ term, command }, i) => `${id} ${i + 1} ${term} ${command}`),
   );
 
-test('A server “stores” exactly the entries that an event chosen by hand adds to its log', () => {
+test('A server “stores” exactly the entries that an event chosen by hand adds to its log, or the last with which it catches up', () => {
   forMixedRuns(({ worlds, axis, collect }) => {
     const stores = collect().events.filter((one) => one.kind === 'store');
     for (const [i, world] of worlds.slice(1).entries()) {
       const old = entriesOf(worlds[i]!);
       const added = entriesOf(world).filter((entry) => !old.includes(entry));
+      const [node, index] = added[0]?.split(' ') ?? [];
+      const state = world.servers.find(({ id }) => id === node)?.node;
+      const catchesUp = state?.leadership === null && state.commitIndex >= Number(index);
       const shown = stores.filter(({ event }) => event === world.events);
       expect(shown.map((one) => `${one.node} ${one.index} ${one.term} ${one.command}`)).toEqual(
-        axis.hasSlot(world.events) ? added : [],
+        axis.hasSlot(world.events) ? added : added.slice(-1).filter(() => catchesUp),
       );
     }
   });

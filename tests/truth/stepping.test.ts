@@ -87,7 +87,8 @@ function drawnCauses(page: Raftarium) {
 }
 
 function shownStep(page: Raftarium) {
-  const state = page.store.getState();
+  // A step says that nothing will change only while it is the last one. `folds.test.ts` checks that sentence.
+  const state = { ...page.store.getState(), isAtRest: false };
   const { title, why = '' } = currentHeadline(state, en);
   const highlight = visibleHighlight(state);
   return {
@@ -155,6 +156,8 @@ describe.each(sampleOf(Object.entries(SITUATIONS)))('Stepping through %s', (_nam
         expect(previous.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
         steps.push(step);
       }
+      // The quiet steps have now been recorded, so one step back would skip them all.
+      page.updatePreferences({ skipQuiet: false });
       // A jump forgets where the steps came from.
       page.seekEvent(worldOf(page).events);
       page.selectTab('inspect');

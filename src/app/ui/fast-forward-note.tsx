@@ -3,7 +3,7 @@ import { betweenStopsWords } from '../../i18n/catalogs/between-stops.js';
 import { useAppState, useLocalizedCatalog } from './app-context.js';
 import './fast-forward-note.css';
 
-/** A label shown while a scenario fast-forwards through routine events. */
+/** A label shown while playback fast-forwards through routine events. */
 export function FastForwardNote() {
   const words = useLocalizedCatalog(betweenStopsWords);
   if (!useAppState((state) => state.isFastForwarding)) return null;

@@ -52,6 +52,7 @@ export const enSpaceTime = {
     members: 'changes its configuration',
   },
   copy: (index: number) => `entry ${index}`,
+  lateCopy: (index: number) => `gets entry ${index}`,
   clients: 'Clients',
   /** `outcome` is a result such as "done", or the value that a read returned. */
   interval: (command: string, outcome: string) => `${command}: ${outcome}`,

@@ -36,6 +36,9 @@ export const enVotesAndLogAnnotations = {
     notVoted: (voter: string) => `${voter} did not vote`,
     inSet: (candidate: string, set: readonly string[], count: number, needed: number) =>
       `${candidate} has votes from ${count} of ${set.join(', ')}; needs ${needed}`,
+    terms: (from: number, to: number) => `terms ${from}–${to}`,
+    repeated: (candidates: string, terms: number) =>
+      `${candidates} started elections in ${terms} more terms, and no leader was elected.`,
     votesFor: (candidate: string) => `Votes for ${candidate}:`,
   },
 };

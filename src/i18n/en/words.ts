@@ -196,7 +196,17 @@ export const en = {
     howToGoOn: 'Press Play to watch the run, or go through it step by step.',
   },
 
+  duration: (ms: number) => (ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`),
+
   headline: {
+    quiet: {
+      skipped: (duration: string) => `Skipped ${duration} in which nothing new happened.`,
+      heartbeats: (leaders: string) => `${leaders} kept sending heartbeats.`,
+      elections: (candidates: string, count: number) =>
+        `${candidates} started ${count === 1 ? 'one more election' : `${count} more elections`} without winning.`,
+      preVotes: (nodes: string) => `${nodes} kept asking for pre-votes.`,
+      atRest: 'Nothing will change until you act.',
+    },
     waitsForEntries: (node: string, leader: string) =>
       `${node} waits for ${leader}’s entries before it takes over.`,
     logTooOld: (node: string) => `${node}’s log is too far behind to win.`,

@@ -52,6 +52,7 @@ export const zhSpaceTime: SpaceTimeWords = {
     members: '切换集群配置',
   },
   copy: (index) => `条目 ${index}`,
+  lateCopy: (index) => `补上条目 ${index}`,
   clients: '客户端',
   interval: (command, outcome) => `${command}：${outcome}`,
   intervalSentence: (node, interval) => `发给 ${node}，${interval}`,

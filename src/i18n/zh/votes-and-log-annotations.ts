@@ -30,6 +30,9 @@ export const zhVotesAndLogAnnotations: VotesAndLogAnnotationsWords = {
     notVoted: (voter) => `${voter} 未投票`,
     inSet: (candidate, set, count, needed) =>
       `${candidate} 在 ${set.join('、')} 中已得 ${count} 票，需要 ${needed} 票`,
+    terms: (from, to) => `任期 ${from}–${to}`,
+    repeated: (candidates, terms) =>
+      `${candidates} 又在 ${terms} 个任期中发起了选举，都没有选出领导者。`,
     votesFor: (candidate) => `${candidate} 的得票：`,
   },
 };

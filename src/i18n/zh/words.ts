@@ -186,7 +186,16 @@ export const zh: Words = {
     howToGoOn: '请点击播放观看，也可以单步查看。',
   },
 
+  duration: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
+
   headline: {
+    quiet: {
+      skipped: (duration) => `跳过了 ${duration}，其间没有新情况`,
+      heartbeats: (leaders) => `${leaders} 一直在发送心跳。`,
+      elections: (candidates, count) => `${candidates} 又发起了 ${count} 次选举，但没有当选。`,
+      preVotes: (nodes) => `${nodes} 一直在请求预投票。`,
+      atRest: '在你操作之前，集群不会再有变化。',
+    },
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,
     logTooOld: (node) => `${node} 的日志不够新，无法当选。`,
     label: '正在发生的事',

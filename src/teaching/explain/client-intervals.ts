@@ -2,7 +2,6 @@ import type { Moment } from '../../core/history/moment.js';
 import { axisOf } from '../../core/history/run-axis.js';
 import type { Branch } from '../../core/history/run-source.js';
 import { isStaleRead } from '../../core/history/stale-reads.js';
-import { parseKvCommand } from '../../core/kv/command.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { isRead } from '../../core/server/read-modes.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -67,33 +66,8 @@ export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
   return eventsByUser.size > 0 || intervals.some(({ isStale }) => isStale) ? intervals : [];
 }
 
-/**
- * Returns the earlier requests that one needs in order to judge a request's result: those that were still open when it
- * was sent and, for a read, the latest write of its key that was confirmed by then.
- */
-export function findRelatedRequests(
-  request: ClientInterval,
-  intervals: readonly ClientInterval[],
-): readonly ClientInterval[] {
-  const open = intervals.filter(({ call, to }) => call < request.call && request.from < to);
-  const write = intervals.findLast(
-    ({ command, answer, to }) =>
-      !isRead(command) &&
-      keyOf(command) === keyOf(request.command) &&
-      answer !== null &&
-      'index' in answer &&
-      to <= request.from,
-  );
-  return write !== undefined && isRead(request.command) ? [write, ...open] : open;
-}
-
 export const isAnsweredAtOnce = ({ from, to, answer }: ClientInterval): boolean =>
   from === to && answer !== null;
-
-function keyOf(command: string): string | null {
-  const parsed = parseKvCommand(command);
-  return parsed.ok ? parsed.command.key : null;
-}
 
 /** A request without an answer is no longer pending if a new cluster has replaced its server. */
 const isPending = ({ world }: Moment, call: number): boolean =>

@@ -8,7 +8,14 @@ import type { Moment } from '../../core/history/moment.js';
 import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
 import { axisOf, type RunAxis, type Standstill } from '../../core/history/run-axis.js';
-import { currentFlightOf, FlightRecorder, type MessageFlight } from './message-flights.js';
+import {
+  currentFlightOf,
+  FlightRecorder,
+  messageKeyOf,
+  type MessageFlight,
+} from './message-flights.js';
+import { isAtNews } from '../../core/history/activity.js';
+import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 
 /** The reason why an election timer was set. */
 export type TimerResetCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
@@ -57,6 +64,8 @@ export interface PartitionSpan {
 export interface SpaceTimeData {
   readonly axis: RunAxis;
   readonly flights: readonly MessageFlight[];
+  /** The keys of the messages that bring news, lead to it or are requests that result from it. */
+  readonly important: ReadonlySet<string>;
   readonly timers: readonly ElectionTimerSpan[];
   readonly events: readonly SpaceTimeNodeEvent[];
   readonly partitions: readonly PartitionSpan[];
@@ -66,20 +75,22 @@ export interface SpaceTimeData {
 const MAX_WINDOW_EVENTS = 5000;
 
 /** The last result for each branch, by its newest moment. */
-const cache = new WeakMap<Moment, { from: number; to: number; traffic: SpaceTimeData }>();
+const cache = new WeakMap<Moment, { key: string; traffic: SpaceTimeData }>();
 
 /**
  * Collects the messages and events between two whole positions on a branch's axis. Messages from before the window are
- * included if they were still in flight.
+ * included if they were still in flight. The events in the `skipped` ranges of positions are not replayed.
  */
 export function collectSpaceTimeData(
   run: RunSource,
   branch: Branch,
   from: number,
   to: number,
+  skipped: readonly (readonly [from: number, to: number])[] = [],
 ): SpaceTimeData {
+  const key = [from, to, ...skipped].join();
   const cached = cache.get(branch.tip);
-  if (cached?.from === from && cached.to === to) return cached.traffic;
+  if (cached?.key === key) return cached.traffic;
   const axis = axisOf(branch);
   const { at: time, events } = axis.pointAt(from);
   const first = events === undefined ? run.atTime(branch.id, time) : run.at(branch.id, events);
@@ -90,15 +101,22 @@ export function collectSpaceTimeData(
   let moment = earlier === undefined ? first : run.at(branch.id, earlier.firstEvent - 1);
   let lastInWindow = first.world;
   messages.record(moment.world);
-  const lastEvent = Math.min(branch.tip.world.events, first.world.events + MAX_WINDOW_EVENTS);
-  while (moment.world.events < lastEvent) {
-    moment = run.next(branch.id, moment);
+  const important = new Set<string>();
+  let lastEvent = first.world.events + MAX_WINDOW_EVENTS;
+  while (moment.world.events < Math.min(lastEvent, branch.tip.world.events)) {
+    const next = run.next(branch.id, moment);
+    const position = axis.positionOf(next.world.time, next.world.events);
+    const range = skipped.find(([start, end]) => start <= position && position < end);
+    moment = range === undefined ? next : run.atTime(branch.id, axis.pointAt(range[1] - 1).at);
     const { world } = moment;
+    lastEvent += world.events - next.world.events;
+    if (isAtNews(moment)) for (const one of messageKeysOfEvent(world)) important.add(one);
     if (axis.positionOf(world.time, world.events) > to) {
       const later = standstillsDuringFlights(axis, lastInWindow).at(-1);
       if (later === undefined || world.events > later.lastEvent) break;
     } else if (world.events > first.world.events) {
-      lanes.record(lastInWindow, world);
+      lanes.recordState(lastInWindow, world);
+      if (range === undefined) lanes.recordEvents(lastInWindow, world);
       lastInWindow = world;
     }
     messages.record(world);
@@ -106,9 +124,19 @@ export function collectSpaceTimeData(
   const flights = messages
     .flights(branch.tip.world)
     .filter(({ sentAt, endsAt }) => sentAt <= to && endsAt >= from);
-  const traffic = { axis, flights, ...lanes.recordedUntil(to) };
-  cache.set(branch.tip, { from, to, traffic });
+  const traffic = { axis, flights, important, ...lanes.recordedUntil(to) };
+  cache.set(branch.tip, { key, traffic });
   return traffic;
+}
+
+/** Lists the keys of the requests that an event sends, and of the messages that led to the event. */
+function messageKeysOfEvent({ event, events, exchanges }: World): readonly string[] {
+  const sent = exchanges.filter((one) => one.sentInEvent === events && one.phase === 'request');
+  const id = exchangeIdOfEvent(event);
+  if (id === null) return sent.map(messageKeyOf);
+  const isOver = !exchanges.some((one) => one.id === id);
+  const phases = isOver ? (['request', 'reply'] as const) : (['request'] as const);
+  return [...sent, ...phases.map((phase) => ({ id, phase }))].map(messageKeyOf);
 }
 
 /** Lists the standstills between the sending and the planned arrival of any of a world's messages. */
@@ -136,18 +164,22 @@ class LaneRecorder {
     );
   }
 
-  record(before: World, world: World): void {
+  recordState(before: World, world: World): void {
     const position = this.#axis.positionOf(world.time, world.events);
     if (world.cuts !== before.cuts) this.#recordGroups(world, position);
     this.#recordTimers(world, position);
+  }
+
+  recordEvents(before: World, world: World): void {
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
     if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, world));
+    else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, world).slice(-1));
   }
 
-  recordedUntil(end: number): Omit<SpaceTimeData, 'axis' | 'flights'> {
+  recordedUntil(end: number): Omit<SpaceTimeData, 'axis' | 'flights' | 'important'> {
     const openSpans = this.#runningTimers.flatMap((one) =>
       one === null ? [] : toSpan(one, Infinity),
     );
@@ -201,6 +233,13 @@ function toSpan({ node, from, timer, cause }: RunningTimer, to: number): Electio
   return { node, from, to, deadline: timer.deadline, cause };
 }
 
+/** True if a follower stores entries that are already committed. No later commit will show that they have arrived. */
+function isCatchingUp({ event: { facts } }: World): boolean {
+  const accepted = facts.find((fact) => fact.kind === 'append-accepted');
+  if (accepted === undefined || accepted.stored === 0) return false;
+  return facts.some((fact) => fact.kind === 'commit-learned' && fact.to >= accepted.from);
+}
+
 /** Lists the entries that an event has written to the servers' logs. */
 function storedEntries(before: World, after: World): readonly SpaceTimeNodeEvent[] {
   const { time: at, events: event } = after;
@@ -237,7 +276,11 @@ function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCaus
 
 function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {
   const kind = factTrait(fact, 'story');
-  if ((kind === 'crash' || kind === 'restart') && 'node' in fact && fact.node !== null)
+  if (
+    (kind === 'crash' || kind === 'restart' || kind === 'step-down') &&
+    'node' in fact &&
+    fact.node !== null
+  )
     return { at, event, node: fact.node, kind };
   switch (fact.kind) {
     case 'election-started':
@@ -252,8 +295,6 @@ function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeN
       return { at, event, node: fact.node, kind: 'delete', from: fact.from, to: fact.to };
     case 'pre-vote-started':
       return { at, event, node: fact.node, kind: 'pre-vote', term: fact.term };
-    case 'stepped-down':
-      return { at, event, node: fact.node, kind: 'step-down' };
     case 'transfer-started':
       return { at, event, node: fact.node, kind: 'transfer', to: fact.to };
     case 'read-confirmed':

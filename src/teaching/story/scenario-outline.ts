@@ -59,7 +59,7 @@ function outlineOf(
   // Use branch 0 if the author wrote the stops, because their text describes that branch. A visitor's action always
   // starts a new branch.
   const isFirstBranch = isFromLibrary || (written ?? end) !== undefined;
-  const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
+  const { id, actions, tip } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
   const script = isFromLibrary ? [] : actions;
   const start = scenarioStartOf(scenario, script);
   const named =
@@ -70,7 +70,8 @@ function outlineOf(
   const last = end ?? { at: defaultEndTime(scenario, run, lastAt) };
   const between =
     named?.filter((stop) => compareRunPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
-  return between && { script, fromEvents, stops: numberStops(start, between, last) };
+  const recordedUntil = script.length > 0 ? tip.world.time : 0;
+  return between && { script, recordedUntil, fromEvents, stops: numberStops(start, between, last) };
 }
 
 type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;

@@ -64,6 +64,8 @@ export interface ScenarioOutline {
   readonly stops: readonly StoryStop[];
   /** The actions in the run that belong to the scenario. Any other action is the visitor's. */
   readonly script: readonly UserCommandAtEvent[];
+  /** The time in ms up to which the author recorded the run on the page. It is 0 for a run that is only scripted. */
+  readonly recordedUntil: number;
   /** The event at which the scenario starts, if its file names one. */
   readonly fromEvents?: number | undefined;
 }

@@ -1,10 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { placeSpaceTimeElements } from '../../../src/app/diagrams/space-time/element-placement.js';
 import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
-import {
-  lengthSinceLatestStart,
-  windowAroundPlayhead,
-} from '../../../src/app/diagrams/space-time/visible-window.js';
+import { windowAroundPlayhead } from '../../../src/app/diagrams/space-time/visible-window.js';
 import { distanceToBox } from '../../../src/app/diagrams/stage/geometry.js';
 import { playheadPosition } from '../../../src/app/diagrams/timeline/time-window.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
@@ -12,6 +9,7 @@ import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { spaceTimeViewOf } from '../../../src/app/diagrams/space-time/space-time-view.js';
 
 const layout = layOutSpaceTime(['S1', 'S2', 'S3'], { width: 500, height: 400 }, 14);
 const messagesOf = (page: Raftarium) =>
@@ -55,10 +53,9 @@ describe('Space-time after a write by hand, of which one copy was dropped,', () 
       page.dispatch({ do: 'beat', node: 'S1' });
       settle(page);
     }
-    const pastMs = lengthSinceLatestStart(page.store.getState(), layout, []);
     const position = playheadPosition(page);
     expect(windowAroundPlayhead(position, layout)[0]).toBeGreaterThan(sentAt);
-    expect(windowAroundPlayhead(position, { ...layout, pastMs })[0]).toBeLessThan(sentAt);
+    expect(spaceTimeViewOf(page.store.getState(), layout, position).shown[0]).toBeLessThan(sentAt);
   });
 });
 

@@ -24,7 +24,7 @@ import {
   type SpaceTimePlacement,
 } from '../../../src/app/diagrams/space-time/element-placement.js';
 import {
-  earliestTimeKeptInView,
+  nextRenderTime,
   quantizeRenderTime,
   windowAroundPlayhead,
 } from '../../../src/app/diagrams/space-time/visible-window.js';
@@ -161,7 +161,7 @@ describe('Labels in the space-time diagram', () => {
       const window = windowAroundPlayhead(renderTime, layout);
       const x = (at: number) => (at - window[0]) * pixelsPerMs(layout, window);
       const traffic = collectSpaceTimeData(run, run.branch(0), ...window);
-      const left = x(earliestTimeKeptInView(renderTime, true, layout));
+      const left = x(windowAroundPlayhead(nextRenderTime(renderTime, true), layout)[0]);
       const edge = x(windowAroundPlayhead(time, layout)[0]);
       const labels = labelsOf(placeSpaceTimeElements(traffic, layout, x, words, left));
       gaps.push(...labels.map((label) => label.x - edge));

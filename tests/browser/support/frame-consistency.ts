@@ -10,10 +10,7 @@ import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
 } from '../../../src/app/store/playback/redraw-throttle.js';
-import {
-  animationTimeScaleAt,
-  quietPeriodSpeed,
-} from '../../../src/app/store/state/playback-speeds.js';
+import { animationTimeScaleAt, gapSpeedFor } from '../../../src/app/store/state/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
@@ -107,7 +104,7 @@ function mismatchesAt(
   speed: number,
 ): readonly string[] {
   const time = Number(frame.clock.replaceAll(',', ''));
-  const margin = (REDRAW_INTERVAL_MS + FRAME_MS) * quietPeriodSpeed(speed);
+  const margin = (REDRAW_INTERVAL_MS + FRAME_MS) * gapSpeedFor(speed);
   const later = [moment, ...similarMomentsAfter(run, branch, moment, time + margin)];
   const around = [...similarMomentsBefore(run, branch, moment, time - margin), ...later];
   const mismatches: string[] = [];

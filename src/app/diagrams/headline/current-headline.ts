@@ -2,7 +2,7 @@
  * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
  * of these sources that applies is used:
  * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
- * 2. While paused, the summary of the span of events that led there.
+ * 2. While paused, the summary of the span of events or of the fold that led there.
  * 3. An event that an edited rule changed, while it is animated.
  * 4. A line that says what to watch for (`nextStopHint`).
  * 5. The current episode, such as a write or an election.
@@ -11,7 +11,7 @@
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatHeadline } from '../../../i18n/phrases.js';
+import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -27,6 +27,7 @@ import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 import { spanHeadline } from './span-headline.js';
+import { skippedHeadline } from './quiet-headline.js';
 
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
@@ -37,11 +38,8 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
-  const { moment, span, cellsShowCommands } = state;
-  if (!state.playing)
-    return span === null
-      ? headlineForMoment(moment, words, [], cellsShowCommands)
-      : spanHeadline(span, words, cellsShowCommands);
+  if (!state.playing) return pausedHeadline(state, words);
+  const { moment, cellsShowCommands } = state;
   if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
     return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
   const title = nextStopHint(state, words);
@@ -53,6 +51,23 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
         cellsShowCommands,
       )
     : { title };
+}
+
+function pausedHeadline(state: AppState, words: Words): HeadlineContent {
+  const headline = latestMoveHeadline(state, words);
+  if (!state.isAtRest) return headline;
+  const sentences = [headline.why || [], words.headline.quiet.atRest].flat();
+  return { ...headline, why: joinSentences(words.facts, sentences) };
+}
+
+function latestMoveHeadline(
+  { moment, span, skipped, cellsShowCommands }: AppState,
+  words: Words,
+): HeadlineContent {
+  if (skipped !== null) return skippedHeadline(skipped, words);
+  return span === null
+    ? headlineForMoment(moment, words, [], cellsShowCommands)
+    : spanHeadline(span, words, cellsShowCommands);
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {

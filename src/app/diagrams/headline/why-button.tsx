@@ -9,8 +9,11 @@ export function WhyButton() {
   const { loadCauses } = useDiagramLayers();
   const isAvailable = useAppState(
     // Messages that bring no news have no event to explain.
-    ({ playing, moment, span }) =>
-      !playing && moment.world.event.facts.length > 0 && span?.mainEvents.length !== 0,
+    ({ playing, moment, span, skipped }) =>
+      !playing &&
+      skipped === null &&
+      moment.world.event.facts.length > 0 &&
+      span?.mainEvents.length !== 0,
   );
   // A click in a diagram only highlights causes, so the button stays until the Inspect tab lists them.
   const showsCauses = useAppState(

@@ -1,4 +1,4 @@
-import { Fragment, useEffect, useRef } from 'react';
+import { Fragment, useEffect, useMemo, useRef } from 'react';
 import { countBallotsByCandidate, findUnwonTermCause } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
@@ -10,10 +10,8 @@ import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { MajorityTallies } from './majority-tallies.js';
+import { voteRowsOf, type FailedElections } from './vote-rows.js';
 import './vote-table.css';
-
-/** Maximum number of terms in the table, counted from the newest. */
-const MAX_TERMS = 30;
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
@@ -29,7 +27,8 @@ export function VoteTable() {
   );
   const mainEvents = useMainEvents();
   const events = useAppState(({ moment }) => moment.feed.last()?.event ?? 0);
-  const shown = votes.slice(Math.max(1, votes.length - MAX_TERMS + 1));
+  const folds = useAppState(({ preferences }) => preferences.skipQuiet);
+  const shown = useMemo(() => voteRowsOf(votes, folds), [folds, votes]);
   const section = useRef<HTMLElement>(null);
   // Scroll to the bottom when a term is added, because the newest term is the last row.
   useEffect(() => {
@@ -56,37 +55,60 @@ export function VoteTable() {
             </tr>
           </thead>
           <tbody>
-            {shown.map((term) => (
-              <Fragment key={term.term}>
-                <tr className={termColorClass(term.term)}>
-                  <th scope="row" className={term.term === highestTerm ? 'now' : ''}>
-                    {termName(term.term)}
-                  </th>
-                  {ids.map((id) => (
-                    <td key={id}>
-                      <VoteCell
-                        voter={id}
-                        ballots={term.ballots.filter(({ voter }) => voter === id)}
+            {shown.map((term) =>
+              'terms' in term ? (
+                <FailedElectionsRow key={term.from} row={term} columns={ids.length + 1} />
+              ) : (
+                <Fragment key={term.term}>
+                  <tr className={termColorClass(term.term)}>
+                    <th scope="row" className={term.term === highestTerm ? 'now' : ''}>
+                      {termName(term.term)}
+                    </th>
+                    {ids.map((id) => (
+                      <td key={id}>
+                        <VoteCell
+                          voter={id}
+                          ballots={term.ballots.filter(({ voter }) => voter === id)}
+                        />
+                      </td>
+                    ))}
+                    <td className="outcome caption">
+                      <ElectionOutcome
+                        votes={term}
+                        nodes={ids.length}
+                        needed={needed}
+                        winningVotes={winningVoteCount(mainEvents, events, term)}
+                        isOpen={term.term === highestTerm}
                       />
                     </td>
-                  ))}
-                  <td className="outcome caption">
-                    <ElectionOutcome
-                      votes={term}
-                      nodes={ids.length}
-                      needed={needed}
-                      winningVotes={winningVoteCount(mainEvents, events, term)}
-                      isOpen={term.term === highestTerm}
-                    />
-                  </td>
-                </tr>
-                <VoterSetTallyRows votes={term} columns={ids.length + 2} />
-              </Fragment>
-            ))}
+                  </tr>
+                  <VoterSetTallyRows votes={term} columns={ids.length + 2} />
+                </Fragment>
+              ),
+            )}
           </tbody>
         </table>
       )}
     </section>
+  );
+}
+
+function FailedElectionsRow({
+  row,
+  columns,
+}: {
+  readonly row: FailedElections;
+  readonly columns: number;
+}) {
+  const words = useLocalizedCatalog(votesAndLogAnnotationsWords).votes;
+  const { list } = useWords().facts.grammar;
+  return (
+    <tr className="failed-elections">
+      <th scope="row">{words.terms(row.from, row.to)}</th>
+      <td className="caption" colSpan={columns}>
+        {words.repeated(list(row.candidates), row.terms)}
+      </td>
+    </tr>
   );
 }
 

@@ -42,6 +42,8 @@ export interface PlacedMessage {
   readonly line: LineSegment;
   readonly arrives: boolean;
   readonly part: MessageRoleInStep | null;
+  /** True if it is drawn at full strength, even if it is unrelated to the current step. */
+  readonly isImportant: boolean;
   /** The place of its glyph, or null if it has none or there is no room. */
   readonly glyph: Point | null;
   readonly label: PlacedLabel | null;
@@ -68,6 +70,8 @@ export interface SpaceTimePlacement {
 export interface StepMessageHighlights {
   readonly partOf: (message: Exchange) => MessageRoleInStep | null;
   readonly causeLabel: string;
+  /** True if the picture is too long to name every message, so that its events must tell the story. */
+  readonly isLong?: boolean;
 }
 
 export const NO_STEP: StepMessageHighlights = { partOf: () => null, causeLabel: '' };
@@ -88,6 +92,12 @@ const OTHER_GLYPH_DISTANCE_EM = 2;
  * of view.
  */
 const EDGE_MARGIN_EM = 1.5;
+
+/** The events that tell a run's story, in the order in which their labels are placed. */
+const MAIN_EVENTS: readonly (readonly SpaceTimeNodeEvent['kind'][])[] = [
+  ['crash', 'restart', 'step-down'],
+  ['leader', 'store', 'delete', 'commit'],
+];
 
 /** Removes refused and reset connections from the traffic, because a crashed server sends no message. */
 export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
@@ -111,7 +121,7 @@ export function placeSpaceTimeElements(
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   reachedX = layout.width,
-  { partOf, causeLabel }: StepMessageHighlights = NO_STEP,
+  { partOf, causeLabel, isLong = false }: StepMessageHighlights = NO_STEP,
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
@@ -146,7 +156,7 @@ export function placeSpaceTimeElements(
     const drawn = messageLineOf(flight, bands, layout, x);
     if (drawn === null) return [];
     const part = partOf(flight.exchange);
-    // Let labels cover the lines of messages that are unrelated to the current step, because those lines are pale.
+    // Let labels cover the lines of messages that are unrelated to the current step.
     if (part !== 'unrelated') collisions.addLine(drawn.line);
     return [{ flight, part, ...drawn }];
   });
@@ -154,16 +164,29 @@ export function placeSpaceTimeElements(
   // Between close lanes, a long label would cover the fan. The request's interval names the command then.
   const isTight =
     layout.clientMiddles.length > 0 && layout.pitch < MIN_PITCH_FOR_COMMANDS_EM * layout.em;
-  const labelOf = (event: SpaceTimeNodeEvent): string =>
-    event.kind === 'store' && (isTight || isLaterCopy(event, traffic.events))
+  function labelOf(event: SpaceTimeNodeEvent): string {
+    if (event.kind !== 'store') return laneEventLabel(event, words);
+    if (!traffic.axis.hasSlot(event.event)) return words.spaceTime.lateCopy(event.index);
+    return isTight || isLaterCopy(event, traffic.events)
       ? words.spaceTime.copy(event.index)
       : laneEventLabel(event, words);
-  // A run by hand is read as a whole, so its leaders, entries and commits get their labels before any message does.
-  const mainLabels = markers.map(({ event, box }) =>
-    traffic.axis.hasSlot(event.event) &&
-    ['leader', 'store', 'delete', 'commit'].includes(event.kind)
-      ? placeMainLabel(event, box, labelOf(event), layout, collisions, reachedX)
-      : null,
+  }
+  // A long picture and a run by hand are read as a whole, so their main events get labels before any message does.
+  const mainMarkers = MAIN_EVENTS.flatMap((kinds) =>
+    markers.filter(
+      ({ event }) => kinds.includes(event.kind) && (isLong || traffic.axis.hasSlot(event.event)),
+    ),
+  );
+  // One label explains the marker of all elections.
+  const election = markers.find(
+    ({ event, box }) => event.kind === 'election' && box.x > labelsLeft,
+  );
+  if (isLong && election !== undefined) mainMarkers.push(election);
+  const mainLabels = new Map(
+    mainMarkers.map(({ event, box }) => [
+      event,
+      placeMainLabel(event, box, labelOf(event), layout, collisions, reachedX),
+    ]),
   );
   const glyphs: (Point | null)[] = [];
   // A message that waited at a frozen server has two lines, and needs only one label.
@@ -181,9 +204,11 @@ export function placeSpaceTimeElements(
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
-  const uncoveredLabels = mainLabels.map((label) =>
-    label && placedCauseLabel && boxesCollide(label, placedCauseLabel) ? null : label,
-  );
+  const uncoveredLabels = markers
+    .map(({ event }) => mainLabels.get(event))
+    .map((label) =>
+      label && placedCauseLabel && boxesCollide(label, placedCauseLabel) ? null : label,
+    );
   // While the clock stands still, the pale future would cut a label in two.
   const edgeOf = ({ event }: SpaceTimeNodeEvent): number =>
     traffic.axis.hasSlot(event) ? reachedX : Infinity;
@@ -224,7 +249,16 @@ export function placeSpaceTimeElements(
             ),
           );
     const key = messageKeyOf(flight.exchange);
-    flights.push({ key, flight, line, arrives: reachesReceiver(flight), part, glyph, label });
+    flights.push({
+      key,
+      flight,
+      line,
+      arrives: reachesReceiver(flight),
+      part,
+      isImportant: traffic.important.has(key),
+      glyph,
+      label,
+    });
   }
   const timers = traffic.timers.flatMap((timer) =>
     placeTimerLabel(timer, traffic.axis, layout, x, words, collisions),

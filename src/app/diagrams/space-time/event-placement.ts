@@ -1,3 +1,4 @@
+import { cross, range } from 'd3';
 import type {
   SpaceTimeData,
   SpaceTimeNodeEvent,
@@ -114,20 +115,30 @@ export function placeMainLabel(
 ): PlacedLabel | null {
   const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
   const side = MARKER_SIDES[kind] ?? -1;
-  const firstRow = side > 0 ? marker.y + marker.height + 1 : marker.y - height - 1;
-  const aligned = [0, 0.5, 1].map((alignment) => marker.x + alignment * (marker.width - width));
+  const rowAt = (towards: number, offset: number): number =>
+    towards > 0 ? marker.y + marker.height + 1 + offset : marker.y - height - 1 - offset;
+  // A marker on its lane can also have its label below.
+  const sides = kind in MARKER_SIDES ? [side] : [-1, 1];
+  const aligned = (kind === 'election' ? [1, 0.5, 0] : [0, 0.5, 1]).map(
+    (alignment) => marker.x + alignment * (marker.width - width),
+  );
   // Messages leave a stored entry to the right, so its label stands to the left if it can.
   const places = kind === 'store' ? [marker.x - width, ...aligned.toReversed()] : aligned;
-  for (let offset = 0; offset < pitch / 3; offset += height + 2) {
-    for (const left of places) {
-      const x = Math.min(left, reachedX - width - 2);
-      const label = { x, y: firstRow + side * offset, width, height, text };
-      if (!collisions.isFree(label)) continue;
-      collisions.addBox(label);
-      return label;
-    }
-  }
-  return null;
+  const inRows = cross(range(0, pitch / 3, height + 2), cross(sides, places)).map(
+    ([offset, [towards, left]]) => ({
+      x: Math.min(left, reachedX - width - 2),
+      y: rowAt(towards, offset),
+    }),
+  );
+  // The last lane has no row below its entries.
+  const beside = [marker.x + marker.width + 1, marker.x - width - 1]
+    .filter((x) => kind === 'store' && x + width < reachedX)
+    .map((x) => ({ x, y: marker.y + marker.height - height + em / 4 }));
+  const label = [...inRows, ...beside]
+    .map(({ x, y }) => ({ x, y, width, height, text }))
+    .find((one) => collisions.isFree(one));
+  if (label !== undefined) collisions.addBox(label);
+  return label ?? null;
 }
 
 /** True if an earlier event has stored the same entry. Its label names the command, so this one can be short. */

@@ -32,11 +32,12 @@ export const MessageArrows = memo(function MessageArrows({
 }: Props & { readonly highlighted: ReadonlySet<string> }) {
   return (
     <g aria-hidden="true">
-      {flights.map(({ key, flight, line, arrives, part }) => (
+      {flights.map(({ key, flight, line, arrives, part, isImportant }) => (
         <g
           key={key}
           className={`way ${highlighted.has(key) ? 'lit' : ''} ${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
           data-part={part}
+          data-important={isImportant || undefined}
           onClick={() => onSelect(flight)}
         >
           <path className="reach" d={pathOf(line)} />
@@ -58,11 +59,12 @@ export const MessageShapes = memo(function MessageShapes({
   words,
   onSelect,
 }: Props & { readonly em: number; readonly words: SpaceTimeDiagramWords }) {
-  return flights.map(({ key, flight, line, arrives, part, glyph, label }) => (
+  return flights.map(({ key, flight, line, arrives, part, isImportant, glyph, label }) => (
     <g
       key={key}
       className={`${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
       data-part={part}
+      data-important={isImportant || undefined}
       role="button"
       tabIndex={0}
       aria-label={describeMessageFlight(flight, words)}

@@ -14,9 +14,13 @@ interface Props {
   readonly window: TimeWindow;
   readonly axis?: RunAxis;
   readonly x: (position: number) => number;
+  /** The positions at which the scale of `x` changes. */
+  readonly bends?: readonly number[];
   /** The node whose view is shown. Other nodes' lanes are pale. */
   readonly viewer?: string | null;
 }
+
+const NO_BENDS: readonly number[] = [];
 
 /**
  * Draws a lane for each node, with its election timer's remaining time below. Colour shows the term, and thickness
@@ -29,6 +33,7 @@ export const NodeLanes = memo(function NodeLanes({
   window,
   x,
   axis = CLOCK_AXIS,
+  bends = NO_BENDS,
   viewer = null,
 }: Props) {
   const visibleTimers = timers.filter(({ node }) => viewer === null || node === viewer);
@@ -50,6 +55,7 @@ export const NodeLanes = memo(function NodeLanes({
           key={`${timer.node} ${timer.from} ${timer.deadline}`}
           timer={timer}
           axis={axis}
+          bends={bends}
           layout={layout}
           window={window}
           x={x}
@@ -60,6 +66,8 @@ export const NodeLanes = memo(function NodeLanes({
           const thickness = role === 'follower' ? layout.thin : layout.thick;
           const middle = layout.middles[i];
           if (middle === undefined || role === 'absent') return null;
+          // A fold can hold thousands of terms, and each pixel needs only one.
+          if (Math.floor(x(from)) === Math.floor(x(to))) return null;
           const [left, right] = [x(from), Math.max(x(from) + 1, x(to))];
           const pale = viewer !== null && layout.ids[i] !== viewer ? 'pale' : '';
           const className = `lane ${role} ${termColorClass(term)} ${pale}`;
@@ -118,12 +126,15 @@ function ElectionTimerWedge({
   window,
   x,
   axis,
+  bends,
 }: Omit<Required<Props>, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
   const wedge = timerWedgeShape(timer, layout, window[1], axis);
   if (wedge === null) return null;
   const { top, to, heightAt } = wedge;
-  const bends = axis.standstills.flatMap((one) => [one.from, one.to]);
-  const corners = [timer.from, ...bends.filter((at) => at > timer.from && at < to), to];
+  const between = [...bends, ...axis.standstills.flatMap((one) => [one.from, one.to])]
+    .filter((at) => at > timer.from && at < to)
+    .toSorted((a, b) => a - b);
+  const corners = [timer.from, ...between, to];
   const edge = `M${x(timer.from)},${top}${corners.map((at) => `L${x(at)},${top + heightAt(at)}`).join('')}`;
   return (
     <g className="timer-wedge">

@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
 import {
   collectSpaceTimeData,
@@ -39,23 +40,26 @@ import {
   withoutConnectionErrors,
 } from './element-placement.js';
 import {
-  earliestTimeKeptInView,
-  lengthSinceLatestStart,
+  isLongWindow,
+  nextRenderTime,
   pastFractionFor,
   windowWithOverdraw,
   quantizeRenderTime,
-  windowAroundPlayhead,
 } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { playheadPosition } from '../timeline/time-window.js';
+import { spaceTimeViewOf, type SpaceTimeView } from './space-time-view.js';
+import { unfoldedRangesOf } from '../../store/playback/folds.js';
+import { withoutEarlierRoutine, withEarlierMessagesUnrelated } from './earlier-messages.js';
 import './space-time-diagram.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Messages and events would be too dense to read. */
 const MAX_DETAILED_WINDOW_MS = 4000;
 const NO_TRAFFIC: Omit<SpaceTimeData, 'axis'> = {
   flights: [],
+  important: new Set(),
   timers: [],
   events: [],
   partitions: [],
@@ -69,8 +73,18 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
   const ids = useNodeIds();
-  const branch = useAppState((state) => state.branch);
-  const zoomedWindow = useAppState((state) => state.timeWindow);
+  const viewState = useAppState(
+    ({ branch, preferences, runDescription, liveSource, timeWindow, zoomedAt }) => ({
+      branch,
+      preferences,
+      runDescription,
+      liveSource,
+      timeWindow,
+      zoomedAt,
+    }),
+    shallow,
+  );
+  const { branch, timeWindow: zoomedWindow } = viewState;
   const showsCauses = useCausalChain() !== null;
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
@@ -82,28 +96,30 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
   const intervals = useMemo(() => clientIntervalsOf(branch), [branch]);
   const clientLanes = useMemo(() => countClientLanes(intervals), [intervals]);
   const pastFraction = pastFractionFor(intervals);
-  const frame = useMemo(
+  const layout = useMemo(
     () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastFraction }),
     [ids, size, textSize, clientLanes, latencyMs, pastFraction],
   );
-  const pastMs = useAppState((state) => lengthSinceLatestStart(state, frame, intervals));
-  const layout = useMemo(() => ({ ...frame, pastMs }), [frame, pastMs]);
   const [renderTime, setRenderTime] = useState(() =>
     quantizeRenderTime(playheadPosition(raftarium), false),
   );
-  const shown = useMemo(
-    () => zoomedWindow ?? windowAroundPlayhead(renderTime, layout),
-    [zoomedWindow, layout, renderTime],
+  const view = useMemo(
+    () => spaceTimeViewOf(viewState, layout, renderTime),
+    [layout, renderTime, viewState],
   );
-  const drawn = useMemo(() => windowWithOverdraw(shown), [shown]);
-  const tooLong = drawn[1] - drawn[0] > MAX_DETAILED_WINDOW_MS;
-  const traffic = useMemo(
-    () =>
-      tooLong
-        ? { ...NO_TRAFFIC, axis: axisOf(branch) }
-        : withoutConnectionErrors(collectSpaceTimeData(raftarium.runSource(), branch, ...drawn)),
-    [branch, drawn, raftarium, tooLong],
-  );
+  const drawn = useMemo(() => windowWithOverdraw(view.shown, view.folding), [view]);
+  const tooLong = view.shown[1] - view.shown[0] > MAX_DETAILED_WINDOW_MS;
+  const time = useAppState(({ moment }) => moment.world.time);
+  const traffic = useMemo(() => {
+    if (tooLong) return { ...NO_TRAFFIC, axis: axisOf(branch) };
+    const bands = view.bands.filter(([from, to]) => to > drawn[0] && from < drawn[1]);
+    const all = withoutConnectionErrors(
+      collectSpaceTimeData(raftarium.runSource(), branch, ...drawn, bands),
+    );
+    return isLongWindow(view.shown)
+      ? withoutEarlierRoutine(all, time, unfoldedRangesOf(viewState))
+      : all;
+  }, [branch, drawn, raftarium, time, tooLong, view, viewState]);
   const sides = useDeepEqualSlice(({ moment }) => findPartitionGroups(moment.world));
   const grouped = useMemo(
     () => sortLanesByPartitionSide(layout, sides, traffic.partitions),
@@ -125,7 +141,7 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
       <div className="space-time-box" ref={box}>
         {size.width > 0 && (
           <DiagramBody
-            {...{ shown, drawn, traffic, intervals }}
+            {...{ view, drawn, traffic, intervals }}
             layout={grouped}
             isOverview={isPicture && zoomedWindow !== null}
             renderTime={zoomedWindow === null ? renderTime : null}
@@ -139,8 +155,8 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
 
 interface DiagramProps {
   readonly layout: SpaceTimeLayout;
-  /** The visible part of the run, and the larger part that is drawn. */
-  readonly shown: TimeWindow;
+  readonly view: SpaceTimeView;
+  /** The positions that are drawn, which reach past both edges. */
   readonly drawn: TimeWindow;
   readonly traffic: SpaceTimeData;
   readonly intervals: readonly ClientInterval[];
@@ -153,7 +169,7 @@ interface DiagramProps {
 
 function DiagramBody({
   layout,
-  shown,
+  view,
   drawn,
   traffic,
   intervals,
@@ -182,21 +198,35 @@ function DiagramBody({
   usePlayheadAnimation(
     { drawing, past, lanes, veil, playhead },
     layout,
-    shown,
+    view,
     renderTime,
     onRenderTime,
   );
-  const gestures = usePanZoomHandlers(raftarium, layout);
+  const gestures = usePanZoomHandlers(raftarium, layout, view);
 
-  const x = useMemo(() => scaleLinear(shown, [0, width]), [shown, width]);
+  const { shown, shownAt, folding } = view;
+  const x = useMemo(
+    () => folding.copy().range(folding.range().map(scaleLinear(shown, [0, width]))),
+    [folding, shown, width],
+  );
+  const bends = useMemo(
+    () => folding.domain().filter((at) => at > drawn[0] && at < drawn[1]),
+    [drawn, folding],
+  );
   const playing = useAppState((state) => state.playing);
+  // A label before this edge would be clipped before the next picture is drawn.
   const labelsLeft =
-    renderTime === null ? 0 : x(earliestTimeKeptInView(renderTime, playing, layout));
+    renderTime === null ? 0 : x(folding.invert(shownAt(nextRenderTime(renderTime, playing))[0]));
   const { axis } = traffic;
   const tip = branch.tip.world;
   const reachedX = x(Math.max(axis.positionOf(tip.time, tip.events), renderTime ?? 0));
   const currentStep = useStepMessageHighlights();
-  const step = isOverview ? NO_STEP : currentStep;
+  const time = useAppState(({ moment }) => moment.world.time);
+  const isLong = isLongWindow(shown);
+  const step = useMemo(() => {
+    if (isOverview) return NO_STEP;
+    return isLong ? withEarlierMessagesUnrelated(currentStep, time) : currentStep;
+  }, [currentStep, isLong, isOverview, time]);
   const placement = useMemo(
     () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft, reachedX, step),
     [labelsLeft, reachedX, layout, step, traffic, words, x],
@@ -234,7 +264,14 @@ function DiagramBody({
       <div className="window" style={{ left: layout.namesWidth }}>
         <div className="drawing" ref={drawing}>
           <svg width={width} height={layout.height} aria-hidden="true">
-            <TimeAxis axis={axis} layout={layout} window={drawn} x={x} labelsLeft={labelsLeft} />
+            <TimeAxis
+              axis={axis}
+              bands={view.bands}
+              layout={layout}
+              window={drawn}
+              x={x}
+              labelsLeft={labelsLeft}
+            />
             {selection?.kind === 'node' && (
               <SelectedLaneHighlight layout={layout} id={selection.id} />
             )}
@@ -262,6 +299,7 @@ function DiagramBody({
                 window={drawn}
                 x={x}
                 viewer={viewer}
+                bends={bends}
               />
             </svg>
           </div>

@@ -5,29 +5,55 @@ import { formatMs } from '../../ui/formatting.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import type { RunAxis } from '../../../core/history/run-axis.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { textWidth } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { timeTicks } from '../timeline/time-ticks.js';
 import { useSpaceTimeWords } from './diagram-words.js';
+import { CollisionMap } from './collision-map.js';
 
 /** Minimum distance between grid lines, in em. */
 const MIN_TICK_GAP_EM = 6.3;
+const LABEL_GAP_EM = 0.4;
 
-/** The grid with the numbers of the time axis, and a dotted line under each part in which the clock stood still. */
+/** The grid with the numbers of the time axis, the folds, and a dotted line under each part in which the clock stood still. */
 export const TimeAxis = memo(function TimeAxis({
   axis,
+  bands,
   layout,
   window: [from, to],
   x,
   labelsLeft,
 }: {
   readonly axis: RunAxis;
+  readonly bands: readonly TimeWindow[];
   readonly layout: SpaceTimeLayout;
   readonly window: TimeWindow;
   readonly x: ScaleLinear<number, number>;
   /** The left limit for numbers, in px. */
   readonly labelsLeft: number;
 }) {
-  const count = Math.max(2, Math.floor((x(to) - x(from)) / (MIN_TICK_GAP_EM * layout.em)));
+  const { duration } = useSpaceTimeWords();
+  const row = new CollisionMap({
+    x: labelsLeft,
+    y: 0,
+    width: layout.width - labelsLeft,
+    height: 2,
+  });
+  /** Returns a text if it has room under a point. */
+  function claim(middle: number, text: string): string | undefined {
+    const width = textWidth(text, SMALL_TEXT_EM * layout.em) + LABEL_GAP_EM * layout.em;
+    return row.claimFirstFree([{ x: middle - width / 2, y: 0, width, height: 1, text }])?.text;
+  }
+  const folds = bands
+    .filter(([start, end]) => end > from && start < to)
+    .map(([start, end]) => {
+      const [left, right] = [x(start), x(end)];
+      const middle = (left + right) / 2;
+      return { start, left, right, middle, label: claim(middle, `+${duration(end - start)}`) };
+    });
+  // Beside the durations of folds, the clock's times would be mistaken for durations too.
+  const ticks = folds.some(({ label }) => label !== undefined)
+    ? []
+    : timeTicks(axis, [from, to], x, MIN_TICK_GAP_EM * layout.em);
   const standstills = axis.standstills.filter((one) => one.to > from && one.from < to);
   return (
     <g className="axis" aria-hidden="true">
@@ -40,19 +66,42 @@ export const TimeAxis = memo(function TimeAxis({
           layout={layout}
         />
       ))}
-      {timeTicks(axis, [from, to], count).map(({ time, position }) => (
-        <g key={time} transform={`translate(${x(position)},0)`}>
-          <path d={`M0,10V${layout.axisTop}`} />
-          {labelFits(x(position), labelsLeft, layout) && (
-            <text y={layout.axisTop} dy="1.35em">
-              {formatMs(time)}
-            </text>
-          )}
+      {folds.map(({ start, left, right, middle, label }) => (
+        <g key={start} className="fold">
+          <path d={foldPath(left, right, layout)} />
+          <text x={middle} y={layout.axisTop} dy="1.35em">
+            {label}
+          </text>
         </g>
       ))}
+      {ticks.map(({ time, position }) => {
+        const label = claim(x(position), formatMs(time));
+        return (
+          <g key={time} transform={`translate(${x(position)},0)`}>
+            <path d={`M0,10V${layout.axisTop}`} />
+            {label !== undefined && (
+              <text y={layout.axisTop} dy="1.35em">
+                {label}
+              </text>
+            )}
+          </g>
+        );
+      })}
     </g>
   );
 });
+
+/** Returns a band with zigzag edges, like the break in a chart's axis. */
+function foldPath(
+  left: number,
+  right: number,
+  { axisTop, clientsBottom, em }: SpaceTimeLayout,
+): string {
+  const teeth = Math.max(1, Math.round((axisTop - clientsBottom) / em));
+  const step = (axisTop - clientsBottom) / teeth / 2;
+  const edge = (dy: number): string => `l3,${dy}l-3,${dy}`.repeat(teeth);
+  return `M${left},${clientsBottom}${edge(step)}H${right - 3}${edge(-step)}Z`;
+}
 
 function StandstillLine({
   time,
@@ -84,8 +133,3 @@ function StandstillLine({
 
 /** Half the width of a number, in em. */
 const LABEL_HALF_WIDTH_EM = 1.6;
-
-/** True if a number fits within the edges of the picture. */
-function labelFits(x: number, left: number, { width, em }: SpaceTimeLayout): boolean {
-  return Math.min(x - left, width - x) >= LABEL_HALF_WIDTH_EM * em;
-}

@@ -1,15 +1,17 @@
 import { pointer } from 'd3';
-import { useRef, type PointerEvent, type WheelEvent } from 'react';
+import { useRef, type PointerEvent } from 'react';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import {
   panTimeWindow,
   playheadPosition,
   fullTimelineLength,
+  windowAt,
   zoomTimeWindow,
 } from '../timeline/time-window.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
-import { windowAroundPlayhead } from './visible-window.js';
+import type { SpaceTimeView } from './space-time-view.js';
+import { useWheel } from '../timeline/use-wheel.js';
 
 /** Maximum movement of a press, in px. Anything longer is a drag. */
 const MAX_PRESS_MOVE_PX = 4;
@@ -28,34 +30,49 @@ interface Drag {
  * Returns the diagram's pointer handlers. The wheel and a pinch zoom, and a press on the time axis seeks. A drag moves
  * the playhead if the diagram follows the playhead, and otherwise pans the diagram.
  */
-export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout) {
+export function usePanZoomHandlers(
+  raftarium: Raftarium,
+  layout: SpaceTimeLayout,
+  { folding, shownAt }: SpaceTimeView,
+) {
   const drag = useRef<Drag | null>(null);
   const fingers = useRef(new Map<number, number>());
 
+  const isZoomed = (): boolean => raftarium.store.getState().timeWindow !== null;
+
+  /** The offsets of the picture's edges. Several wheel events can change the zoom before the next render. */
   function visibleWindow(): TimeWindow {
     const { timeWindow } = raftarium.store.getState();
-    return timeWindow ?? windowAroundPlayhead(playheadPosition(raftarium), layout);
+    if (timeWindow === null) return shownAt(playheadPosition(raftarium));
+    return [folding(timeWindow[0]), folding(timeWindow[1])];
   }
 
-  function positionAt(x: number): number {
+  function offsetAt(x: number): number {
     const [from, to] = visibleWindow();
     return from + ((x - layout.namesWidth) / layout.width) * (to - from);
   }
 
-  function onWheel(event: WheelEvent): void {
-    const { shiftKey, deltaX, deltaY } = event;
-    const { timeWindow } = raftarium.store.getState();
-    if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) {
-      const fraction = Math.sign(deltaX + deltaY) * 0.15;
-      const [from, to] = visibleWindow();
-      if (timeWindow === null)
-        raftarium.seekPosition(playheadPosition(raftarium) + fraction * (to - from));
-      else panTimeWindow(raftarium, fraction);
-      return;
-    }
-    if (timeWindow === null) raftarium.setTimeWindow(visibleWindow());
-    zoomWithinRun(raftarium, deltaY > 0 ? 1.25 : 0.8, positionAt(pointer(event)[0]));
+  function seekByPixels(position: number, px: number): void {
+    raftarium.seekPosition(folding.invert(folding(position) + offsetAt(px) - offsetAt(0)));
   }
+
+  function pan(px: number): void {
+    if (isZoomed()) panTimeWindow(raftarium, px / layout.width, folding);
+    else seekByPixels(playheadPosition(raftarium), px);
+  }
+
+  /** Zooms in or out, but never beyond the whole run. */
+  function zoom(factor: number, x: number): void {
+    const [from, to] = visibleWindow();
+    if (!isZoomed()) raftarium.setTimeWindow(windowAt(from, to - from, folding));
+    zoomTimeWindow(raftarium, factor, offsetAt(x), folding);
+    if (isZoomed()) return;
+    const state = raftarium.store.getState();
+    const length = fullTimelineLength(state, playheadPosition(raftarium), folding);
+    raftarium.setTimeWindow(windowAt(0, length, folding));
+  }
+
+  const ref = useWheel({ pan, zoom });
 
   /** Two fingers zoom by the change of their distance. */
   function pinch(event: PointerEvent, x: number): void {
@@ -63,12 +80,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     const before = fingers.current.get(event.pointerId);
     if (other === undefined || before === undefined) return;
     const distanceToOther = (at: number) => Math.max(MIN_PINCH_PX, Math.abs(at - other[1]));
-    if (raftarium.store.getState().timeWindow === null) raftarium.setTimeWindow(visibleWindow());
-    zoomWithinRun(
-      raftarium,
-      distanceToOther(before) / distanceToOther(x),
-      positionAt((x + other[1]) / 2),
-    );
+    zoom(distanceToOther(before) / distanceToOther(x), (x + other[1]) / 2);
     fingers.current.set(event.pointerId, x);
   }
 
@@ -97,12 +109,8 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     if (!current.moved && Math.abs(x - current.x) <= MAX_PRESS_MOVE_PX) return;
     if (!current.moved) event.currentTarget.setPointerCapture(event.pointerId);
     current.moved = true;
-    const [from, to] = visibleWindow();
-    if (raftarium.store.getState().timeWindow === null) {
-      raftarium.seekPosition(current.position - ((x - current.x) / layout.width) * (to - from));
-    } else {
-      panTimeWindow(raftarium, (current.lastX - x) / layout.width);
-    }
+    if (isZoomed()) pan(current.lastX - x);
+    else seekByPixels(current.position, current.x - x);
     current.lastX = x;
   }
 
@@ -112,7 +120,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     drag.current = null;
     const [x, y] = pointer(event);
     if (current === null || current.moved || y < layout.axisTop) return;
-    raftarium.seekPosition(positionAt(x));
+    raftarium.seekPosition(folding.invert(offsetAt(x)));
   }
 
   function onPointerCancel({ pointerId }: PointerEvent): void {
@@ -120,16 +128,5 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     drag.current = null;
   }
 
-  return { onWheel, onPointerDown, onPointerMove, onPointerUp, onPointerCancel };
-}
-
-/** Zooms in or out, but never beyond the whole run. */
-function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): void {
-  const before = raftarium.store.getState().timeWindow;
-  zoomTimeWindow(raftarium, factor, around);
-  if (before === null || raftarium.store.getState().timeWindow !== null) return;
-  raftarium.setTimeWindow([
-    0,
-    fullTimelineLength(raftarium.store.getState(), playheadPosition(raftarium)),
-  ]);
+  return { ref, onPointerDown, onPointerMove, onPointerUp, onPointerCancel };
 }

@@ -1,13 +1,13 @@
 import { useLayoutEffect, type RefObject } from 'react';
-import type { TimeWindow } from '../../store/state/app-state.js';
 import { useApp } from '../../ui/app-context.js';
 import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import { useKeepPlayheadInView } from '../timeline/use-keep-playhead-in-view.js';
 import { pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
-import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+import { OVERDRAW_MS, quantizeRenderTime } from './visible-window.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { playheadPositionOn } from '../../store/state/playhead.js';
+import type { SpaceTimeView } from './space-time-view.js';
 
 export interface AnimatedElementRefs {
   /** The whole picture. It slides to the left while it follows the playhead. */
@@ -32,13 +32,13 @@ export const PAST_CLIP_WIDTH_FACTOR = 3;
 const REDRAW_INTERVAL_MS = 80;
 
 /**
- * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the position
+ * Updates everything that moves on each frame. Once the playhead has moved on, `onRenderTime` gets the position
  * for which to draw the next picture.
  */
 export function usePlayheadAnimation(
   { drawing, past, lanes, veil, playhead }: AnimatedElementRefs,
   layout: SpaceTimeLayout,
-  drawnWindow: TimeWindow,
+  { shown: drawnWindow, shownAt, folding }: SpaceTimeView,
   renderTime: number | null,
   onRenderTime: (renderTime: number) => void,
 ): void {
@@ -65,9 +65,10 @@ export function usePlayheadAnimation(
       const wanted = quantizeRenderTime(Math.min(position, latestDrawable), playing);
       const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;
       if (renderTime !== null && wanted !== renderTime && mayDraw) onRenderTime(wanted);
-      const from = renderTime === null ? drawnWindow[0] : windowAroundPlayhead(position, layout)[0];
+      const [from] = shownAt(position);
       const shift = Math.max(-OVERDRAW_MS, Math.min(OVERDRAW_MS, from - drawnWindow[0]));
-      const xAt = (ms: number) => Math.round((ms - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
+      const xAt = (at: number) =>
+        Math.round((folding(at) - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
       const playheadX = Math.max(-20, Math.min(layout.width, xAt(position)));
       slideDrawing(-shift * pxPerMs);
       const reachedX = xAt(Math.max(position, positionOf(branch.tip))) + shift * pxPerMs;
@@ -79,6 +80,8 @@ export function usePlayheadAnimation(
     });
   }, [
     drawnWindow,
+    folding,
+    shownAt,
     frames,
     keepInView,
     layout,

@@ -1,21 +1,20 @@
-/* The times in this file are positions on the run's axis. Without events chosen by hand, they are in ms. */
-import { axisOf, SLOT_LENGTH } from '../../../core/history/run-axis.js';
+/* The times and lengths in this file are offsets in the folded drawing. In an active period, one unit is 1 ms. */
 import {
-  findRelatedRequests,
   isAnsweredAtOnce,
   type ClientInterval,
 } from '../../../teaching/explain/client-intervals.js';
-import type { AppState, TimeWindow } from '../../store/state/app-state.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
+import type { Folding } from '../timeline/folding.js';
 
 /** Em per ms. At this scale, a message of 10 to 25 ms is legible. */
 const EM_PER_MS = 0.25;
-/** The picture shrinks to this scale at most, in order to show the beginning of a write or an election. */
-const MIN_EM_PER_MS = 0.06;
-/** The part before the playhead grows in steps of this length, so that the scale does not change with every event. */
-const PAST_STEP_MS = 50;
-/** The number of a run's newest facts in which that beginning is looked for. */
-const MAX_FACTS_SEARCHED = 300;
+/** The picture shrinks to this scale at most, in order to show earlier events. */
+const MIN_EM_PER_MS = 0.05;
+/** The part before the playhead grows by this factor, so that the scale does not change with every event. */
+const PAST_GROWTH = 1.2;
+/** The room before the earliest event, for its label and for the timer that caused it. */
+const LEAD_IN_MS = 35;
 /** Minimum and maximum length of the visible part, in ms. */
 const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
 /** On a slow network, the visible part grows to this many latencies, so that a request and its reply fit. */
@@ -30,7 +29,10 @@ const RENDER_STEP_MS = 20;
 export const OVERDRAW_MS = 40;
 
 /** The part of the layout that decides which part of the run is visible. */
-type WindowLayout = Pick<SpaceTimeLayout, 'width' | 'em' | 'latencyMs' | 'pastMs' | 'pastFraction'>;
+export type WindowLayout = Pick<
+  SpaceTimeLayout,
+  'width' | 'em' | 'latencyMs' | 'pastMs' | 'pastFraction'
+>;
 
 /** The part of the run around the playhead, in ms, unless the user zoomed in. */
 export function windowAroundPlayhead(
@@ -39,55 +41,49 @@ export function windowAroundPlayhead(
 ): TimeWindow {
   const [min, max] = WINDOW_LENGTH_LIMITS_MS;
   const usual = Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em)));
-  const span = Math.round(Math.max(usual, pastMs / pastFraction));
-  const from = Math.max(0, time - Math.round(span * pastFraction));
-  return [from, from + span];
+  // A longer picture needs no more room for messages after the playhead, but a text keeps its width.
+  const futureRatio = pastFraction === PAST_FRACTION ? 0 : 1 / pastFraction - 1;
+  const past = Math.round(Math.max(usual * pastFraction, pastMs));
+  const future = Math.max(usual * (1 - pastFraction), past * futureRatio);
+  const from = Math.max(0, time - past);
+  return [from, from + past + Math.round(future)];
 }
 
 export const pastFractionFor = (intervals: readonly ClientInterval[]): number =>
   intervals.some(isAnsweredAtOnce) ? PAST_FRACTION_BEFORE_TEXT : PAST_FRACTION;
 
 /**
- * While the run is paused, returns how far the picture reaches back. It holds the latest request or election, and the
- * requests that are related to it, as far as they fit.
+ * Returns how far the picture reaches back from `now`, so that it holds as many of the `starts` as can be read. Returns
+ * 0 if none of them is within reach.
  */
-export function lengthSinceLatestStart(
-  { playing, branch, moment: { feed, world } }: AppState,
+export function lengthOfPast(
+  now: number,
+  starts: readonly number[],
   { width, em, pastFraction = PAST_FRACTION }: WindowLayout,
-  intervals: readonly ClientInterval[],
 ): number {
-  if (playing) return 0;
-  const start = feed
-    .slice(Math.max(1, feed.length - MAX_FACTS_SEARCHED))
-    .findLast(({ fact }) => fact.kind === 'client-asked' || fact.kind === 'election-started');
-  if (start === undefined) return 0;
-  const axis = axisOf(branch);
-  const now = axis.positionOf(world.time, world.events);
-  const latest = axis.positionOf(start.at, start.event);
-  const request = intervals.findLast(({ from }) => from === latest);
-  const related = request === undefined ? [] : findRelatedRequests(request, intervals);
-  const lengths = [latest, ...related.map(({ from }) => from)].map(
-    (from) => Math.ceil((now - from + 2 * SLOT_LENGTH) / PAST_STEP_MS) * PAST_STEP_MS,
-  );
   const longest = (pastFraction * width) / (MIN_EM_PER_MS * em);
-  return Math.max(0, ...lengths.filter((length) => length <= longest));
+  const lengths = starts.map((start) => now - start + LEAD_IN_MS);
+  if (Math.min(...lengths) > longest) return 0;
+  const steps = Math.log(longest / Math.max(...lengths)) / Math.log(PAST_GROWTH);
+  return longest / PAST_GROWTH ** Math.max(0, Math.floor(steps));
 }
 
-/** The time for which the picture is drawn, in whole ms. */
+/** True if a window is too long to show every heartbeat and the name of every message. */
+export const isLongWindow = ([from, to]: TimeWindow): boolean =>
+  to - from > WINDOW_LENGTH_LIMITS_MS[1];
+
+/** The position for which the picture is drawn, in whole ms. */
 export function quantizeRenderTime(time: number, playing: boolean): number {
   return playing ? Math.floor(time / RENDER_STEP_MS) * RENDER_STEP_MS : Math.floor(time);
 }
 
-/** The earliest time that stays in view until the next picture is drawn, in ms. A label before it would be clipped. */
-export function earliestTimeKeptInView(
-  renderTime: number,
-  playing: boolean,
-  layout: WindowLayout,
-): number {
-  return windowAroundPlayhead(renderTime + (playing ? RENDER_STEP_MS : 1), layout)[0];
+/** The position that the playhead can reach before the next picture is drawn. */
+export function nextRenderTime(renderTime: number, playing: boolean): number {
+  return renderTime + (playing ? RENDER_STEP_MS : 1);
 }
 
-/** The visible part with its margins, in whole ms. */
-export function windowWithOverdraw([from, to]: TimeWindow): TimeWindow {
-  return [Math.max(0, Math.floor(from) - OVERDRAW_MS), Math.ceil(to) + OVERDRAW_MS];
+/** The whole positions between which a window of offsets is drawn, with its margins. */
+export function windowWithOverdraw([from, to]: TimeWindow, folding: Folding): TimeWindow {
+  const start = Math.floor(folding.invert(from - OVERDRAW_MS));
+  return [Math.max(0, start), Math.ceil(folding.invert(to + OVERDRAW_MS))];
 }

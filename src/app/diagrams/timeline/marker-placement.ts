@@ -1,4 +1,4 @@
-import { bisector } from 'd3';
+import { bisector, extent } from 'd3';
 import { CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
 import {
   storyItemPosition,
@@ -130,8 +130,8 @@ export function placeTicks(
   for (const { label } of placed) {
     if (label !== null) labels.add(label.x, textWidth(label.text, fontSize, 'bold') / 2);
   }
-  const [from = 0, to = 0] = scale.domain();
-  return timeTicks(axis, [from, to], width / (TICK_GAP_EM * fontSize))
+  const [from = 0, to = 0] = extent(scale.domain());
+  return timeTicks(axis, [from, to], scale, TICK_GAP_EM * fontSize)
     .map(({ time, position }) => ({ text: `${formatMs(time)} ms`, x: scale(position) }))
     .filter(claim);
 }
@@ -142,7 +142,7 @@ function itemsInView<Item extends StoryItem>(
   axis: RunAxis,
 ): readonly Item[] {
   const byPosition = bisector((item: StoryItem) => storyItemPosition(item, axis));
-  const [from = 0, to = 0] = scale.domain();
+  const [from = 0, to = 0] = extent(scale.domain());
   return items.slice(byPosition.left(items, from), byPosition.right(items, to));
 }
 

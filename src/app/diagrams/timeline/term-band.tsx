@@ -1,4 +1,4 @@
-import { group } from 'd3';
+import { extent, group } from 'd3';
 import { memo, useCallback, useId } from 'react';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { wasNeverReached } from '../../../core/server/raft-server.js';
@@ -120,7 +120,7 @@ function violationFlagEdges(
   scale: TimeScale,
   fontSize: number,
 ): HorizontalBounds | null {
-  const [left = 0, right = 0] = scale.range();
+  const [left = 0, right = 0] = extent(scale.range());
   if (violationAt === null) return null;
   const at = scale(violationAt);
   if (at < left || at > right) return null;

@@ -1,5 +1,5 @@
-/* The positions and lengths in this file are on the run's axis. Without events chosen by hand, they are in ms. */
-import { axisOf } from '../../../core/history/run-axis.js';
+/* A window is a range of positions on the run's axis. It is zoomed and moved by offsets, which follow the drawing. */
+import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { Branch } from '../../../core/history/run-source.js';
 import { playheadPositionOn } from '../../store/state/playhead.js';
 import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/state/app-state.js';
@@ -7,6 +7,8 @@ import type { Raftarium } from '../../store/store.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
 import { storyItemPosition } from '../../../teaching/story/story-items.js';
 import { timelineLengthFor } from './timeline-layout.js';
+import { timelineFolding, type Folding } from './folding.js';
+import { foldsOf, type Fold } from '../../store/playback/folds.js';
 
 /** Minimum length of the visible part, in ms. */
 const MIN_WINDOW_MS = 40;
@@ -17,15 +19,35 @@ const tipPositionOf = (branch: Branch): number =>
 export const playheadPosition = (raftarium: Raftarium): number =>
   playheadPositionOn(axisOf(raftarium.branch()), raftarium.playhead());
 
-/** The length of the whole timeline: the run so far, the stops that are still to come, and room to grow. */
-export function fullTimelineLength(state: AppState, position: number): number {
+const cache = new WeakMap<
+  readonly Fold[],
+  { readonly axis: RunAxis; readonly until: number; readonly folding: Folding }
+>();
+
+/** Returns the timeline's folding up to a time in ms. It is the same object for as long as the folds are. */
+export function timelineFoldingOf(state: AppState, until = state.zoomedAt): Folding {
+  const [folds, axis] = [foldsOf(state), axisOf(state.branch)];
+  const cached = cache.get(folds);
+  if (cached?.axis === axis && cached.until === until) return cached.folding;
+  const folding = timelineFolding(folds, axis, until);
+  cache.set(folds, { axis, until, folding });
+  return folding;
+}
+
+/** The folded length of the whole timeline: the run so far, the stops that are still to come, and room to grow. */
+export function fullTimelineLength(
+  state: AppState,
+  position: number,
+  folding = timelineFoldingOf(state),
+): number {
   const axis = axisOf(state.branch);
   const last = activeStops(state).at(-1);
   const lastStop = last === undefined ? 0 : storyItemPosition(last, axis);
   const reached = Math.max(position, tipPositionOf(state.branch));
   // A scenario fills the timeline, unless the run has gone past its end.
-  if (last?.place === 'end' && reached <= lastStop) return Math.max(MIN_WINDOW_MS, lastStop);
-  return timelineLengthFor(Math.max(reached, lastStop), axis.standstills.length > 0);
+  if (last?.place === 'end' && reached <= lastStop)
+    return Math.max(MIN_WINDOW_MS, folding(lastStop));
+  return timelineLengthFor(folding(Math.max(reached, lastStop)), axis.standstills.length > 0);
 }
 
 /** The band shows the run up to this position. A lesson must not reveal what comes next. */
@@ -35,38 +57,56 @@ export function revealedUntil({ branch, tool }: AppState, position: number): num
     : position;
 }
 
+/** The folding that the timeline has once it is zoomed. */
+function zoomedFoldingOf({ store }: Raftarium): Folding {
+  const state = store.getState();
+  return timelineFoldingOf(state, Math.min(state.zoomedAt, state.branch.tip.world.time));
+}
+
 /**
- * Changes the length of the visible part by a factor. The position `around` stays in place; by default, that is
- * the playhead.
+ * Changes the drawn length of the visible part by a factor. The offset `around` stays in place; by default, that is
+ * the playhead's.
  */
-export function zoomTimeWindow(raftarium: Raftarium, factor: number, around?: number): void {
-  const { fullLength, window } = currentWindow(raftarium);
-  const [from, to] = window;
+export function zoomTimeWindow(
+  raftarium: Raftarium,
+  factor: number,
+  around?: number,
+  folding = zoomedFoldingOf(raftarium),
+): void {
+  const { fullLength, from, to } = currentOffsets(raftarium, folding);
   const width = Math.max(MIN_WINDOW_MS, (to - from) * factor);
   if (width >= fullLength) {
     raftarium.setTimeWindow(null);
     return;
   }
-  const pivot = Math.max(from, Math.min(to, around ?? playheadPosition(raftarium)));
+  const pivot = Math.max(from, Math.min(to, around ?? folding(playheadPosition(raftarium))));
   const start = pivot - ((pivot - from) / (to - from)) * width;
-  raftarium.setTimeWindow(clampWindow(start, width, fullLength));
+  raftarium.setTimeWindow(windowAt(Math.min(start, fullLength - width), width, folding));
 }
 
-/** Moves the visible part by a fraction of its length. */
-export function panTimeWindow(raftarium: Raftarium, fraction: number): void {
-  const { fullLength, window } = currentWindow(raftarium);
-  const width = window[1] - window[0];
-  if (width >= fullLength) return;
-  raftarium.setTimeWindow(clampWindow(window[0] + fraction * width, width, fullLength));
-}
-
-/** Moves the window so that it contains a position, if it does not yet. Runs never begin before 0. */
-export function shiftWindowToInclude(window: TimeWindow, position: number): TimeWindow {
-  const [from, to] = window;
+/** Moves the visible part by a fraction of its drawn length. */
+export function panTimeWindow(
+  raftarium: Raftarium,
+  fraction: number,
+  folding = zoomedFoldingOf(raftarium),
+): void {
+  const { fullLength, from, to } = currentOffsets(raftarium, folding);
   const width = to - from;
+  if (width >= fullLength) return;
+  const start = from + fraction * width;
+  raftarium.setTimeWindow(windowAt(Math.min(start, fullLength - width), width, folding));
+}
+
+/** Moves the window so that it contains a position, if it does not yet. */
+export function shiftWindowToInclude(
+  window: TimeWindow,
+  position: number,
+  folding: Folding,
+): TimeWindow {
+  const [from, to] = window;
   if (position >= from && position <= to) return window;
-  const start = Math.max(0, position - (position > to ? 0.1 : 0.5) * width);
-  return [start, start + width];
+  const width = Math.max(MIN_WINDOW_MS, folding(to) - folding(from));
+  return windowAt(folding(position) - (position > to ? 0.1 : 0.5) * width, width, folding);
 }
 
 /** The end of the visible branch so far. */
@@ -74,16 +114,19 @@ export function branchEndPosition(raftarium: Raftarium): number {
   return Math.max(playheadPosition(raftarium), tipPositionOf(raftarium.branch()));
 }
 
-function currentWindow(raftarium: Raftarium): {
-  readonly fullLength: number;
-  readonly window: TimeWindow;
-} {
+/** Returns the offsets of the timeline's end and of the visible part. */
+function currentOffsets(
+  raftarium: Raftarium,
+  folding: Folding,
+): { readonly fullLength: number; readonly from: number; readonly to: number } {
   const state = raftarium.store.getState();
-  const fullLength = fullTimelineLength(state, playheadPosition(raftarium));
-  return { fullLength, window: state.timeWindow ?? [0, fullLength] };
+  const fullLength = fullTimelineLength(state, playheadPosition(raftarium), folding);
+  const [from = 0, to = fullLength] = state.timeWindow?.map(folding) ?? [];
+  return { fullLength, from, to };
 }
 
-function clampWindow(start: number, width: number, fullLength: number): TimeWindow {
-  const from = Math.max(0, Math.min(start, fullLength - width));
-  return [from, from + width];
+/** Returns the window that starts at an offset, but not before the run does. */
+export function windowAt(offset: number, width: number, folding: Folding): TimeWindow {
+  const from = Math.max(0, offset);
+  return [Math.max(0, folding.invert(from)), folding.invert(from + width)];
 }

@@ -3,6 +3,7 @@ import { SMALL_TEXT_EM } from '../../ui/text-width.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
 
 import type { Size } from '../../ui/use-element-size.js';
+import { NO_FOLDING, type Folding } from './folding.js';
 
 /** Converts positions on the run's axis to px, and back. */
 export type TimeScale = ScaleLinear<number, number>;
@@ -52,6 +53,16 @@ export function layOutTimeline({ width, height }: Size, em: number): TimelineLay
   };
 }
 
-export function createTimeScale(window: TimeWindow, edges: HorizontalBounds): TimeScale {
-  return scaleLinear(window, edges);
+/** Returns the scale that fits a window between two edges. Its first and last points are the window's ends. */
+export function createTimeScale(
+  [from, to]: TimeWindow,
+  edges: HorizontalBounds,
+  folding: Folding = NO_FOLDING,
+): TimeScale {
+  const x = scaleLinear([folding(from), folding(to)], edges);
+  const bends = folding.domain().filter((position) => from < position && position < to);
+  return scaleLinear(
+    [from, ...bends, to],
+    [edges[0], ...bends.map((at) => x(folding(at))), edges[1]],
+  );
 }

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { useMemo, type ReactNode } from 'react';
 import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
@@ -15,7 +16,7 @@ import {
   type MarkerLabelGetter,
 } from './marker-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
-import { fullTimelineLength } from './time-window.js';
+import { fullTimelineLength, timelineFoldingOf } from './time-window.js';
 import { describeTimeline } from './timeline-description.js';
 import {
   createTimeScale,
@@ -27,6 +28,7 @@ import { ScenarioStopButtons, TimelineMarkers } from './timeline-markers.js';
 import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
+import { foldsOf, type Fold } from '../../store/playback/folds.js';
 
 /**
  * The items that get markers: a scenario's stops or, if there are none, the run's main events. Both are sorted by time.
@@ -51,10 +53,11 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutTimeline(size, textSize), [size, textSize]);
   const zoomedWindow = useAppState((state) => state.timeWindow);
+  const folding = useAppState((state) => timelineFoldingOf(state));
   const length = usePlayheadValue(fullTimelineLength);
   const scale = useMemo(
-    () => createTimeScale(zoomedWindow ?? [0, length], layout.edges),
-    [layout, length, zoomedWindow],
+    () => createTimeScale(zoomedWindow ?? [0, folding.invert(length)], layout.edges, folding),
+    [folding, layout, length, zoomedWindow],
   );
   const axis = useAxis();
   const hasStops = stops.length > 0;
@@ -121,6 +124,12 @@ function Band({ scale, layout }: DrawingProps) {
   const termPeriods = useAppState(({ branch }) => branch.tip.timeline.termPeriods);
   const lanes = useAppState(({ branch }) => branch.tip.timeline.lanes);
   const axis = useAxis();
+  const folds = useAppState(foldsOf);
+  const zoomedAt = useAppState((state) => state.zoomedAt);
+  const pleats = useMemo(
+    () => pleatsPath(folds, zoomedAt, axis, scale, layout),
+    [axis, folds, layout, scale, zoomedAt],
+  );
   const { edges, bandTop, bandHeight } = layout;
   const segments = useMemo(
     () => layOutTermSegments({ termPeriods, lanes }, scale, edges, axis),
@@ -129,6 +138,7 @@ function Band({ scale, layout }: DrawingProps) {
   return (
     <>
       <TermBand segments={segments} layout={layout} />
+      {pleats !== '' && <path className="folds" d={pleats} />}
       <rect
         className="outline"
         x={edges[0] - 0.5}
@@ -145,6 +155,28 @@ function Band({ scale, layout }: DrawingProps) {
       </TimelinePlayhead>
     </>
   );
+}
+
+/** The distance between a fold's zigzag lines, in px. */
+const PLEAT_PX = 4;
+
+/** Returns zigzag lines across the band, wherever it is folded before the time `until`. */
+function pleatsPath(
+  folds: readonly Fold[],
+  until: number,
+  axis: RunAxis,
+  scale: TimeScale,
+  { bandTop, bandHeight }: TimelineLayout,
+): string {
+  const x = scale.copy().clamp(true);
+  const zigzag = `l2,${bandHeight / 4}l-2,${bandHeight / 4}`.repeat(2);
+  return folds
+    .flatMap(({ from, to }) => {
+      const start = axis.positionOf(from);
+      return range(x(start), x(start + Math.min(to, until) - from) - 2, PLEAT_PX);
+    })
+    .map((left) => `M${left.toFixed(1)},${bandTop}${zigzag}`)
+    .join('');
 }
 
 /** Returns a line above each visible part of the band in which the clock stood still. */

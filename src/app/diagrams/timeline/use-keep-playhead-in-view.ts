@@ -1,6 +1,6 @@
 import { useCallback, useRef } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import { playheadPosition, shiftWindowToInclude } from './time-window.js';
+import { playheadPosition, shiftWindowToInclude, timelineFoldingOf } from './time-window.js';
 
 /**
  * Returns a function for every frame, which keeps the playhead in a zoomed window. If the user looks at another part,
@@ -12,9 +12,10 @@ export function useKeepPlayheadInView(): (position: number) => void {
   const lastPosition = useRef(playheadPosition(raftarium));
   return useCallback(
     (position) => {
-      const { timeWindow } = raftarium.store.getState();
+      const state = raftarium.store.getState();
+      const { timeWindow } = state;
       if (timeWindow !== null && position !== lastPosition.current) {
-        const shifted = shiftWindowToInclude(timeWindow, position);
+        const shifted = shiftWindowToInclude(timeWindow, position, timelineFoldingOf(state));
         if (shifted !== timeWindow) raftarium.setTimeWindow(shifted);
       }
       lastPosition.current = position;

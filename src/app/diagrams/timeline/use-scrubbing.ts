@@ -1,9 +1,10 @@
 import { least, pointer } from 'd3';
-import { useRef, type DOMAttributes } from 'react';
+import { useRef, type ComponentProps } from 'react';
 import { useApp } from '../../ui/app-context.js';
 import type { PlacedTimelineMarker } from './marker-placement.js';
-import { panTimeWindow, zoomTimeWindow } from './time-window.js';
+import { panTimeWindow, timelineFoldingOf, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
+import { useWheel } from './use-wheel.js';
 
 /**
  * A press within this many px of a marker's centre clicks the marker. If the pointer then moves this far, the press
@@ -17,15 +18,23 @@ const HIT_RADIUS_PX = 10;
  */
 export function useScrubbing(
   scale: TimeScale,
-  { bandTop, bandHeight, hasMarkerRow }: TimelineLayout,
+  { edges, bandTop, bandHeight, hasMarkerRow }: TimelineLayout,
   markers: readonly PlacedTimelineMarker[],
   onPress: (item: PlacedTimelineMarker['item']) => void,
-): DOMAttributes<HTMLElement> {
+): ComponentProps<'div'> {
   const { raftarium } = useApp();
   const pressed = useRef<PlacedTimelineMarker | null>(null);
   // A touch seeks only once it moves sideways or ends, because the user may be scrolling a page that embeds this one.
   const touchStartX = useRef<number | null>(null);
+  const ref = useWheel({
+    pan: (px) => panTimeWindow(raftarium, px / (edges[1] - edges[0])),
+    zoom(factor, x) {
+      const folding = timelineFoldingOf(raftarium.store.getState());
+      zoomTimeWindow(raftarium, factor, folding(scale.invert(x)));
+    },
+  });
   return {
+    ref,
     onPointerDown(event) {
       if (event.buttons !== 1) return;
       const [x, y] = pointer(event);
@@ -54,13 +63,6 @@ export function useScrubbing(
         raftarium.seekPosition(scale.invert(touchStartX.current));
       touchStartX.current = null;
       pressed.current = null;
-    },
-    onWheel(event) {
-      if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
-        panTimeWindow(raftarium, Math.sign(event.deltaX + event.deltaY) * 0.15);
-      } else {
-        zoomTimeWindow(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(pointer(event)[0]));
-      }
     },
     onDoubleClick: () => raftarium.setTimeWindow(null),
   };

@@ -21,10 +21,11 @@ import { downloadFile } from '../share/download-file.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { describeClipRange } from './describe-clip-range.js';
 import { rangeMadeByHand } from './range-by-hand.js';
+import { rangeOfLatestAction } from './range-of-latest-action.js';
 
 const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 
-/** Exports a clip of the range selected on the timeline or, by default, of the part around the playhead. */
+/** Exports a clip of the range selected on the timeline or, by default, of what led to the playhead. */
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
   const { clip: words, saved, failed } = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
@@ -53,6 +54,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
     window ??
     rangeBetweenStops(raftarium.store.getState(), position) ??
     rangeMadeByHand(axis, position) ??
+    rangeOfLatestAction(raftarium.store.getState(), speed) ??
     clipRangeAround(position, end, speed);
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));

@@ -23,6 +23,7 @@ import type { Language } from '../../../i18n/languages.js';
 import type { PictureView } from './picture-content.js';
 import { axisOf, CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
 import { storyItemPosition } from '../../../teaching/story/story-items.js';
+import { foldsOf, type Fold } from '../../store/playback/folds.js';
 
 /** A range of the run's axis, and its speed in simulated ms per ms of the clip. */
 export interface ClipTimeRange {
@@ -56,7 +57,7 @@ export function clipFrames(
   const { from, to, speed } = range;
   const frameMs = 1000 / framesPerSecond;
   const page = raftarium.store.getState();
-  // Pause at stops and skip quiet periods only if the clip includes the headline, which explains both.
+  // Pause at stops and speed up between messages only if the clip includes the headline, which explains both.
   const hasStops = view === 'all' && isFollowingScenarioStops({ ...page, tool: null });
   const skipQuiet = hasStops && page.preferences.skipQuiet;
   const state: AppState = {
@@ -67,12 +68,14 @@ export function clipFrames(
     runDescription: hasStops ? page.runDescription : null,
     preferences: { ...page.preferences, language, skipQuiet },
   };
-  if (!pausesForAnimations(state) && !hasStops && axisOf(page.branch) === CLOCK_AXIS) {
+  const folds = foldsOf(page);
+  const followsClock = folds.length === 0 && axisOf(page.branch) === CLOCK_AXIS;
+  if (!pausesForAnimations(state) && !hasStops && followsClock) {
     const length = Math.floor((to - from) / (frameMs * speed)) + 1;
     return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
   }
   const frames: ClipFrame[] = [];
-  for (const frame of playFrames(raftarium, state, range, frameMs)) {
+  for (const frame of playFrames(raftarium, state, folds, range, frameMs)) {
     frames.push(frame);
     if (frames.length > MAX_CLIP_SECONDS * framesPerSecond) break;
   }
@@ -82,6 +85,7 @@ export function clipFrames(
 function* playFrames(
   raftarium: Raftarium,
   initial: AppState,
+  folds: readonly Fold[],
   { from, to, speed }: ClipTimeRange,
   frameMs: number,
 ): Generator<ClipFrame> {
@@ -95,7 +99,7 @@ function* playFrames(
     peek,
   };
   const highlightFinder = new HighlightFinder(past);
-  const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop);
+  const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop, () => folds);
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),

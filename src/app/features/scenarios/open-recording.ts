@@ -45,7 +45,7 @@ export function showRecordingDescription(raftarium: Raftarium, name: BuiltInTrac
   const title = inAllLanguages(scenarioWords, ({ recorded }) => recorded.descriptions[name].title);
   const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);
   const { from, stops, end } = RECORDING_STOPS[name];
-  const outline = { script: [], stops: numberStops({ at: from }, stops, end) };
+  const outline = { script: [], recordedUntil: 0, stops: numberStops({ at: from }, stops, end) };
   raftarium.setRunDescription({ name: null, recording: name, title, watch, expect: null, outline });
   // Seek to the same time, so that the store finds the current stop in the new outline.
   raftarium.seekTime(raftarium.playhead().time);

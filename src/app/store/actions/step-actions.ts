@@ -13,8 +13,10 @@ import {
   findNextStep,
   findPreviousStep,
   isEarlier,
+  isInsideFold,
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
+import { foldsOf } from '../playback/folds.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;
@@ -38,6 +40,8 @@ export function createStepActions(
     ...controller.past,
     // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
     stops: get().tool === null ? activeStops(get()) : [],
+    folds: foldsOf({ ...get(), branch: controller.latestBranch }),
+    tip: controller.latestBranch.tip,
     stopsAtEveryEvent: get().preferences.everyEvent,
   });
 
@@ -52,8 +56,11 @@ export function createStepActions(
     const { selection, tab } = get();
     if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
       set({ selection: null, baseTab: tab });
-    advanceTo(target);
+    if (target.skipped && get().tool?.stopAt === undefined) controller.moveTo(target);
+    else advanceTo(target);
     stepOrigins.set(controller.playhead, origin);
+    // Only the latest step inside a fold can be undone. Otherwise, going back would visit every round again.
+    if (isInsideFold(origin, steppedBranch())) stepOrigins.delete(origin);
     if (!tryAnimateFrom(origin)) controller.pause();
   }
 
@@ -97,10 +104,13 @@ export function createStepActions(
     return isSafe && stop === null && moment !== before;
   }
 
-  /** Animates the way from `origin` to the playhead. Returns false if they are at one position, or if motion is not wanted. */
+  /** Animates the way from `origin` to the playhead. Returns false if there is nothing to show, or if motion is not wanted. */
   function tryAnimateFrom(origin: Playhead): boolean {
     if (canAnimate?.() !== true) return false;
     const { playhead, branch, past } = controller;
+    // Half a second of everything in a fold would only flicker.
+    if (isEarlier(origin, playhead) ? playhead.skipped : (origin.skipped ?? playhead.skipped))
+      return false;
     const step = planStepAnimation(origin, playhead, axisOf(branch), past.peek);
     if (step === null) return false;
     isAnimationHeld = false;

@@ -35,7 +35,10 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
   return {
     /** Shows a part of the run on the timeline; null shows all of it. */
     setTimeWindow(timeWindow: TimeWindow | null): void {
-      set({ timeWindow });
+      set(({ zoomedAt, branch }) => ({
+        timeWindow,
+        zoomedAt: timeWindow === null ? Infinity : Math.min(zoomedAt, branch.tip.world.time),
+      }));
     },
 
     setRunDescription(runDescription: RunDescription): void {

@@ -127,7 +127,7 @@ export class HighlightFinder {
   ): HighlightState {
     const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
-    const events = shown.playing ? [] : this.#spanAt(playhead, shown);
+    const events = shown.playing || playhead.skipped ? [] : this.#spanAt(playhead, shown);
     const known = shallow(events, shown.span?.events) ? shown.span : null;
     const span = events.length === 0 ? null : (known ?? summarizeSpan(events));
     const struckOutEntries =

@@ -15,11 +15,12 @@ import type { HighlightFinder } from './highlight-finder.js';
 import {
   animationTimeScaleAt,
   DEFAULT_PLAYBACK_SPEED,
-  quietPeriodSpeed,
+  gapSpeedFor,
 } from '../state/playback-speeds.js';
 import {
   type BranchHistory,
-  isQuietPeriod,
+  type FoldCrossing,
+  isGapBetweenMessages,
   type MomentSource,
   type PlaybackSpeeds,
   type Playhead,
@@ -27,6 +28,7 @@ import {
 import { readingTimeMs } from './stop-reading-time.js';
 import { momentAtStop } from './scenario-stops.js';
 import { hintBeforeStop } from './stop-hint.js';
+import { findFoldEndingAfter, type Fold } from './folds.js';
 
 /** The part of a scenario from one stop to the next. */
 interface Stretch {
@@ -47,22 +49,27 @@ interface Stretch {
 const MAX_EVENTS_PLANNED = 3000;
 /** Real time to notice a new headline. */
 const NOTICING_MS = 300;
+/** The longest that playback takes to cross a recorded fold, in real ms. */
+const CROSSING_MS = 2000;
 
 /** Decides how fast a run plays and where its clock waits, on the page and in clips. */
 export class PlaybackPacer {
   readonly #branch: BranchHistory & Pick<MomentSource, 'nextAt'>;
   readonly #highlightFinder: HighlightFinder;
   readonly #comingStop: (state: AppState) => StoryStop | null;
+  readonly #foldsOf: (state: AppState) => readonly Fold[];
   readonly #stretches = new WeakMap<StoryStop, Stretch>();
 
   constructor(
     branch: BranchHistory & Pick<MomentSource, 'nextAt'>,
     highlightFinder: HighlightFinder,
     comingStop: (state: AppState) => StoryStop | null,
+    foldsOf: (state: AppState) => readonly Fold[],
   ) {
     this.#branch = branch;
     this.#highlightFinder = highlightFinder;
     this.#comingStop = comingStop;
+    this.#foldsOf = foldsOf;
   }
 
   /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
@@ -73,12 +80,27 @@ export class PlaybackPacer {
     const fastForward = this.#fastForwardAt(state, time);
     if (fastForward !== null) {
       const fast = speed * fastForward.factor;
-      return { speed: fast, quietSpeed: fast, highlightMs, axis };
+      return { speed: fast, gapSpeed: fast, highlightMs, axis };
     }
     // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
     // highlight would disappear before it has been read.
-    const skipsQuiet = preferences.skipQuiet && (highlight === null || !pausesForAnimations(state));
-    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, highlightMs, axis };
+    const skipsGaps = preferences.skipQuiet && (highlight === null || !pausesForAnimations(state));
+    const gapSpeed = skipsGaps ? gapSpeedFor(speed) : speed;
+    return { speed, gapSpeed, highlightMs, axis, crossing: this.#nextCrossing(state, time) };
+  }
+
+  /** Plans the way through the next fold. It ends with the recorded run, because the present plays normally. */
+  #nextCrossing(state: AppState, time: number): FoldCrossing | undefined {
+    const end = state.branch.tip.world.time;
+    const isReplaying = state.playing && time < end;
+    const fold = isReplaying ? findFoldEndingAfter(this.#foldsOf(state), time) : undefined;
+    if (fold === undefined) return undefined;
+    const [from, to] = [fold.from, Math.min(fold.causeAt, end)];
+    return { from, to, speed: Math.max(gapSpeedFor(state.speed), (to - from) / CROSSING_MS) };
+  }
+
+  #isCrossingFold(state: AppState, time: number): boolean {
+    return (this.#nextCrossing(state, time)?.from ?? Infinity) <= time;
   }
 
   /**
@@ -98,7 +120,10 @@ export class PlaybackPacer {
   }
 
   isFastForwarding(state: AppState, { time }: Playhead): boolean {
-    return !state.isAtStop && this.#fastForwardAt(state, time) !== null;
+    return (
+      !state.isAtStop &&
+      (this.#isCrossingFold(state, time) || this.#fastForwardAt(state, time) !== null)
+    );
   }
 
   /**
@@ -106,6 +131,8 @@ export class PlaybackPacer {
    * stop.
    */
   isHighlightSkipped(state: AppState): boolean {
+    if (state.highlight && this.#isCrossingFold(state, state.highlight.latest.after.time))
+      return true;
     const stretch = state.isAtStop || !pausesForAnimations(state) ? null : this.#stretchOf(state);
     if (stretch === null || state.highlight === null) return false;
     return !state.highlight.events.some(
@@ -116,6 +143,7 @@ export class PlaybackPacer {
   }
 
   #highlightMs(state: AppState, moment: Moment): number {
+    if (this.#isCrossingFold(state, moment.world.time)) return 0;
     const fastForward = this.#fastForwardAt(state, moment.world.time);
     if (fastForward !== null)
       return (
@@ -129,13 +157,15 @@ export class PlaybackPacer {
 
   /**
    * Returns the fast-forward that applies at a time, or null. There is none if the user has slowed playback or turned
-   * skipping off, since they want to see everything.
+   * skipping off, since they want to see everything. Nor is there one if a fold already shortens the way to the stop.
    */
   #fastForwardAt(state: AppState, time: number): FastForwardPlan | null {
     const { speed, preferences } = state;
     if (speed < DEFAULT_PLAYBACK_SPEED || !preferences.skipQuiet) return null;
     const stretch = this.#stretchOf(state);
     if (stretch === null) return null;
+    const fold = findFoldEndingAfter(this.#foldsOf(state), stretch.from.at);
+    if (fold !== undefined && fold.from < stretch.stop.at) return null;
     const fastForward = pausesForAnimations(state)
       ? stretch.fastForward
       : planUniformFastForward(stretch.from.at, stretch.stop.at, speed);
@@ -193,10 +223,10 @@ function playingTimeMs(
   to: number,
   lastHighlightAt: number,
 ): number {
-  const quietFrom = isQuietPeriod(world)
+  const quietFrom = isGapBetweenMessages(world)
     ? Math.max(from, lastHighlightAt + ANNOTATION_LIFETIME_MS.annotation)
     : to;
   const quiet = Math.max(0, to - quietFrom);
   const speed = DEFAULT_PLAYBACK_SPEED;
-  return (to - from - quiet) / speed + quiet / quietPeriodSpeed(speed);
+  return (to - from - quiet) / speed + quiet / gapSpeedFor(speed);
 }

@@ -21,6 +21,9 @@ import {
 import { playheadPositionAmongStops } from './scenario-stops.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
+import { foldsOf } from './folds.js';
+import { isAtRest } from '../../../core/history/quiet-future.js';
+import { isAtNews } from '../../../core/history/activity.js';
 
 /**
  * What the page is waiting for, in real ms: the user to read a stop, the throttled panels, or a step's animation. In the
@@ -65,6 +68,7 @@ export class PlayheadController {
     { ...this.past, nextAt: this.moments.nextAt },
     this.#highlightFinder,
     (state) => this.stopPolicy.comingStop(state),
+    (state) => (this.stopPolicy.isPlayedByProgram || state.followsLive ? [] : foldsOf(state)),
   );
   readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];
@@ -214,10 +218,25 @@ export class PlayheadController {
     return {
       ...position,
       ...highlightState,
+      skipped: this.playhead.skipped ?? null,
+      isAtRest: !playing && this.#hasSteppedToRest(),
       isAnimatingStep: false,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),
     };
+  }
+
+  /** True if a step has led to the end of a simulated run without finding news, and none will ever come. */
+  #hasSteppedToRest(): boolean {
+    const { moment, spanLength } = this.playhead;
+    return (
+      spanLength !== undefined &&
+      this.source === this.run &&
+      this.maxTime === Infinity &&
+      moment.world.events === this.branch.tip.world.events &&
+      !isAtNews(moment) &&
+      isAtRest(moment)
+    );
   }
 
   #stopPosition(runDescription = this.store.getState().runDescription) {

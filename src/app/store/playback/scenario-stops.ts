@@ -12,7 +12,7 @@ import type { BranchHistory, Playhead } from '../state/playhead.js';
 type OpenRun = Pick<AppState, 'runDescription' | 'branch' | 'liveSource'>;
 
 /** The action at which a branch leaves the scenario's script; undefined if it never does. */
-function departureFromScript(
+export function departureFromScript(
   { script }: ScenarioOutline,
   { actions }: Branch,
 ): UserCommandAtEvent | undefined {

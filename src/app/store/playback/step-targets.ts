@@ -3,8 +3,9 @@
  *
  * 1. A significant event, which makes a decision or changes a variable.
  * 2. An event that sends a message which leads to a significant event.
- * 3. A round of heartbeats, if the cluster is idle.
+ * 3. A round of heartbeats, if no news is coming.
  * 4. A scenario's stop.
+ * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
  *
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
@@ -26,16 +27,22 @@ import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variab
 import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
 import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
+import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
+import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
+import type { Fold } from './folds.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
   /** The scenario's stops, in the order of the run. */
   readonly stops: readonly RunPoint[];
+  readonly folds: readonly Fold[];
+  /** The last moment that has been recorded. */
+  readonly tip: Moment;
   /** True if the user has chosen to make every event a step. */
   readonly stopsAtEveryEvent: boolean;
 }
 
-/** A cluster is idle if nothing significant happens within this many ms, plus an election timeout. */
-const IDLE_MS = 2000;
+/** A fold that is shorter than this many ms holds too little to get a step of its own. */
+const MIN_SKIPPED_MS = 100;
 
 /** Limits the search in a run that has neither heartbeats nor significant events. */
 const MAX_EVENTS_PER_STEP = 20_000;
@@ -82,52 +89,44 @@ export const canSteppingStopAt = (before: World, moment: Moment): boolean =>
   sentExchangeIds(before, moment.world).length > 0 ||
   isSignificantEvent(before, moment);
 
-/** An event in a linked list that grows on demand, so that one search simulates each event only once. */
-interface LinkedEvent {
-  readonly before: World;
-  readonly moment: Moment;
-  readonly isSignificant: boolean;
-  readonly next: () => LinkedEvent | null;
+/** Makes one search simulate each event only once, however often it looks ahead. */
+function withCachedEvents(branch: BranchHistoryWithStops): BranchHistoryWithStops {
+  const following = new Map<Moment, Moment>();
+  function peek(moment: Moment): Moment {
+    const next = following.get(moment) ?? branch.peek(moment);
+    following.set(moment, next);
+    return next;
+  }
+  return { ...branch, peek };
 }
 
-function eventAfter(previous: Moment, branch: BranchHistoryWithStops): LinkedEvent | null {
-  const moment = branch.peek(previous);
-  if (moment === previous) return null;
-  let next: LinkedEvent | null = null;
-  return {
-    before: previous.world,
-    moment,
-    isSignificant: isSignificantEvent(previous.world, moment),
-    next: () => (next ??= eventAfter(moment, branch)),
-  };
-}
-
-/** True if a message that the event sends, or the reply to that message, causes a significant event. */
-function sendsSignificantMessage(event: LinkedEvent): boolean {
-  const ids = sentExchangeIds(event.before, event.moment.world);
+/** True if a message that an event sends, or the reply to that message, causes a significant event. */
+function sendsSignificantMessage(before: World, sender: Moment, { peek }: BranchHistory): boolean {
+  const ids = sentExchangeIds(before, sender.world);
   const isOnItsWay = ({ exchanges }: World) =>
     exchanges.some((exchange) => ids.includes(exchange.id) && isInFlight(exchange));
-  for (let later = event.next(); later && isOnItsWay(later.before); later = later.next()) {
-    const cause = exchangeIdOfEvent(later.moment.world.event);
-    if (later.isSignificant && cause !== null && ids.includes(cause)) return true;
+  for (
+    let moment = sender;
+    isOnItsWay(moment.world) && peek(moment) !== moment;
+    moment = peek(moment)
+  ) {
+    const next = peek(moment);
+    const cause = exchangeIdOfEvent(next.world.event);
+    if (cause !== null && ids.includes(cause) && isSignificantEvent(moment.world, next))
+      return true;
   }
   return false;
 }
 
-function isIdleAfter(event: LinkedEvent, { stops }: BranchHistoryWithStops): boolean {
-  const { time, settings } = event.moment.world;
-  const until = time + IDLE_MS + settings.electionTimeout[1];
-  if (stops.some(({ at }) => time <= at && at <= until)) return false;
-  for (let later = event.next(); later && later.moment.world.time <= until; later = later.next())
-    if (later.isSignificant) return false;
-  return true;
-}
+const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops): boolean =>
+  !stops.some(({ at }) => moment.world.time <= at && at <= lookaheadEndOf(moment.world)) &&
+  playWhileQuiet(moment, peek) !== null;
 
-const isStep = (event: LinkedEvent, branch: BranchHistoryWithStops): boolean =>
+const isStep = (before: World, moment: Moment, branch: BranchHistoryWithStops): boolean =>
   branch.stopsAtEveryEvent ||
-  event.isSignificant ||
-  sendsSignificantMessage(event) ||
-  (isHeartbeatRound(event.moment.world) && isIdleAfter(event, branch));
+  isSignificantEvent(before, moment) ||
+  sendsSignificantMessage(before, moment, branch) ||
+  (isHeartbeatRound(moment.world) && isNothingComing(moment, branch));
 
 /** A step is explained by its last event alone, because the events that it passes are not significant. */
 const playheadAt = (moment: Moment): Playhead => ({
@@ -140,55 +139,112 @@ export const isEarlier = (a: Playhead, b: Playhead): boolean =>
   a.time < b.time || (a.time === b.time && a.moment.world.events < b.moment.world.events);
 
 /** The stops between a moment and the next event. */
-const stopsBetween = (
-  moment: Moment,
-  next: LinkedEvent | null,
-  { stops }: BranchHistoryWithStops,
-): readonly Playhead[] =>
-  stops
+function stopsAfter(moment: Moment, { stops, peek }: BranchHistoryWithStops): readonly Playhead[] {
+  const { world } = moment;
+  const nextAt = peek(moment) === moment ? Infinity : peek(moment).world.time;
+  return stops
     .filter(
       (stop) =>
-        compareRunPoints({ at: moment.world.time, events: moment.world.events }, stop) <= 0 &&
-        isNextEventPast(stop, moment.world, next?.moment.world.time ?? Infinity),
+        compareRunPoints({ at: world.time, events: world.events }, stop) <= 0 &&
+        isNextEventPast(stop, world, nextAt),
     )
     .map(({ at }) => ({ moment, time: at }));
+}
 
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
-export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
+export function findNextStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
+  const branch = withCachedEvents(history);
+  const fold = skippableFolds(branch).find(({ end }) => end > from.time);
   let { moment } = from;
-  let event = eventAfter(moment, branch);
   for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
-    const stop = stopsBetween(moment, event, branch).find((one) => isEarlier(from, one));
+    const stop = stopsAfter(moment, branch).find((one) => isEarlier(from, one));
+    const next = branch.peek(moment);
+    if (fold !== undefined && (stop?.time ?? next.world.time) > fold.newsAt)
+      return skipQuiet(Math.max(from.time, fold.newsAt), fold.end, branch);
     if (stop !== undefined) return stop;
-    if (event === null) break;
-    ({ moment } = event);
-    if (isStep(event, branch)) break;
-    event = event.next();
+    const isLast = next === moment || isStep(moment.world, next, branch);
+    moment = next;
+    if (isLast) break;
   }
   return { ...playheadAt(moment), time: Math.max(from.time, moment.world.time) };
 }
 
-/** Returns the last step before a playhead. If there is none, it returns the start of the run. */
-export function findPreviousStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
-  const first = branch.first();
-  for (let lookback = FIRST_LOOKBACK_EVENTS; ; lookback *= 2) {
-    const since = from.moment.world.events - lookback;
-    const start = since <= first.world.events ? first : branch.at(since);
-    const step = findLastStepBetween(start, from, branch);
-    if (step !== undefined || start === first) return step ?? playheadAt(first);
+/**
+ * Returns the last step before a playhead. If there is none, it returns the start of the run. A step that begins inside
+ * a fold stops where the fold starts, in order to say what it has skipped.
+ */
+export function findPreviousStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
+  const branch = withCachedEvents(history);
+  const fold = skippableFolds(branch).findLast(({ newsAt }) => newsAt < from.time);
+  if (fold === undefined)
+    return findLastStepAfter(branch.first(), from, branch) ?? playheadAt(branch.first());
+  if (from.time >= fold.causeAt) {
+    const step = findLastStepAfter(branch.atTime(fold.end), from, branch);
+    return step && step.time > fold.end ? step : skipQuiet(fold.newsAt, fold.end, branch);
   }
+  const isAtItsStep = from.time === fold.causeAt - 1;
+  if (Math.floor(from.time) > fold.from && !isAtItsStep)
+    return skipQuiet(from.time, fold.from, branch);
+  const afterNews = { moment: branch.atTime(fold.newsAt), time: fold.newsAt + 0.5 };
+  const folds = branch.folds.filter(({ newsAt }) => newsAt < fold.newsAt);
+  return findPreviousStep(afterNews, { ...history, folds });
 }
 
-function findLastStepBetween(
-  start: Moment,
+export const isInsideFold = ({ time }: Playhead, branch: BranchHistoryWithStops): boolean =>
+  skippableFolds(branch).some(({ from, end }) => from <= time && time < end);
+
+/** Lists the folds that are worth a step, each with the last whole ms of its recorded part. */
+function skippableFolds({
+  folds,
+  tip,
+  first,
+  stopsAtEveryEvent,
+}: BranchHistoryWithStops): readonly (Fold & { readonly end: number })[] {
+  if (stopsAtEveryEvent) return [];
+  // The oldest moments of a live cluster are discarded.
+  const start = first().world.time;
+  return folds
+    .map(({ newsAt, from, causeAt, to }) => ({
+      newsAt: Math.max(start, newsAt),
+      from: Math.max(start, from),
+      causeAt,
+      to,
+      end: Math.min(causeAt - 1, tip.world.time),
+    }))
+    .filter(({ from, end }) => end - from >= MIN_SKIPPED_MS);
+}
+
+/** Returns the playhead after a jump between two times that have no news between them. */
+function skipQuiet(from: number, to: number, { atTime }: BranchHistory): Playhead {
+  const [origin, moment] = [atTime(from), atTime(to)];
+  const [first, last] = from < to ? [origin, moment] : [moment, origin];
+  const skipped = summarizeQuiet(first, last, Math.abs(to - Math.floor(from)));
+  return { moment, time: to, spanLength: 1, skipped };
+}
+
+function findLastStepAfter(
+  first: Moment,
   end: Playhead,
   branch: BranchHistoryWithStops,
 ): Playhead | undefined {
-  let event = eventAfter(start, branch);
-  const steps = [...stopsBetween(start, event, branch)];
-  for (; event && isEarlier(playheadAt(event.moment), end); event = event.next()) {
-    if (isStep(event, branch)) steps.push(playheadAt(event.moment));
-    steps.push(...stopsBetween(event.moment, event.next(), branch));
+  for (let lookback = FIRST_LOOKBACK_EVENTS; ; lookback *= 2) {
+    const since = end.moment.world.events - lookback;
+    const start = since <= first.world.events ? first : branch.at(since);
+    const step = listSteps(start, end, branch).findLast((one) => isEarlier(one, end));
+    if (step !== undefined || start === first) return step;
   }
-  return steps.findLast((step) => isEarlier(step, end));
+}
+
+function listSteps(
+  start: Moment,
+  end: Playhead,
+  branch: BranchHistoryWithStops,
+): readonly Playhead[] {
+  const steps: Playhead[] = [];
+  for (let moment = start; ; moment = branch.peek(moment)) {
+    steps.push(...stopsAfter(moment, branch));
+    const next = branch.peek(moment);
+    if (next === moment || !isEarlier(playheadAt(next), end)) return steps;
+    if (isStep(moment.world, next, branch)) steps.push(playheadAt(next));
+  }
 }

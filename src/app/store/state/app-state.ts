@@ -30,6 +30,7 @@ import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../../core/history/mutable-branch.js';
+import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -311,6 +312,11 @@ export interface RunState {
   readonly clientRequest: ClientRequestStatus | null;
   /** The visible part of the timeline in ms; null for the whole run. */
   readonly timeWindow: TimeWindow | null;
+  /**
+   * The length of the run in ms when the user zoomed in, or Infinity without a zoom. The drawings fold nothing after
+   * that time, so that the chosen part keeps its scale.
+   */
+  readonly zoomedAt: number;
   /** The warnings from opening the run, such as ignored fields. They stay until the user dismisses them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
@@ -329,15 +335,19 @@ export interface AppState extends RunState {
   readonly moment: Moment;
   /** What matters in the events that led to a paused playhead. It is null while playing, or if nothing is recent. */
   readonly span: SpanSummary | null;
+  /** What the latest step skipped, if it crossed a fold. */
+  readonly skipped: QuietSummary | null;
+  /** True after a step to the end of the run, if nothing will change there until the user acts. */
+  readonly isAtRest: boolean;
   /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
   readonly highlight: Highlight | null;
   /** True while playback pauses for the highlight animation. */
   readonly isAnimatingHighlight: boolean;
   /** True while a step is animated. */
   readonly isAnimatingStep: boolean;
-  /** True if the playing scenario skips the current highlight without showing it. */
+  /** True if playback skips the current highlight without showing it. */
   readonly isHighlightSkipped: boolean;
-  /** True while the playing scenario fast-forwards through routine events. */
+  /** True while playback crosses a fold, or fast-forwards through a scenario's routine events. */
   readonly isFastForwarding: boolean;
   /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
   readonly struckOutEntries: readonly DeletionAnnotation[];

@@ -10,6 +10,8 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     ...createRunState(),
     moment: branch.tip,
     span: null,
+    skipped: null,
+    isAtRest: false,
     highlight: null,
     isAnimatingHighlight: false,
     isAnimatingStep: false,

@@ -31,7 +31,7 @@ export function adjacentSpeed(speed: number, steps: number): number {
 }
 
 /** The speed while no message is in flight: five times as fast, but at most a tenth of real time. */
-export function quietPeriodSpeed(speed: number): number {
+export function gapSpeedFor(speed: number): number {
   return Math.max(speed, Math.min(5 * speed, 1 / 10));
 }
 

@@ -4,6 +4,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
+import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 
 /** A moment and the time of the playhead, which is between the moment's last event and the next one. */
 export interface Playhead {
@@ -21,6 +22,8 @@ export interface Playhead {
   readonly slotProgress?: number;
   /** The number of events that the user's move to this playhead covered. If it is absent, it is derived from the run. */
   readonly spanLength?: number;
+  /** What the step to this playhead skipped, if it crossed a fold. */
+  readonly skipped?: QuietSummary;
 }
 
 export const playheadPositionOn = (
@@ -51,11 +54,20 @@ export interface BranchHistory extends PastMoments {
 /** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */
 export interface PlaybackSpeeds {
   readonly speed: number;
-  readonly quietSpeed: number;
+  readonly gapSpeed: number;
   /** The real time in ms for which the clock stands still at a moment's event. */
   readonly highlightMs: (moment: Moment) => number;
   /** Playback moves through the slots of this axis at `speed`. */
   readonly axis: RunAxis;
+  /** The recorded fold that playback is crossing or will reach next. */
+  readonly crossing?: FoldCrossing | undefined;
+}
+
+/** A range of simulated ms that plays at its own speed. */
+export interface FoldCrossing {
+  readonly from: number;
+  readonly to: number;
+  readonly speed: number;
 }
 
 /**
@@ -92,11 +104,12 @@ export interface PlayedEvent {
 export function advancePlayhead(
   from: Playhead,
   realMs: number,
-  { speed, quietSpeed, highlightMs, axis }: PlaybackSpeeds,
+  speeds: PlaybackSpeeds,
   moments: MomentSource,
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
   stopsAfter: (moment: Moment) => boolean = () => false,
 ): Playhead & PlayedEvent {
+  const { speed, highlightMs, axis } = speeds;
   let { moment, time, highlightProgress, slotProgress = 0 } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
   if (from.readingMs !== undefined && remainingMs <= 0)
@@ -112,16 +125,11 @@ export function advancePlayhead(
     }
     if (remainingMs <= 0) return { moment, time, ...(slotProgress > 0 && { slotProgress }) };
     const nextEventAt = moments.nextAt(moment);
-    const skips =
-      quietSpeed > speed &&
-      time < nextEventAt - SLOWDOWN_BEFORE_EVENT_MS &&
-      isQuietPeriod(moment.world);
-    const rate = skips ? quietSpeed : speed;
-    const until = skips ? nextEventAt - SLOWDOWN_BEFORE_EVENT_MS : nextEventAt;
+    const { rate, until } = paceAt(time, moment.world, nextEventAt, speeds);
     if (until > time + remainingMs * rate) return { moment, time: time + remainingMs * rate };
     remainingMs = Math.max(0, remainingMs - Math.max(0, until - time) / rate);
     time = Math.max(time, until);
-    if (skips) continue;
+    if (until < nextEventAt) continue;
     if (axis.hasSlot(moment.world.events + 1) && !stopsAfter(moment)) {
       const durationMs = SLOT_LENGTH / speed;
       slotProgress += remainingMs / durationMs;
@@ -133,6 +141,21 @@ export function advancePlayhead(
     ({ moment } = played);
     highlightProgress = 0;
   }
+}
+
+/** Returns the speed at a time, and the time up to which it applies. That is the next event's time at the latest. */
+function paceAt(
+  time: number,
+  world: World,
+  nextEventAt: number,
+  { speed, gapSpeed, crossing }: PlaybackSpeeds,
+): { readonly rate: number; readonly until: number } {
+  if (crossing !== undefined && crossing.from <= time && time < crossing.to)
+    return { rate: crossing.speed, until: Math.min(nextEventAt, crossing.to) };
+  const slowsAt = nextEventAt - SLOWDOWN_BEFORE_EVENT_MS;
+  return gapSpeed > speed && time < slowsAt && isGapBetweenMessages(world)
+    ? { rate: gapSpeed, until: slowsAt }
+    : { rate: speed, until: nextEventAt };
 }
 
 /**
@@ -154,6 +177,6 @@ export function advancePlayheadTo(
 }
 
 /** True if there is nothing to watch: no message is in flight, and no timers race to settle a split vote. */
-export function isQuietPeriod(world: World): boolean {
+export function isGapBetweenMessages(world: World): boolean {
   return !world.exchanges.some(isInFlight) && classifySituation(world).kind !== 'split';
 }

@@ -10,7 +10,7 @@ export interface Preferences {
   /** The factor by which text is enlarged. */
   readonly text: number;
   readonly letterKeys: boolean;
-  /** True if time runs faster while no messages are in flight. */
+  /** True if quiet stretches are folded, and time runs faster while no messages are in flight. */
   readonly skipQuiet: boolean;
   /** True if steps also stop at heartbeats and lost messages. */
   readonly everyEvent: boolean;

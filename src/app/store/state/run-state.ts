@@ -14,6 +14,7 @@ export function createRunState(): RunState {
     tool: null,
     clientRequest: null,
     timeWindow: null,
+    zoomedAt: Infinity,
     loadNotes: null,
     senderNote: null,
     sharedEnd: null,

@@ -46,10 +46,11 @@ function open({ origin, delay, time }: { origin: Origin; delay: number; time: nu
   return page;
 }
 
-describe('A step back', () => {
+describe('Without folds, a step back', () => {
   it('undoes exactly one step forward, from any time of any run', () => {
     const property = fc.property(arbitraryStart, (start) => {
       const page = open(start);
+      page.updatePreferences({ skipQuiet: false });
       for (const position of stepForward(page).toReversed()) {
         expect(positionOf(page)).toEqual(position);
         page.stepOver(-1);
@@ -61,6 +62,7 @@ describe('A step back', () => {
   it('stops where steps forward do, also after a jump', () => {
     const property = fc.property(arbitraryStart, (start) => {
       const page = open(start);
+      page.updatePreferences({ skipQuiet: false });
       const steps = stepForward(page).slice(1);
       page.seekEvent(positionOf(page).event);
       for (const { event } of steps.toReversed()) {

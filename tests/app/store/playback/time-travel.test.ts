@@ -49,6 +49,7 @@ describe('Going back and forward', () => {
 
   it('skips heartbeats and lost messages, and stops at the same events in both directions', () => {
     const raftarium = runWithRequest();
+    raftarium.updatePreferences({ skipQuiet: false });
     raftarium.dispatch({ do: 'configure', settings: { loss: 0.2 } });
     raftarium.seekBy(600);
     const { feed } = state(raftarium).moment;

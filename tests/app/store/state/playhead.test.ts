@@ -12,7 +12,7 @@ import {
 import {
   DEFAULT_PLAYBACK_SPEED,
   formatSpeed,
-  quietPeriodSpeed,
+  gapSpeedFor,
   adjacentSpeed,
   PLAYBACK_SPEEDS,
 } from '../../../../src/app/store/state/playback-speeds.js';
@@ -27,7 +27,7 @@ const observing = (onMoment: (moment: Moment) => void) => (before: Moment) => {
 };
 const pace = (speed: number) => ({
   speed,
-  quietSpeed: quietPeriodSpeed(speed),
+  gapSpeed: gapSpeedFor(speed),
   highlightMs: () => 0,
   axis: CLOCK_AXIS,
 });
@@ -55,7 +55,7 @@ describe('The playhead', () => {
 
   it('moves faster only while no message is in flight', () => {
     const quiet = advancePlayhead(start(), 100, pace(DEFAULT_PLAYBACK_SPEED), moments);
-    expect(quiet.time).toBeCloseTo(100 * quietPeriodSpeed(DEFAULT_PLAYBACK_SPEED), 6);
+    expect(quiet.time).toBeCloseTo(100 * gapSpeedFor(DEFAULT_PLAYBACK_SPEED), 6);
     let busy = start();
     while (!busy.moment.world.exchanges.some(isInFlight))
       busy = advancePlayhead(busy, 1, pace(1), moments);
@@ -75,7 +75,7 @@ describe('The playhead', () => {
     ['a headline', { readingMs: 30 }],
     ['a highlight', { highlightProgress: 0.7 }],
   ])('moves only for the part of a frame that is left after the wait for %s', (_, wait) => {
-    const speeds = { ...pace(1), quietSpeed: 1, highlightMs: () => 100 };
+    const speeds = { ...pace(1), gapSpeed: 1, highlightMs: () => 100 };
     expect(advancePlayhead({ ...start(), ...wait }, 50, speeds, moments).time).toBeCloseTo(20, 6);
   });
 
@@ -165,7 +165,6 @@ describe('Playback speeds', () => {
   });
 
   it('are never slower during quiet periods', () => {
-    for (const speed of PLAYBACK_SPEEDS)
-      expect(quietPeriodSpeed(speed)).toBeGreaterThanOrEqual(speed);
+    for (const speed of PLAYBACK_SPEEDS) expect(gapSpeedFor(speed)).toBeGreaterThanOrEqual(speed);
   });
 });

@@ -1,0 +1,83 @@
+/*
+ * Space-time needs its width for the messages that matter. It draws active periods at full scale, the waits between
+ * them at a smaller scale, and each fold as a narrow band.
+ */
+import type { ActivePeriod } from '../../../core/history/activity.js';
+import type { RunAxis } from '../../../core/history/run-axis.js';
+import type { Fold } from '../../store/playback/folds.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
+import { createFolding, type Folding, type ShortenedRange } from '../timeline/folding.js';
+
+export interface SpaceTimeFolding {
+  readonly folding: Folding;
+  /** The positions of the folds. */
+  readonly bands: readonly TimeWindow[];
+  /** The positions that are kept for the latest heartbeats, if the run ends in a fold. */
+  readonly present: TimeWindow | null;
+}
+
+/** At this scale, an election timer that runs out is still easy to see. */
+const WAIT_SCALE = 0.2;
+const BAND_LENGTH = 24;
+/** The present starts over after this many ms, and keeps the last `KEPT_MS`. The older events thus stand still. */
+const ROUND_MS = 100;
+const KEPT_MS = 20;
+/** Stands for the end of a wait that has not ended, in ms. A scale cannot have an infinite domain. */
+const FAR_FUTURE_MS = 1e9;
+
+interface RunParts {
+  readonly periods: readonly ActivePeriod[];
+  readonly folds: readonly Fold[];
+  /** The times that keep their full scale. */
+  readonly unfolded: readonly TimeWindow[];
+}
+
+/** Folds a run as it was at the time `now`, in ms. */
+export function foldSpaceTime(
+  { periods, folds, unfolded }: RunParts,
+  axis: RunAxis,
+  now: number,
+): SpaceTimeFolding {
+  const begun = folds.filter(({ newsAt }) => newsAt <= now);
+  const open = begun.find(({ to }) => to > now);
+  const rounds = open && Math.max(0, Math.floor((now - open.from - KEPT_MS) / ROUND_MS));
+  const presentAt = open === undefined ? FAR_FUTURE_MS : open.from + (rounds ?? 0) * ROUND_MS;
+  const bands = begun
+    .map((fold): TimeWindow => [fold.from, fold === open ? presentAt : fold.causeAt])
+    .filter(([from, to]) => to - from >= ROUND_MS);
+  const waits = gapsBetween([
+    ...periods.map(({ from, to }): TimeWindow => [from, to]),
+    ...unfolded,
+    ...bands,
+    [presentAt, Infinity],
+  ]);
+  // No event in a wait or a fold is chosen by hand, so its positions are as far apart as its times.
+  const onAxis = ([from, to]: TimeWindow): TimeWindow => {
+    const start = axis.positionOf(from);
+    return [start, start + to - from];
+  };
+  const ranges: readonly ShortenedRange[] = [
+    ...waits.map(onAxis).map(([from, to]) => ({ from, to, length: (to - from) * WAIT_SCALE })),
+    ...bands.map(onAxis).map(([from, to]) => ({ from, to, length: BAND_LENGTH })),
+  ];
+  return {
+    folding: createFolding(ranges.toSorted((a, b) => a.from - b.from)),
+    bands: bands.map(onAxis),
+    present: rounds ? onAxis([presentAt, presentAt + ROUND_MS + KEPT_MS]) : null,
+  };
+}
+
+/** Lists the times since 0 that none of the ranges covers. */
+function gapsBetween(ranges: readonly TimeWindow[]): readonly TimeWindow[] {
+  const gaps: TimeWindow[] = [];
+  let covered = 0;
+  for (const [from, to] of ranges.toSorted((a, b) => a[0] - b[0])) {
+    if (from > covered) gaps.push([covered, from]);
+    covered = Math.max(covered, to);
+  }
+  return gaps;
+}
+
+/** Returns the offset that the picture follows. It stands still while the playhead moves through the present. */
+export const followedOffset = ({ folding, present }: SpaceTimeFolding, position: number): number =>
+  folding(present !== null && position >= present[0] ? present[1] : position);

@@ -1,0 +1,63 @@
+import type { Activity, ActivePeriod } from '../../../core/history/activity.js';
+import { axisOf } from '../../../core/history/run-axis.js';
+import { binarySearch } from '../../../core/util/binary-search.js';
+import { foldsOf, unfoldedRangesOf, type FoldingState } from '../../store/playback/folds.js';
+import type { AppState, TimeWindow } from '../../store/state/app-state.js';
+import { followedOffset, foldSpaceTime, type SpaceTimeFolding } from './space-time-folding.js';
+import { lengthOfPast, windowAroundPlayhead, type WindowLayout } from './visible-window.js';
+
+/** The part of the run that Space-time shows, and how it is folded. */
+export interface SpaceTimeView extends SpaceTimeFolding {
+  /** The offsets of the picture's edges. */
+  readonly shown: TimeWindow;
+  /** Returns those offsets for a playhead at another position nearby. */
+  readonly shownAt: (position: number) => TimeWindow;
+}
+
+export type SpaceTimeViewState = FoldingState & Pick<AppState, 'timeWindow' | 'zoomedAt'>;
+
+/** A picture that shows messages has fewer active periods than this on each side of the playhead. */
+const NEARBY_PERIODS = 100;
+/** The picture reaches back over at most this many events with news, because more cannot be read. */
+const MAX_EVENTS = 110;
+
+/** Chooses the view for a playhead at a position: the user's zoom, or else the latest events that can be read. */
+export function spaceTimeViewOf(
+  state: SpaceTimeViewState,
+  layout: WindowLayout,
+  position: number,
+): SpaceTimeView {
+  const { branch, timeWindow, zoomedAt } = state;
+  const axis = axisOf(branch);
+  const { periods } = branch.tip.activity;
+  const startOf = ({ from, firstEvent }: ActivePeriod): number => axis.positionOf(from, firstEvent);
+  const centre = timeWindow === null ? position : timeWindow[1];
+  const begun = binarySearch(0, periods.length, (i) => startOf(periods.at(i + 1)) > centre);
+  const parts = {
+    periods: periods.slice(begun - NEARBY_PERIODS, begun + NEARBY_PERIODS),
+    folds: foldsOf(state),
+    unfolded: [...unfoldedRangesOf(state), [zoomedAt, Infinity] as const],
+  };
+  const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));
+  const folded = foldSpaceTime(parts, axis, now);
+  const { folding } = folded;
+  const starts = readablePeriods(periods, begun).map((period) => folding(startOf(period)));
+  const pastMs = lengthOfPast(followedOffset(folded, position), starts, layout);
+  const shownAt = (at: number): TimeWindow =>
+    timeWindow === null
+      ? windowAroundPlayhead(followedOffset(folded, at), { ...layout, pastMs })
+      : [folding(timeWindow[0]), folding(timeWindow[1])];
+  return { ...folded, shown: shownAt(position), shownAt };
+}
+
+/** Lists the last of the first `count` periods that are not too many for one picture, newest first. */
+function readablePeriods(periods: Activity['periods'], count: number): readonly ActivePeriod[] {
+  let events = 0;
+  return periods
+    .slice(count - NEARBY_PERIODS, count)
+    .toReversed()
+    .filter(
+      ({ firstEvent, lastEvent }, i) =>
+        (events += lastEvent - firstEvent + 1) <= MAX_EVENTS || i === 0,
+    );
+}
