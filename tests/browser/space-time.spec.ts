@@ -21,6 +21,8 @@ async function openDiagram(app: RaftariumPage): Promise<Locator> {
   return diagram;
 }
 
+const xOf = async (marker: Locator) => (await marker.boundingBox())!.x;
+
 const messages = (diagram: Locator) => diagram.getByRole('button', { name: / to S\d: / });
 
 test.describe('The space-time diagram', () => {
@@ -81,7 +83,6 @@ test.describe('The space-time diagram', () => {
   }) => {
     const diagram = await openDiagram(app);
     const markers = diagram.locator('.lane-event .target');
-    const xOf = async (marker: Locator) => (await marker.boundingBox())!.x;
     const spread = async () => (await xOf(markers.last())) - (await xOf(markers.nth(1)));
     const before = await spread();
     await diagram.hover();
@@ -143,8 +144,8 @@ test.describe('The space-time diagram', () => {
   }) => {
     const diagram = await openDiagram(app);
     await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2'], ['S3']] })");
-    await app.advance(110);
-    await expect(diagram.getByText(words.spaceTime.partition)).toBeVisible();
+    await app.advance(150);
+    await expect(diagram.locator('.partition-label')).toContainText(words.spaceTime.partitionShort);
     await expect(diagram.locator('.partition-band')).toHaveCount(1);
     await expect(diagram.locator('.way.undelivered').first()).toBeVisible();
     await expect(diagram.getByText(words.spaceTime.short.lost, { exact: true })).toHaveCount(0);
@@ -152,8 +153,11 @@ test.describe('The space-time diagram', () => {
     await expect(app.cluster).toBeVisible();
   });
 
-  test('scrolls with the playhead', async ({ app, page }) => {
+  test('scrolls with the playhead if quiet periods are not skipped', async ({ app, page }) => {
     const diagram = await openDiagram(app);
+    await page.keyboard.press('q');
+    await app.advance(2000);
+    await app.waitForFrame();
     // At a tenth of real time, 60 ms take less than a second.
     await page.keyboard.press('+');
     await page.keyboard.press('+');

@@ -41,7 +41,9 @@ export function createRaftarium(
   leaveInspectWhenDeselected(store);
   const controller = new PlayheadController(store, run, stopOptions);
   const recorder = new UndoRecorder(controller);
-  const viewActions = createViewActions(store);
+  const endTime = (): number =>
+    Math.max(Math.floor(controller.playhead.time), controller.branch.tip.world.time);
+  const viewActions = createViewActions(store, endTime);
   const branchActions = createBranchActions(controller, viewActions, recorder);
   const playbackActions = createPlaybackActions(controller, viewActions);
   const stepActions = createStepActions(controller, viewActions, branchActions);
@@ -74,6 +76,9 @@ export function createRaftarium(
 
     /** The current branch, including events that are not published yet. */
     branch: (): Branch => controller.latestBranch,
+
+    /** The time in whole ms up to which the current branch has played. */
+    endTime,
 
     forPrograms: createProgramAccess(controller, actions),
 

@@ -115,7 +115,7 @@ function withStretchEnded(
   if (time <= last.from) return stretches.truncate(stretches.length - 1);
   const waited = event.kind === 'timer' ? (event.facts.find(startsElection)?.waited ?? 0) : 0;
   const causeAt = Math.max(last.from, sendingTimeOf(event, time) - waited);
-  return stretches.with(stretches.length, { ...last, causeAt, to: time });
+  return stretches.withLast({ ...last, causeAt, to: time });
 }
 
 /** Returns when the exchange began whose message arrives in an event. For other events, it returns their own time. */
@@ -137,7 +137,7 @@ function withNews(periods: Activity['periods'], world: World): Activity['periods
   const isStart = event.facts.some((fact) => startsElection(fact) || fact.kind === 'client-asked');
   return last === undefined || isStart || from > last.to
     ? periods.append({ from, to, firstEvent: events, lastEvent: events })
-    : periods.with(periods.length, {
+    : periods.withLast({
         from: last.from,
         to,
         firstEvent: last.firstEvent,

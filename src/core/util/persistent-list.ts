@@ -87,6 +87,11 @@ export class PersistentList<T> implements Iterable<T> {
     return new PersistentList(items, this.length, this.#last);
   }
 
+  withLast(item: T): PersistentList<T> {
+    const position = this.length;
+    return this.with(position, item);
+  }
+
   /** Items from `from` to `to`, both included. */
   slice(from: number, to: number = this.length): readonly T[] {
     const last = Math.min(to, this.length);

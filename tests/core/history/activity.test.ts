@@ -14,6 +14,8 @@ import {
 const stretchesOf = (moves: readonly Move[], origin?: Partial<Origin>) => [
   ...playWithLeader(moves, origin).activity.quietStretches,
 ];
+const cut = (to: string) => ({ do: 'cut', from: 'S3', to }) as const;
+
 const TIMEOUTS = { settings: { electionTimeout: [200, 200] } } as const;
 
 describe('A quiet stretch', () => {
@@ -46,7 +48,6 @@ describe('A quiet stretch', () => {
   });
 
   it('covers rejections that are repeated because their replies are lost', () => {
-    const cut = (to: string) => ({ do: 'cut', from: 'S3', to }) as const;
     const moment = playWithLeader([cut('S1'), cut('S2'), timeOut('S3'), 3000], TIMEOUTS);
     expect([...moment.feed].filter(({ fact }) => fact.kind === 'append-refused')).toHaveLength(30);
     expect(moment.activity.newsAt).toBe(250);

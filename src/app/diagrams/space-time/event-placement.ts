@@ -119,9 +119,7 @@ export function placeMainLabel(
     towards > 0 ? marker.y + marker.height + 1 + offset : marker.y - height - 1 - offset;
   // A marker on its lane can also have its label below.
   const sides = kind in MARKER_SIDES ? [side] : [-1, 1];
-  const aligned = (kind === 'election' ? [1, 0.5, 0] : [0, 0.5, 1]).map(
-    (alignment) => marker.x + alignment * (marker.width - width),
-  );
+  const aligned = [0, 0.5, 1].map((alignment) => marker.x + alignment * (marker.width - width));
   // Messages leave a stored entry to the right, so its label stands to the left if it can.
   const places = kind === 'store' ? [marker.x - width, ...aligned.toReversed()] : aligned;
   const inRows = cross(range(0, pitch / 3, height + 2), cross(sides, places)).map(

@@ -21,9 +21,9 @@ const WAIT_SCALE = 0.2;
 const BAND_LENGTH = 24;
 /** The present starts over after this many ms, and keeps the last `KEPT_MS`. The older events thus stand still. */
 const ROUND_MS = 100;
-const KEPT_MS = 20;
-/** Stands for the end of a wait that has not ended, in ms. A scale cannot have an infinite domain. */
-const FAR_FUTURE_MS = 1e9;
+const KEPT_MS = 30;
+/** A wait that has not ended is shortened this many ms ahead, which is as far as the picture slides between renders. */
+const AHEAD_MS = 25;
 
 interface RunParts {
   readonly periods: readonly ActivePeriod[];
@@ -41,7 +41,7 @@ export function foldSpaceTime(
   const begun = folds.filter(({ newsAt }) => newsAt <= now);
   const open = begun.find(({ to }) => to > now);
   const rounds = open && Math.max(0, Math.floor((now - open.from - KEPT_MS) / ROUND_MS));
-  const presentAt = open === undefined ? FAR_FUTURE_MS : open.from + (rounds ?? 0) * ROUND_MS;
+  const presentAt = open === undefined ? now + AHEAD_MS : open.from + (rounds ?? 0) * ROUND_MS;
   const bands = begun
     .map((fold): TimeWindow => [fold.from, fold === open ? presentAt : fold.causeAt])
     .filter(([from, to]) => to - from >= ROUND_MS);

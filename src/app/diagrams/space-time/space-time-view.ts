@@ -36,7 +36,7 @@ export function spaceTimeViewOf(
   const parts = {
     periods: periods.slice(begun - NEARBY_PERIODS, begun + NEARBY_PERIODS),
     folds: foldsOf(state),
-    unfolded: [...unfoldedRangesOf(state), [zoomedAt, Infinity] as const],
+    unfolded: unfoldedRangesOf(state),
   };
   const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));
   const folded = foldSpaceTime(parts, axis, now);

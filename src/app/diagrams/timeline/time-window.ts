@@ -58,9 +58,9 @@ export function revealedUntil({ branch, tool }: AppState, position: number): num
 }
 
 /** The folding that the timeline has once it is zoomed. */
-function zoomedFoldingOf({ store }: Raftarium): Folding {
+function zoomedFoldingOf({ store, endTime }: Raftarium): Folding {
   const state = store.getState();
-  return timelineFoldingOf(state, Math.min(state.zoomedAt, state.branch.tip.world.time));
+  return timelineFoldingOf(state, Math.min(state.zoomedAt, endTime()));
 }
 
 /**

@@ -31,13 +31,16 @@ export const visibleQuestion = ({ sheet, openQuestion }: AppState): AppState['op
 export type ViewActions = ReturnType<typeof createViewActions>;
 
 /** Changes the view of a run, but never the run or the position in it. */
-export function createViewActions({ getState: get, setState: set }: StoreApi<AppState>) {
+export function createViewActions(
+  { getState: get, setState: set }: StoreApi<AppState>,
+  endTime: () => number,
+) {
   return {
     /** Shows a part of the run on the timeline; null shows all of it. */
     setTimeWindow(timeWindow: TimeWindow | null): void {
-      set(({ zoomedAt, branch }) => ({
+      set(({ zoomedAt }) => ({
         timeWindow,
-        zoomedAt: timeWindow === null ? Infinity : Math.min(zoomedAt, branch.tip.world.time),
+        zoomedAt: timeWindow === null ? Infinity : Math.min(zoomedAt, endTime()),
       }));
     },
 

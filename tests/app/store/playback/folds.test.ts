@@ -153,14 +153,14 @@ it.each(
   expect(long! / short!).toBeLessThanOrEqual(1.3);
 });
 
-describe('A recorded fold', () => {
-  function openAtFold() {
-    const page = giveTalk(README_TALK);
-    const fold = foldsOf(stateOf(page))[0]!;
-    page.seekTime(fold.from);
-    return { page, fold };
-  }
+function openAtFold() {
+  const page = giveTalk(README_TALK);
+  const fold = foldsOf(stateOf(page))[0]!;
+  page.seekTime(fold.from);
+  return { page, fold };
+}
 
+describe('A recorded fold', () => {
   it('plays in two seconds', () => {
     const { page, fold } = openAtFold();
     page.play();
