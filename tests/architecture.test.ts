@@ -17,6 +17,18 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 /** Within these groups, a folder imports only from the folders before it. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   core: ['util', 'raft', 'kv', 'server', 'edits', 'simulation', 'safety', 'history'],
+  teaching: [
+    'scenarios',
+    'log-questions',
+    'explain',
+    'episodes',
+    'annotations',
+    'spans',
+    'story',
+    'bug-lab',
+    'model-check',
+    'timeouts',
+  ],
   app: ['store', 'ui', 'urls', 'diagrams', 'features', 'navigation', 'shell'],
   node: [
     'terminal',

@@ -1,5 +1,5 @@
 import type { EditableLineName } from '../core/edits/editable-lines.js';
-import type { StoryEvent } from '../teaching/story/story-items.js';
+import type { StoryEvent } from '../teaching/scenarios/story-items.js';
 import { isCountLimitedToVoters } from './describe/phrase-parts.js';
 import { readResultPhrase } from './describe/read-results.js';
 import type { StoryWords } from './en/story.js';

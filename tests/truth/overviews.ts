@@ -12,7 +12,7 @@ import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
 import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { summarizeEvent } from '../../src/teaching/explain/event-summary.js';
 import { mainEventsOf, type MainEvents } from '../../src/teaching/story/main-events.js';
-import type { StoryEvent } from '../../src/teaching/story/story-items.js';
+import type { StoryEvent } from '../../src/teaching/scenarios/story-items.js';
 import type { Claim } from './claims.js';
 import { newCall } from './client-calls.js';
 import { entryIn, isSameEntry } from './paper-rules.js';

@@ -1,5 +1,5 @@
 import { Play, Square } from 'lucide-react';
-import type { StoryStop } from '../../teaching/story/story-items.js';
+import type { StoryStop } from '../../teaching/scenarios/story-items.js';
 
 /** Shows the number of a scenario stop, or an icon for the scenario's start or end. */
 export function StopSymbol({ stop }: { readonly stop: Pick<StoryStop, 'place' | 'number'> }) {

@@ -5,7 +5,7 @@ import {
   type StoryEvent,
   type StoryItem,
   type StoryStop,
-} from '../../teaching/story/story-items.js';
+} from '../../teaching/scenarios/story-items.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { activeStops, isItemReached } from '../store/playback/scenario-stops.js';

@@ -40,6 +40,8 @@ export interface TimedFact {
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
 export interface Moment {
   readonly world: World;
+  /** True in a run that began with real servers. Their settings and timers are partly estimated. */
+  readonly isObserved: boolean;
   readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
   readonly commits: CommitHistory;
@@ -66,13 +68,14 @@ export interface Moment {
 export function createFirstMoment(origin: Origin): Moment {
   const moment = firstMomentOfWorld(createWorld(origin), origin.disks);
   const hasImpossibleDisks = findDiskProblems(origin).length > 0;
-  return { ...moment, safety: { ...moment.safety, hasImpossibleDisks } };
+  return { ...moment, isObserved: false, safety: { ...moment.safety, hasImpossibleDisks } };
 }
 
-/** The first moment of a run. The nodes may have found data on their disks. */
+/** The first moment of an observed cluster. The nodes may have found data on their disks. */
 export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Moment {
   return {
     world,
+    isObserved: true,
     safety: initialSafetyState(world, disks),
     votes: initialVoteHistory(world),
     commits: initialCommitHistory(world),
@@ -155,6 +158,7 @@ export function momentFromWorldAndSafety(
     safety.violations.length > moment.safety.violations.length;
   return {
     world,
+    isObserved: moment.isObserved,
     safety,
     votes,
     commits,

@@ -5,7 +5,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
-import { isConnectedToMajority } from '../explain/reachable-nodes.js';
+import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { contradictionAnnotations } from './contradiction-annotations.js';
 import {
   annotateTermMismatch,

@@ -5,7 +5,7 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
-import { recentFacts } from './recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
 
 /**
  * A committed write whose result differs from what its client believes. Either the client got no confirmation, or the

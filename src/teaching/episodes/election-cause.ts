@@ -13,9 +13,9 @@ import {
   type World,
 } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
-import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
-import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
 /** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
 export type SettingCausingElections = { readonly min: number; readonly max: number } & (
@@ -37,16 +37,10 @@ export type ElectionCause =
 /** Below this fraction of lost messages, repeated failures are more likely to be bad luck. */
 const MIN_HARMFUL_LOSS = 0.2;
 
-/**
- * The seed that identifies real and recorded clusters. Their settings and timers are partly estimated, so they are not cited as a
- * cause.
- */
-export const OBSERVED_SEED = 0;
-
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
 export function findSettingCausingElections(moment: Moment): SettingCausingElections | null {
-  const { seed, settings } = moment.world;
-  if (seed === OBSERVED_SEED) return null;
+  const { settings } = moment.world;
+  if (moment.isObserved) return null;
   const { heartbeatInterval: interval, latency, loss } = settings;
   const [min, max] = settings.electionTimeout;
   const { hasRetried, hasChallengedLeader } = summarizeAttempts(moment);
@@ -139,7 +133,7 @@ function hasFailedUnnoticed({ votes, world, safety }: Moment, term: number): boo
 export function findTieBreak(moment: Moment): ElectionCause | null {
   const { world, votes } = moment;
   const [min, max] = world.settings.electionTimeout;
-  if (world.seed === OBSERVED_SEED || max - min <= world.settings.latency[1]) return null;
+  if (moment.isObserved || max - min <= world.settings.latency[1]) return null;
   const latest = findLastFact(moment, isElectionStart)?.fact;
   if (latest === undefined || !isElectionStart(latest) || !followsCorrectRules(moment)) return null;
   const { node } = latest;

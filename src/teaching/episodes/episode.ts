@@ -25,7 +25,7 @@ import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
 import { findOutcome, type Outcome } from './outcome.js';
-import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';

@@ -5,9 +5,9 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
-import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { isReplicating } from './leader-log.js';
-import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { isReplicating } from '../explain/leader-log.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
 /** The latest action on the cluster, or a later election timeout that the headline treats as a new action. */
 export interface LatestAction extends TimedFact {

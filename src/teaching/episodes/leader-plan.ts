@@ -11,9 +11,12 @@ import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import { isCandidateLogUpToDate } from '../../core/simulation/initial-leader.js';
 import { findServer, nextEventAt, type World } from '../../core/simulation/world.js';
-import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
-import { hasWholeLog } from './leader-log.js';
-import { canKeepLeading } from './open-question.js';
+import {
+  canKeepLeading,
+  isConnectedToMajority,
+  nodesConnectedTo,
+} from '../../core/simulation/reachable-nodes.js';
+import { hasWholeLog } from '../explain/leader-log.js';
 
 export interface PlanToElectServer {
   readonly actions: readonly UserCommandAtEvent[];

@@ -5,10 +5,9 @@ import { isOutvoted } from '../../core/raft/quorum.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
-import { isConnectedToMajority } from '../explain/reachable-nodes.js';
+import { canKeepLeading, isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, isRefusedVote } from './latest-action.js';
-import { canKeepLeading } from './open-question.js';
-import { isAction, recentFacts } from './recent-facts.js';
+import { isAction, recentFacts } from '../explain/recent-facts.js';
 import { roundTripMs } from './leader-plan.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;

@@ -1,6 +1,6 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { Entry, RaftNode } from '../../core/raft/node.js';
-import { isClientEntry } from './leader-log.js';
+import { isClientEntry } from '../explain/leader-log.js';
 
 export interface IndexedEntry extends Entry {
   readonly index: number;

@@ -2,17 +2,21 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { canLead, followersOf } from '../../core/raft/quorum.js';
+import { canLead } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import {
+  canKeepLeading,
+  connectedFollowers,
+  isConnectedToMajority,
+} from '../../core/simulation/reachable-nodes.js';
 import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
 import { isViableElectionStart, isRefusedVote } from './latest-action.js';
-import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
-import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
+import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
+import { findLastFact, recentFacts, type WorldWithFacts } from '../explain/recent-facts.js';
 
 /** The question that the headline asks while an election, a write or the like is undecided. */
 export type OpenQuestion =
@@ -112,20 +116,6 @@ function outdatedLeaderOpening(world: World): OpenQuestion | null {
 
 const hasRefusedVote = (run: WorldWithFacts, term: number): boolean =>
   findLastFact(run, (fact) => isRefusedVote(fact) && fact.term === term) !== null;
-
-function connectedFollowers(world: World, leader: RaftNode): readonly RaftNode[] {
-  const ids = nodesConnectedTo(world, leader.id).filter((id) => followersOf(leader).includes(id));
-  return world.servers.filter(({ id }) => ids.includes(id)).map(({ node }) => node);
-}
-
-/**
- * Returns true if a leader can stay leader. It must reach a majority and must not be transferring leadership. No
- * connected follower may have a higher term.
- */
-export const canKeepLeading = (world: World, leader: RaftNode): boolean =>
-  isConnectedToMajority(world, leader.id) &&
-  leader.leadership?.beyond?.transfer == null &&
-  connectedFollowers(world, leader).every(({ currentTerm }) => currentTerm <= leader.currentTerm);
 
 function requestOpening(run: WorldWithFacts, node: RaftNode): OpenQuestion | null {
   const { id: leader, log, commitIndex, leadership } = node;

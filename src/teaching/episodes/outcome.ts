@@ -22,11 +22,14 @@ import {
   lastCommittedEntry,
 } from '../explain/entry-status.js';
 import { findLeftoverEntries, type LeftoverEntries } from '../explain/leftover-entries.js';
-import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import {
+  canKeepLeading,
+  isConnectedToMajority,
+  nodesConnectedTo,
+} from '../../core/simulation/reachable-nodes.js';
 import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
-import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
-import { canKeepLeading } from './open-question.js';
-import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
 /** The uncommitted writes from earlier terms that this leader does not have. */
 export interface DroppedWrites {

@@ -2,7 +2,7 @@ import { ageOf } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
 import { keyReadBy, readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { LatestAction } from './latest-action.js';
-import { recentFacts } from './recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
 
 export interface RecentRead extends ReadResult {
   /** True if a client sent a write after this read, and before its result. The result need not include that write. */

@@ -7,9 +7,9 @@ import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
-import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { doRequestsOverlap, isReplicating } from './leader-log.js';
-import { findLastFact, recentFacts } from './recent-facts.js';
+import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { doRequestsOverlap, isReplicating } from '../explain/leader-log.js';
+import { findLastFact, recentFacts } from '../explain/recent-facts.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 

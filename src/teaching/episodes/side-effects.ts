@@ -7,11 +7,11 @@ import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
-import { nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isClientTimeout } from './client-disagreement.js';
 import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
-import { hasWholeLog, isClientEntry } from './leader-log.js';
-import { isAction, recentFacts } from './recent-facts.js';
+import { hasWholeLog, isClientEntry } from '../explain/leader-log.js';
+import { isAction, recentFacts } from '../explain/recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (

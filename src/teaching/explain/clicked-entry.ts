@@ -15,7 +15,7 @@ import {
   type EntryRisk,
 } from './entry-status.js';
 import { findLeftoverEntries } from './leftover-entries.js';
-import { nodesReachableFrom } from './reachable-nodes.js';
+import { nodesReachableFrom } from '../../core/simulation/reachable-nodes.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
 
 export interface EntryOnServer {

@@ -1,10 +1,9 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { findLeader } from '../../core/simulation/world.js';
-import { hasWholeLog } from '../episodes/leader-log.js';
-import { canKeepLeading } from '../episodes/open-question.js';
+import { hasWholeLog } from './leader-log.js';
 import { followsCorrectRules, type WorldWithCommitHistory } from './entry-status.js';
-import { nodesConnectedTo } from './reachable-nodes.js';
+import { canKeepLeading, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 
 /**
  * Entries from earlier terms that followers have beyond the end of their leader's log. A follower deletes entries only

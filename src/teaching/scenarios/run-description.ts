@@ -1,6 +1,6 @@
 import type { RunWithSavedView } from '../../core/history/run-file-json.js';
 import type { RunPoint } from '../../core/history/run-point.js';
-import type { ScenarioOutline } from '../story/story-items.js';
+import type { ScenarioOutline } from './story-items.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import type { Expectation } from './expectation.js';
 import type { LessonStep, LocalizedText } from './lesson-steps.js';

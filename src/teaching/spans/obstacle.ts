@@ -6,9 +6,9 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findAllLeaders, findServer, rulesOf, type World } from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { canAnyServerLead } from '../episodes/open-question.js';
-import { findLastFact } from '../episodes/recent-facts.js';
+import { findLastFact } from '../explain/recent-facts.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
-import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 
 interface StoppedServers {
   readonly down: readonly NodeId[];

@@ -4,7 +4,7 @@ import type { World } from '../../core/simulation/world.js';
 import { annotateEvent } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { isCurrent, lastPausingHighlightAt, type RecentEvents } from '../annotations/highlight.js';
-import { recentFacts } from '../episodes/recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
 import { hasMajorNews } from './span-changes.js';
 
 /** The part of a branch that has already happened. */

@@ -10,7 +10,7 @@ import {
   noteAppendedRequest,
   OUTLINE_LIMITS,
 } from './merge-events.js';
-import { storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
+import { storyEventOf, type StoryEntries, type StoryEvent } from '../scenarios/story-items.js';
 
 type Feed = PersistentList<TimedFact>;
 

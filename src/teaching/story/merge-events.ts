@@ -1,6 +1,6 @@
 import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { StoryEntries, StoryEvent } from './story-items.js';
+import type { StoryEntries, StoryEvent } from '../scenarios/story-items.js';
 
 /**
  * For each mergeable kind of event, how many it takes to merge them into one row. They are counted within a "run":

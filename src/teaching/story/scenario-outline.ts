@@ -9,7 +9,7 @@ import type { RunDescription } from '../scenarios/run-description.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
 import { mainEventsOf } from './main-events.js';
-import { toLetteredStops, type ScenarioOutline, type StoryStop } from './story-items.js';
+import { toLetteredStops, type ScenarioOutline, type StoryStop } from '../scenarios/story-items.js';
 
 /**
  * The maximum number of events to simulate when choosing stops automatically. A longer scenario gets no outline unless

@@ -29,7 +29,7 @@ import {
   type StoryEvent,
   type StoryItem,
   type StoryStop,
-} from '../../../src/teaching/story/story-items.js';
+} from '../../../src/teaching/scenarios/story-items.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { textWidth } from '../../../src/app/ui/text-width.js';
 import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';

@@ -14,7 +14,7 @@ import {
   type MergeLimits,
 } from '../../../src/teaching/story/merge-events.js';
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
-import { toLetteredStops } from '../../../src/teaching/story/story-items.js';
+import { toLetteredStops } from '../../../src/teaching/scenarios/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
 import { sampleOf, sampleSize } from '../../support/sample.js';
 

@@ -3,7 +3,7 @@ import {
   effectiveStoryFilter,
   type StoryFilter,
 } from '../../../src/teaching/story/story-filter.js';
-import { toLetteredStops } from '../../../src/teaching/story/story-items.js';
+import { toLetteredStops } from '../../../src/teaching/scenarios/story-items.js';
 
 it('Marks become stops in the order of their times, one for each time', () => {
   expect(toLetteredStops({ b: 20, a: 10, c: 20 })).toMatchObject([

@@ -8,7 +8,7 @@ import {
 } from '../../../teaching/episodes/leader-plan.js';
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
-import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes.js';
+import { isConnectedToMajority } from '../../../core/simulation/reachable-nodes.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.js';
 

@@ -1,7 +1,7 @@
 import { Fragment, useEffect, useMemo, useRef } from 'react';
 import { countBallotsByCandidate, findUnwonTermCause } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
-import type { StoryEvent } from '../../../teaching/story/story-items.js';
+import type { StoryEvent } from '../../../teaching/scenarios/story-items.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import { useNodeIds, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';

@@ -5,7 +5,7 @@ import {
   type StoryEvent,
   type StoryItem,
   type StoryStop,
-} from '../../../teaching/story/story-items.js';
+} from '../../../teaching/scenarios/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
 import { MARKER_KIND_BY_EVENT, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';

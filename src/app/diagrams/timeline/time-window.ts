@@ -5,7 +5,7 @@ import { playheadPositionOn } from '../../store/state/playhead.js';
 import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
-import { storyItemPosition } from '../../../teaching/story/story-items.js';
+import { storyItemPosition } from '../../../teaching/scenarios/story-items.js';
 import { timelineLengthFor } from './timeline-layout.js';
 import { timelineFolding, type Folding } from './folding.js';
 import { foldsOf, type Fold } from '../../store/playback/folds.js';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryItem, StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { useMemo, type ReactNode } from 'react';
 import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
-import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { isItemReached } from '../../store/playback/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';

@@ -4,7 +4,7 @@ import { otherVotersOf } from '../../../core/raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { findLeader, findServer, linkName, type World } from '../../../core/simulation/world.js';
-import { nodesConnectedTo } from '../../../teaching/explain/reachable-nodes.js';
+import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 import type { Action, ActionName, ImpossibleReason } from './action.js';
 
 /** The keys that act on the selected server or message. */

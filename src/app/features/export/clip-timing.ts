@@ -22,7 +22,7 @@ import type { Raftarium } from '../../store/store.js';
 import type { Language } from '../../../i18n/languages.js';
 import type { PictureView } from './picture-content.js';
 import { axisOf, CLOCK_AXIS, type RunAxis } from '../../../core/history/run-axis.js';
-import { storyItemPosition } from '../../../teaching/story/story-items.js';
+import { storyItemPosition } from '../../../teaching/scenarios/story-items.js';
 import { foldsOf, type Fold } from '../../store/playback/folds.js';
 
 /** A range of the run's axis, and its speed in simulated ms per ms of the clip. */

@@ -5,7 +5,7 @@ import {
   commandInSentence,
   isNaturalLanguageCommand,
 } from '../../../i18n/short-command-formats.js';
-import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryEvent, StoryStop } from '../../../teaching/scenarios/story-items.js';
 
 export function stopMarkerLabel(
   { place, name = '', event }: StoryStop,

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { StoryItem } from '../../../teaching/story/story-items.js';
+import type { StoryItem } from '../../../teaching/scenarios/story-items.js';
 import type { TimelineItems } from '../../diagrams/timeline/timeline.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';

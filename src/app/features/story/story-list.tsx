@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
-import type { StoryItem } from '../../../teaching/story/story-items.js';
+import type { StoryItem } from '../../../teaching/scenarios/story-items.js';
 import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import {
   hidesFutureStoryItems,

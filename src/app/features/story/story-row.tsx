@@ -5,7 +5,7 @@ import type { TimedFact } from '../../../core/history/moment.js';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../i18n/format-story-event.js';
-import { storyEventOf, type StoryItem } from '../../../teaching/story/story-items.js';
+import { storyEventOf, type StoryItem } from '../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';

@@ -1,4 +1,4 @@
-import type { StoryItem } from '../../../teaching/story/story-items.js';
+import type { StoryItem } from '../../../teaching/scenarios/story-items.js';
 import { isItemReached } from '../../store/playback/scenario-stops.js';
 import { useAppState } from '../../ui/app-context.js';
 

@@ -9,7 +9,7 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { MakeLeaderAttempt, QuestionPauseTiming } from '../state/app-state.js';
 import { isNextEventPast } from '../../../core/history/run-point.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import type { ViewActions } from './view-actions.js';

@@ -1,4 +1,4 @@
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { isNextEventPast } from '../../../core/history/run-point.js';
 import type { createPlaybackActions } from './playback-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';

@@ -7,7 +7,7 @@ import { isFaultOrRepair } from '../../../core/history/fault-facts.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
 import { isBug } from '../../../teaching/annotations/annotate-event.js';
 import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../state/playback-speeds.js';
 
 /** A plan for speeding up the routine first part of the stretch between two scenario stops. */

@@ -2,7 +2,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import { compareRunPoints, isNextEventPast } from '../../../core/history/run-point.js';
 import { axisOf, SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { ANNOTATION_LIFETIME_MS } from '../../../teaching/annotations/highlight.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import { animationPauseMs, pausesForAnimations } from './visible-highlight.js';
 import {

@@ -5,7 +5,11 @@ import {
   isNextEventPast,
   type RunPoint,
 } from '../../../core/history/run-point.js';
-import type { ScenarioOutline, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
+import type {
+  ScenarioOutline,
+  StoryItem,
+  StoryStop,
+} from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 

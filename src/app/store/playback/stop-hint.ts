@@ -2,7 +2,7 @@ import { betweenStopsWords } from '../../../i18n/catalogs/between-stops.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import { nextStop } from './scenario-stops.js';
 

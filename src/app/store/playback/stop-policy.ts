@@ -1,4 +1,4 @@
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations } from './visible-highlight.js';
 import { nextStop } from './scenario-stops.js';

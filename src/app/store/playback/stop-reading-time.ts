@@ -1,6 +1,6 @@
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 
 /** The reading time per character, which equals about 240 English words or 400 Chinese characters a minute. */
 const MS_PER_CHARACTER: Readonly<Record<Language, number>> = { en: 45, zh: 150 };

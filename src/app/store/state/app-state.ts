@@ -20,7 +20,7 @@ import type {
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';

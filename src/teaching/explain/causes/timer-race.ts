@@ -1,7 +1,7 @@
 import type { NodeId, Timer } from '../../../core/raft/node.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
-import { nodesConnectedTo } from '../reachable-nodes.js';
+import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 
 /** Says that a server timed out before `others`, and why, if the timeouts explain it. Timeouts are in ms. */
 export interface TimerRace {

@@ -9,7 +9,6 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { rulesOf, startsNewCluster } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
-import { OBSERVED_SEED } from '../../episodes/election-cause.js';
 import { findTimerRace, type TimerRace } from './timer-race.js';
 
 /** One reason why a server won. `rivals` are other servers that asked for votes. */
@@ -53,7 +52,7 @@ export function findWinReasons(
   // The reasons assume that every server voted and counted as Raft says.
   const isFaulty =
     deviations.lines.length > 0 || safety.violations.length > 0 || win.despite !== undefined;
-  if (world.seed === OBSERVED_SEED || isFaulty) return [];
+  if (moment.isObserved || isFaulty) return [];
   const facts = factsSincePreviousWin(history, world.events);
   const start = findCampaignStart(facts, win);
   if (start === undefined) return [];

@@ -16,7 +16,7 @@ import {
   isShortOfMajority,
 } from '../voter-tallies.js';
 import { areSameVoterSets } from '../members/voter-change.js';
-import { nodesReachableFrom } from '../reachable-nodes.js';
+import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
 import type { ClusterSituation, CandidateTally } from './situation-types.js';
 
 const rule = 'members';

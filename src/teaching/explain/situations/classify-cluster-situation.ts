@@ -4,7 +4,10 @@ import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../../core/raft/rules.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
 import { findCapabilitySituation } from './capability-situations.js';
-import { isConnectedToMajority, nodesReachableFrom } from '../reachable-nodes.js';
+import {
+  isConnectedToMajority,
+  nodesReachableFrom,
+} from '../../../core/simulation/reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
 import { findLeaderUnreachableFromPage } from './unseen-leader.js';
 import { firstUncommittedOwnTermIndex } from '../voter-tallies.js';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { CommandSource } from '../../../core/simulation/command.js';
 import type { FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
-import { recentFacts } from '../../episodes/recent-facts.js';
+import { recentFacts } from '../recent-facts.js';
 
 /** A forced election timeout that let `node` help to elect a new leader during the lease of `leader`. */
 export interface LeaseBreakingTimeout extends Pick<TimedFact, 'at' | 'event'> {

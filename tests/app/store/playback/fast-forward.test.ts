@@ -4,7 +4,7 @@ import {
   planUniformFastForward,
   type HighlightPause,
 } from '../../../../src/app/store/playback/fast-forward.js';
-import type { StoryStop } from '../../../../src/teaching/story/story-items.js';
+import type { StoryStop } from '../../../../src/teaching/scenarios/story-items.js';
 
 const STOP = { at: 5000 } as StoryStop;
 

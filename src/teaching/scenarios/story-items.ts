@@ -5,8 +5,8 @@ import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { LocalizedText } from '../scenarios/lesson-steps.js';
-import type { HighlightTarget } from '../scenarios/highlight-target.js';
+import type { LocalizedText } from './lesson-steps.js';
+import type { HighlightTarget } from './highlight-target.js';
 
 /** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../core/raft/node.js';
-import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
-import { findServer, linkName, rulesOf, type World } from '../../core/simulation/world.js';
+import type { NodeId, RaftNode } from '../raft/node.js';
+import { followersOf, hasQuorum, voterSetsOf } from '../raft/quorum.js';
+import { findServer, linkName, rulesOf, type World } from './world.js';
 
 /** The nodes that a leader can reach, including itself. A paused leader reaches nobody. */
 export function nodesReachableFrom({ servers, cuts }: World, leader: NodeId): readonly NodeId[] {
@@ -22,3 +22,17 @@ export function isConnectedToMajority(world: World, id: NodeId): boolean {
     node !== undefined && hasQuorum(voterSetsOf(node), nodesConnectedTo(world, id), rulesOf(world))
   );
 }
+
+export function connectedFollowers(world: World, leader: RaftNode): readonly RaftNode[] {
+  const ids = nodesConnectedTo(world, leader.id).filter((id) => followersOf(leader).includes(id));
+  return world.servers.filter(({ id }) => ids.includes(id)).map(({ node }) => node);
+}
+
+/**
+ * Returns true if a leader can stay leader. It must reach a majority and must not be transferring leadership. No
+ * connected follower may have a higher term.
+ */
+export const canKeepLeading = (world: World, leader: RaftNode): boolean =>
+  isConnectedToMajority(world, leader.id) &&
+  leader.leadership?.beyond?.transfer == null &&
+  connectedFollowers(world, leader).every(({ currentTerm }) => currentTerm <= leader.currentTerm);
