@@ -70,7 +70,7 @@ test('Add server offers the capability that it needs, and Exit cancels without c
 
   await app.openMore();
   await app.action('addServer').click();
-  await press(app, draft.switchOn);
+  await press(app, draft.restart);
   await expect(setCounts(app)).toContainText([/S1 S2 S3 · \d of 3/, /S1 S2 S3 S4 · \d of 4/]);
   await app.advance(600);
   await expect(setCounts(app)).toHaveCount(0);

@@ -30,8 +30,8 @@ test('The lecturer’s window adds a server', async ({ app, page }) => {
   const laptop = await openLecturersWindow(app);
   await button(laptop, words.page.actions.names.addServer).click();
   await expect(laptop.getByRole('checkbox').first()).toBeVisible();
-  await button(laptop, words.members.draft.switchOn).click();
-  await expect(button(page, words.members.draft.switchOn)).toHaveCount(0);
+  await button(laptop, words.members.draft.restart).click();
+  await expect(button(page, words.members.draft.restart)).toHaveCount(0);
   await expect(app.nodes()).toHaveCount(4);
 });
 

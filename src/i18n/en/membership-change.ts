@@ -58,7 +58,7 @@ export const enMembershipChange = {
     hint: 'Click a server to add or remove it. Nothing happens until you start the change.',
     needs: (names: readonly CapabilityName[]) =>
       `This cluster runs without ${namesOf(names)}, so the change starts in a new one.`,
-    getsData: 'It first gets the same data.',
+    getsData: 'It gets the committed writes, but no other entries, terms or faults.',
     startsEmpty: 'Its logs are empty, because there is too much data to repeat.',
     liveLacks: (names: readonly CapabilityName[]) =>
       `These servers were started without ${namesOf(names)}.`,
@@ -70,14 +70,14 @@ export const enMembershipChange = {
     vital: (ids: Ids) =>
       `The change can be made, but only if ${withVerb(ids, 'keeps', 'keep')} replying.`,
     start: 'Start the change',
-    switchOn: 'Switch on and start',
-    restart: 'Start a new cluster',
+    restart: 'Start over in a new cluster',
     anyway: 'Try it anyway',
     /** The label beside a server, keyed by the role that the change would give it. */
     effects: {
       voter: 'will join',
       learner: 'as learner',
       outsider: 'will leave',
+      restart: 'will run',
       none: 'won’t join',
     },
     newServer: 'New server',
@@ -98,7 +98,7 @@ export const enMembershipChange = {
         'a learner doesn’t count yet',
       ],
       learners: () => ['Change the learners', 'the voters stay the same'],
-      joint: () => ['Old + new', 'both sets must agree'],
+      joint: () => ['Joint: old + new', 'both sets must agree'],
       new: () => ['New', 'the old set no longer counts'],
       add: (ids: Ids) => [
         `Add ${and(ids)}`,

@@ -106,6 +106,16 @@ export function lastCommittedEntry({ safety, commits }: WorldWithCommitHistory):
     : { index: committed.length, entry: committed.last()?.entry ?? null };
 }
 
+/** Lists the committed entries of a simulated cluster, including those of which no running server knows. */
+export function committedEntriesOf({ safety, commits }: WorldWithCommitHistory): readonly Entry[] {
+  const marked = Array.from(safety.committed, ({ entry }) => entry);
+  const latest = findLastReplication(commits, ({ committedUpTo }) => committedUpTo > 0);
+  const next = marked.length + 1;
+  return latest?.log.has(next)
+    ? [...marked, ...latest.log.slice(next, latest.committedUpTo)]
+    : marked;
+}
+
 /**
  * True if a log has every entry that was replicated to a majority in the entry's own term. A snapshot is assumed to
  * cover only entries that were marked as committed.

@@ -25,7 +25,7 @@ const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 const draftOf = (raftarium: Raftarium) => memberSelectionOf(raftarium) as MembershipDraft;
 const summaryOf = (raftarium: Raftarium) =>
   summarizeMembershipDraft(
-    worldOf(raftarium),
+    raftarium.playhead().moment,
     draftOf(raftarium),
     false,
     words.members,
@@ -82,7 +82,7 @@ describe('A membership draft', () => {
     startAddServerDraft(raftarium);
     expect(summaryOf(raftarium)).toMatchObject({
       why: `${text.needs(['joint-consensus'])} ${text.getsData}`,
-      button: text.switchOn,
+      button: text.restart,
     });
     expect((await finishChange(raftarium)).voters).toEqual([['S1', 'S2', 'S3', 'S4']]);
     expect(commandsOnS1(raftarium)).toContain('SET x = 1');
@@ -150,7 +150,7 @@ it('A new cluster does not repeat a request that was skipped as a duplicate', ()
   raftarium.dispatch(add);
   advance(raftarium, 200);
   expect(commandsOnS1(raftarium).slice(-2)).toEqual(['ADD x 1', 'ADD x 1']);
-  expect(commandsToCopyClusterData(worldOf(raftarium))).toEqual(['SET x = 2']);
+  expect(commandsToCopyClusterData(raftarium.playhead().moment)).toEqual(['SET x = 2']);
 });
 
 it('Add server keeps a write that is sent while it replays the run', async () => {

@@ -128,7 +128,8 @@ function requestChange(raftarium: Raftarium, draft: MembershipDraft): void {
 }
 
 function startNewCluster(raftarium: Raftarium, draft: MembershipDraft): void {
-  const world = worldOf(raftarium);
+  const { moment } = raftarium.playhead();
+  const { world } = moment;
   raftarium.setTool(null);
   raftarium.dispatch({
     do: 'cluster',
@@ -139,7 +140,7 @@ function startNewCluster(raftarium: Raftarium, draft: MembershipDraft): void {
   });
   // A leader must commit its no-op before it can change the members.
   stepRunUntil(raftarium, hasCommittedAll);
-  for (const command of commandsToCopyClusterData(world) ?? [])
+  for (const command of commandsToCopyClusterData(moment) ?? [])
     raftarium.sendClientRequest(command);
   stepRunUntil(raftarium, hasCommittedAll);
 }

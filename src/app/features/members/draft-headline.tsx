@@ -7,18 +7,20 @@ import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
 import { whyCannotChangeMembers } from '../../../core/raft/membership-change.js';
-import { rulesOf, type World } from '../../../core/simulation/world.js';
-import { useApp, useIsLive, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { rulesOf } from '../../../core/simulation/world.js';
+import { useApp, useIsLive, useWords, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { startDraftedMembershipChange } from './draft-actions.js';
 import {
   missingCapabilities,
+  needsNewCluster,
   planMembershipDraft,
   runningLeader,
   commandsToCopyClusterData,
   type MembershipDraft,
 } from './draft-plan.js';
 import { useMembershipChangeWords } from './hooks.js';
+import type { Moment } from '../../../core/history/moment.js';
 
 /** The texts that describe a drafted membership change. `button` is null if the change cannot start. */
 interface DraftSummary {
@@ -28,12 +30,13 @@ interface DraftSummary {
 }
 
 export function summarizeMembershipDraft(
-  world: World,
+  moment: Moment,
   draft: MembershipDraft,
   isLive: boolean,
   { draft: words }: MembershipChangeWords,
   { facts }: Words,
 ): DraftSummary {
+  const { world } = moment;
   const { voters, learners } = draft.wanted;
   const members = displayedConfiguration(world);
   const changes = {
@@ -45,15 +48,13 @@ export function summarizeMembershipDraft(
     return { title: words.choose, why: words.hint, button: null };
   const title = words.title(changes);
   if (voters.length === 0) return { title, why: words.noVoters, button: null };
-  const data = commandsToCopyClusterData(world) === null ? words.startsEmpty : words.getsData;
   const missing = missingCapabilities(world, draft);
-  if (missing.length > 0) {
-    return isLive
-      ? { title, why: words.liveLacks(missing), button: null }
-      : { title, why: `${words.needs(missing)} ${data}`, button: words.switchOn };
+  if (isLive && missing.length > 0) return { title, why: words.liveLacks(missing), button: null };
+  if (needsNewCluster(world, draft)) {
+    const reason = missing.length > 0 ? words.needs(missing) : words.changesHistory;
+    const data = commandsToCopyClusterData(moment) === null ? words.startsEmpty : words.getsData;
+    return { title, why: `${reason} ${data}`, button: words.restart };
   }
-  if (draft.changesHistory)
-    return { title, why: `${words.changesHistory} ${data}`, button: words.restart };
   const [leader, plan] = [runningLeader(world), planMembershipDraft(world, draft)];
   if (leader === null || plan === null) return { title, why: words.noLeader, button: null };
   const reason = whyCannotChangeMembers(leader, plan.next, rulesOf(world, leader.id));
@@ -76,9 +77,9 @@ export function summarizeMembershipDraft(
 export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
   const { raftarium } = useApp();
   const words = useMembershipChangeWords();
-  const world = useWorldIgnoringTimers();
+  const moment = useAppState((state) => state.moment);
   const isLive = useIsLive();
-  const { title, why, button } = summarizeMembershipDraft(world, draft, isLive, words, useWords());
+  const { title, why, button } = summarizeMembershipDraft(moment, draft, isLive, words, useWords());
   return (
     <>
       <HeadlineText title={title} why={why} isAnnounced />

@@ -1,4 +1,3 @@
-import { greatest } from 'd3';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
   planMembershipChange,
@@ -14,7 +13,14 @@ import { newestVoterSet, type TargetMembers } from '../../../core/raft/configura
 import { createEmptyNode, type RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
-import { EMPTY_STATE_MACHINE_STATE } from '../../../core/server/state-machine-state.js';
+import {
+  EMPTY_STATE_MACHINE_STATE,
+  executeEntry,
+} from '../../../core/server/state-machine-state.js';
+import {
+  committedEntriesOf,
+  type WorldWithCommitHistory,
+} from '../../../teaching/explain/entry-status.js';
 
 /** A membership change that has not touched the run yet. */
 export interface MembershipDraft {
@@ -116,19 +122,27 @@ const MAX_REPEATED_WRITES = 100;
 
 /**
  * Returns the commands that copy this cluster's data to a new cluster. Normally these are the committed requests. If
- * the log is too long or was compacted, there is one SET for each key instead. Returns null if there are also too many
+ * the log is too long or has sessions, there is one SET for each key instead. Returns null if there are also too many
  * keys.
  */
-export function commandsToCopyClusterData({ servers }: World): readonly string[] | null {
-  const server = greatest(servers, ({ node }) => node.commitIndex);
-  if (server === undefined) return [];
-  const { log, commitIndex } = server.node;
-  const entries =
-    log.start === 0 && commitIndex <= MAX_REPEATED_WRITES ? log.slice(1, commitIndex) : null;
+export function commandsToCopyClusterData(
+  moment: WorldWithCommitHistory,
+): readonly string[] | null {
+  const entries = committedEntriesOf(moment).filter(({ command }) => parseKvCommand(command).ok);
   // Requests with sessions are not replayed, because without their serial numbers, duplicates would be executed.
-  const commands = entries?.every(({ session }) => session === undefined)
-    ? entries.map(({ command }) => command).filter((command) => parseKvCommand(command).ok)
-    : Object.entries(server.machine.toRecord()).map(([key, value]) => `SET ${key} = ${value}`);
+  if (
+    entries.length <= MAX_REPEATED_WRITES &&
+    entries.every(({ session }) => session === undefined)
+  )
+    return entries.map(({ command }) => command);
+  const rules = rulesOf(moment.world);
+  const { machine } = entries.reduce(
+    (state, entry, i) => executeEntry(state, entry, i + 1, rules),
+    EMPTY_STATE_MACHINE_STATE,
+  );
+  const commands = Object.entries(machine.toRecord()).map(
+    ([key, value]) => `SET ${key} = ${value}`,
+  );
   return commands.length <= MAX_REPEATED_WRITES ? commands : null;
 }
 

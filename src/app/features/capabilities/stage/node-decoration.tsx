@@ -13,6 +13,7 @@ import {
   isServerRunning,
   wasNeverReached,
   type RaftServer,
+  mayBeUp,
 } from '../../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
@@ -20,6 +21,7 @@ import type { MembershipDraft } from '../../members/draft-plan.js';
 import type { MemberSelection } from '../../members/member-selection.js';
 import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
 import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
+import { needsNewCluster } from '../../members/draft-plan.js';
 
 /** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
 export function capabilityDecoration(
@@ -74,7 +76,8 @@ export function membershipDecoration(
     const selected = choice.chosen.includes(server.id);
     return { ...decoration, selected, roleDetail: selected && words.bet.has };
   }
-  const effect = effectOfDraft(server.id, choice, members);
+  const restarts = !mayBeUp(server) && needsNewCluster(world, choice);
+  const effect = effectOfDraft(server.id, choice, members) ?? (restarts ? 'restart' : null);
   const text = effect && words.draft.effects[effect];
   if (world.servers.some(({ id }) => id === server.id))
     return text === null ? decoration : { ...decoration, roleDetail: text, ariaDetails: text };
