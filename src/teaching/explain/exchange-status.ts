@@ -60,6 +60,8 @@ class ExchangeTracker {
   heard: MessageArrival | null = null;
   before: Exchange | null = null;
   #lastWorld: World | null = null;
+  /** The arrivals of other requests on this link. A duplicated reply shares its request object with the original. */
+  readonly #otherArrivals = new Map<Exchange['request'], MessageArrival>();
 
   constructor(exchange: Exchange) {
     this.exchange = exchange;
@@ -76,26 +78,26 @@ class ExchangeTracker {
         checks: fieldChecksOf(arrived, event.facts, before),
       });
     this.#lastWorld = world;
-    const current = exchanges.find(
-      (one) => one.id === this.exchange.id && isSameRequest(one, this.exchange),
-    );
+    const current = exchanges.find((one) => isSameExchange(one, this.exchange));
     if (current !== undefined) {
       this.exchange = current;
       this.status = 'open';
+      if (current.phase === 'reply')
+        this.received ??= this.#otherArrivals.get(current.request) ?? null;
     } else if (this.status === 'open') this.status = 'over';
     const lacksPrevious = current !== undefined && this.before === null;
     if (this.status === 'not-sent' || lacksPrevious) this.#updatePreviousExchange(exchanges);
   }
 
   #recordArrival(arrived: Exchange, arrival: MessageArrival): void {
-    const isSameId = arrived.id === this.exchange.id;
-    // Also accept the same request under a lower ID, because the reply to a duplicate has the original exchange's ID.
-    if (arrived.id > this.exchange.id || !isSameRequest(arrived, this.exchange)) return;
+    if (!isSameLinkAndPath(arrived, this.exchange)) return;
     if (arrivalTimeOf(arrived) > arrival.at) return;
     if (arrival.facts.some(({ kind }) => kind === 'message-held')) return;
-    if (arrived.phase === 'request' && (isSameId || this.received === null))
-      this.received = arrival;
-    else if (arrived.phase === 'reply' && isSameId) this.heard = arrival;
+    const isOwn = isSameExchange(arrived, this.exchange);
+    if (arrived.phase === 'reply' && isOwn) this.heard = arrival;
+    if (arrived.phase !== 'request') return;
+    if (isOwn) this.received = arrival;
+    else this.#otherArrivals.set(arrived.request, arrival);
   }
 
   #updatePreviousExchange(exchanges: readonly Exchange[]): void {
@@ -110,8 +112,9 @@ function isSameLinkAndPath(one: Exchange, other: Exchange): boolean {
   return one.from === other.from && one.to === other.to && one.path === other.path;
 }
 
-function isSameRequest(one: Exchange, other: Exchange): boolean {
-  return one.sentAt === other.sentAt && isSameLinkAndPath(one, other);
+/** The ID identifies an exchange within a branch. The other fields tell it from one with that ID on another branch. */
+function isSameExchange(one: Exchange, other: Exchange): boolean {
+  return one.id === other.id && one.sentAt === other.sentAt && isSameLinkAndPath(one, other);
 }
 
 /** Returns a `replayExchangeStatus` that reuses its last result while it is still valid. */
@@ -130,13 +133,16 @@ export function createExchangeStatusCache(): typeof replayExchangeStatus {
 
 /**
  * True if a status computed at `since` still holds at `now`. A finished exchange never changes, and a message in flight
- * does not change until its next event is due.
+ * does not change until its next event is due or the user acts on it.
  */
 function isCacheValid({ exchange, status }: ExchangeStatus, since: Moment, now: Moment): boolean {
   if (now === since) return true;
   if (now.world.events < since.world.events) return false;
   if (status === 'over') return true;
   if (status === 'not-sent' || exchange.phase === 'served') return false;
-  const isOpen = now.world.exchanges.some(({ id }) => id === exchange.id);
-  return isOpen && now.world.time < exchangeDueAt(exchange);
+  const isUnchanged = now.world.exchanges.some(
+    ({ id, phase, lost }) =>
+      id === exchange.id && phase === exchange.phase && lost === exchange.lost,
+  );
+  return isUnchanged && now.world.time < exchangeDueAt(exchange);
 }
