@@ -126,9 +126,14 @@ describe('A run that starts with a leader', () => {
   ])(
     'with the terms %j, says %s to whether an earlier copy committed an entry',
     (currentTerms, expected) => {
-      const start = new Run(
-        continuedOrigin({ logs: logsFromDigits('1|12|12'), currentTerms, leader: 2 }),
-      ).at(0, 0);
+      const origin = continuedOrigin({ logs: logsFromDigits('1|12|12'), currentTerms, leader: 2 });
+      // Saved runs need not say what was committed before they began.
+      const disks = origin.disks!.map(({ currentTerm, votedFor, log }) => ({
+        currentTerm,
+        votedFor,
+        log,
+      }));
+      const start = new Run({ ...origin, disks }).at(0, 0);
       expect(isEntryCommitted(start, 2, findLeader(start.world)!.node.log.at(2))).toBe(expected);
     },
   );

@@ -16,6 +16,8 @@ import {
   type TermLogs,
 } from '../term-logs.js';
 import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
+import { findLastReplication } from '../../../core/history/commit-history.js';
+import { createFirstMoment, nextMoment } from '../../../core/history/moment.js';
 
 /** What a scenario that continues from the question's logs should demonstrate. */
 export type LogDemoGoal =
@@ -261,7 +263,8 @@ const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
 
 /**
  * Builds a free-play scenario that starts from the disk contents after `rounds`. The disks include currentTerm and
- * votedFor, so that no term can get a second leader. If the question names a leader, that server still leads.
+ * votedFor, so that no term can get a second leader. They also say what the rounds have committed, so that the safety
+ * check notices its loss. If the question names a leader, that server still leads.
  */
 export function freePlayFromRounds(
   question: LogQuestion,
@@ -270,9 +273,14 @@ export function freePlayFromRounds(
 ): ScenarioDocument {
   const player = new LeaderRoundSimulator(question);
   player.playPast(rounds);
+  let moment = createFirstMoment(player.script.origin);
+  while (moment.world.events < player.script.world.events) moment = nextMoment(moment);
+  const { committedUpTo: committed = 0, term } =
+    findLastReplication(moment.commits, ({ committedUpTo }) => committedUpTo > 0) ?? {};
   const disks = serversOf(question.logs).map((server): InitialDisk => {
     const { currentTerm, votedFor, log } = player.node(server);
-    return { currentTerm, votedFor, log: log.slice(1) };
+    const hasCommitted = log.has(committed) && log.at(committed).term === term;
+    return { currentTerm, votedFor, log: log.slice(1), ...(hasCommitted && { committed }) };
   });
   const agenda = (question.crashed ?? []).map((server) => ({
     at: 0,
