@@ -3,7 +3,7 @@ import { formatMsRange } from './format-ms.js';
 /** The short form of a command in a log cell or a drawn message: `SET x = 5` becomes `x=5`. A new leader's empty entry is a no-op (§8). */
 export function shortCommand(command: string): string {
   if (command === '') return 'no-op';
-  if (command.startsWith('MEMBERS ')) return command.includes(' + ') ? 'old+new' : 'config';
+  if (command.startsWith('MEMBERS ')) return command.includes(' + ') ? 'joint' : 'config';
   return (
     command
       // A key that ends with a plus sign keeps the long form, because `x+=1` means ADD.

@@ -145,7 +145,12 @@ it('The headline of a step across a fold says what happened there', () => {
       ];
       expect(title).toBe(quiet.skipped(en.duration(ms)));
       expect(new Set(events.flat().map(lastingStateOf)).size).toBeLessThanOrEqual(1);
-      expect(why.replace(quiet.atRest, '').trim()).toBe(expected.filter(Boolean).join(' '));
+      expect(
+        why
+          .replace(quiet.atRest, '')
+          .replace(/Of the \d leaders.*/, '')
+          .trim(),
+      ).toBe(expected.filter(Boolean).join(' '));
     }
     return headlines.length;
   });

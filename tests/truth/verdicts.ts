@@ -156,6 +156,12 @@ const holdersOfNamed = (scene: Scene) => {
     .map(({ id }) => id);
 };
 
+const isNamedWithheld = (scene: Scene) => {
+  const { node, index } = title(scene);
+  const { commitIndex, log, currentTerm } = scene.is(node);
+  return commitIndex < index && (termIn(log, index) ?? NaN) < currentTerm;
+};
+
 const isNamedCommitted = (scene: Scene) => {
   const { node, index } = title(scene);
   return scene.isCommitted(index, termIn(scene.is(node).log, index) ?? 0);
@@ -396,11 +402,8 @@ const logClaims = [
       is(actor).currentTerm === currentTerm &&
       term !== currentTerm,
   ),
-  claim(
-    'may-not-commit',
-    ({ is }, { node, index }) =>
-      is(node).commitIndex < index && (termIn(is(node).log, index) ?? NaN) < is(node).currentTerm,
-  ),
+  claim('may-not-commit', (scene) => isNamedWithheld(scene) && !isNamedCommitted(scene)),
+  claim('commit-not-known', (scene) => isNamedWithheld(scene) && isNamedCommitted(scene)),
   claim('entry-copies', countsNamed),
   claim('is-committed', (scene, values) => countsNamed(scene, values) && isNamedCommitted(scene)),
   claim('not-committed', (scene, values) => countsNamed(scene, values) && !isNamedCommitted(scene)),
@@ -439,7 +442,11 @@ const logClaims = [
   claim('entry-compacted', ({ is }, { node, nextIndex }) => nextIndex <= is(node).log.start),
   claim(
     'new-members',
-    ({ is }, { node, index }) => entryIn(is(node).log, index)?.configuration !== undefined,
+    ({ is }, { node, index }) => entryIn(is(node).log, index)?.configuration?.voters.length === 1,
+  ),
+  claim(
+    'joint-members',
+    ({ is }, { node, index }) => entryIn(is(node).log, index)?.configuration?.voters.length === 2,
   ),
 ];
 

@@ -42,6 +42,7 @@ import { senderOfDroppableMessages } from '../store/playback/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';
+import { skippedHeadline } from '../diagrams/headline/quiet-headline.js';
 import './layout/presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
@@ -189,7 +190,8 @@ function NowAndNext() {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
     if (coming !== null) return <StoryItemText item={coming} />;
     if (isInLecture && hasEnded) return <NextPlaylistItemTitle />;
-    const next = raftarium.peekNextStep();
+    const { moment: next, skipped } = raftarium.peekNextStep();
+    if (skipped) return skippedHeadline(skipped, pageWords).title;
     return headlineForMoment(next, pageWords, next.world.event.facts).title;
   }
   if (INTERACTIVE_KINDS.has(kind))

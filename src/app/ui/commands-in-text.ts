@@ -1,6 +1,7 @@
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { commandInSentence, shortCommand } from '../../i18n/short-command-formats.js';
+import { recentCalls } from '../../core/history/client-calls.js';
 
 /** Only the latest entries and facts are searched, so that a headline's cost does not grow with the run. */
 const MAX_ITEMS_SEARCHED = 200;
@@ -57,12 +58,9 @@ const recentEntries = ({ world }: Moment) =>
   });
 
 /** Lists the command of each recent request. A request that found no leader is only in the feed. */
-const recentRequests = ({ clientFacts, feed }: Moment): readonly string[] => [
-  ...latestOf(clientFacts).flatMap(({ fact }) =>
-    fact.kind === 'client-asked' ? fact.command : [],
-  ),
-  ...latestOf(feed).flatMap(({ refusedRequest }) => refusedRequest ?? []),
+const recentRequests = ({ calls, feed }: Moment): readonly string[] => [
+  ...recentCalls(calls).map(({ request }) => request.command),
+  ...feed
+    .slice(feed.length - MAX_ITEMS_SEARCHED)
+    .flatMap(({ refusedRequest }) => refusedRequest ?? []),
 ];
-
-const latestOf = (facts: Moment['feed']): readonly TimedFact[] =>
-  facts.slice(Math.max(0, facts.length - MAX_ITEMS_SEARCHED));

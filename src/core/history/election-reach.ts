@@ -1,7 +1,8 @@
 import type { NodeId } from '../raft/node.js';
 import { hasQuorum, voterSetsOf } from '../raft/quorum.js';
-import type { RaftServer } from '../server/raft-server.js';
-import { linkName, rulesOf, type World } from '../simulation/world.js';
+import { mayBeUp, type RaftServer } from '../server/raft-server.js';
+import { rulesOf, type World } from '../simulation/world.js';
+import { canReplyTo, isMajorityOutOfReach } from './majority-outlook.js';
 
 /**
  * Says whether a candidate could reach a majority:
@@ -20,14 +21,11 @@ export function nextCandidateReach(
 ): CandidateReach | undefined {
   const { id, node } = server;
   if (before === 'answered') return before;
-  if (isStopped(server)) return before === 'connected' ? 'stopped' : before;
+  if (!mayBeUp(server)) return before === 'connected' ? 'stopped' : before;
   if (node.candidacy?.term !== node.currentTerm) return before;
-  const isMajority = (ids: readonly NodeId[]): boolean =>
-    hasQuorum(voterSetsOf(node), [...new Set(ids)], rulesOf(world));
-  const replied = [...node.candidacy.granted, ...node.candidacy.refused];
-  if (isMajority(replied)) return 'answered';
-  const connected = world.servers.filter((other) => canReplyTo(world, other, id));
-  return isMajority([...replied, ...connected.map((other) => other.id)]) ? 'connected' : 'too-few';
+  const replied = new Set([...node.candidacy.granted, ...node.candidacy.refused]);
+  if (hasQuorum(voterSetsOf(node), [...replied], rulesOf(world))) return 'answered';
+  return isMajorityOutOfReach(world, id) ? 'too-few' : 'connected';
 }
 
 /** The nodes that are down, frozen, or cut off from every candidate. */
@@ -39,11 +37,3 @@ export function nodesAbsentFromElection(
     .filter((server) => !candidates.some((candidate) => canReplyTo(world, server, candidate)))
     .map(({ id }) => id);
 }
-
-/** A real server that the page cannot reach may still be running, so it does not count as stopped. */
-const isStopped = ({ status }: RaftServer): boolean => status === 'down' || status === 'paused';
-
-const canReplyTo = ({ cuts }: World, voter: RaftServer, candidate: NodeId): boolean =>
-  !isStopped(voter) &&
-  !cuts.includes(linkName(voter.id, candidate)) &&
-  !cuts.includes(linkName(candidate, voter.id));

@@ -23,6 +23,12 @@ import {
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
+import {
+  NO_CLIENT_CALLS,
+  withClientFact,
+  type ClientCall,
+  type ClientCalls,
+} from './client-calls.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -35,6 +41,8 @@ export interface TimedFact {
   readonly isAutomatic?: true;
   /** The client's command, if there was no leader to take it. */
   readonly refusedRequest?: string;
+  /** The call that an answer ends. */
+  readonly call?: ClientCall;
 }
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
@@ -48,12 +56,7 @@ export interface Moment {
   readonly timeline: RunTimeline;
   /** All noteworthy events so far, oldest first. */
   readonly feed: PersistentList<TimedFact>;
-  /** Successful replies to writes, which the feed leaves out. */
-  readonly answers: PersistentList<TimedFact>;
-  /** Clients' requests to the current cluster, and how they ended. */
-  readonly clientFacts: PersistentList<TimedFact>;
-  /** The number of clients' requests so far. */
-  readonly requestCount: number;
+  readonly calls: ClientCalls;
   /** The numbers of the events in which the user delivered a message by hand. */
   readonly deliveries: PersistentList<number>;
   /**
@@ -68,22 +71,20 @@ export interface Moment {
 export function createFirstMoment(origin: Origin): Moment {
   const moment = firstMomentOfWorld(createWorld(origin), origin.disks);
   const hasImpossibleDisks = findDiskProblems(origin).length > 0;
-  return { ...moment, isObserved: false, safety: { ...moment.safety, hasImpossibleDisks } };
+  return { ...moment, safety: { ...moment.safety, hasImpossibleDisks } };
 }
 
-/** The first moment of an observed cluster. The nodes may have found data on their disks. */
+/** The first moment of a run. The nodes may have found data on their disks. */
 export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Moment {
   return {
     world,
-    isObserved: true,
+    isObserved: false,
     safety: initialSafetyState(world, disks),
     votes: initialVoteHistory(world),
     commits: initialCommitHistory(world),
     timeline: createTimeline(world),
     feed: PersistentList.empty,
-    answers: PersistentList.empty,
-    clientFacts: PersistentList.empty,
-    requestCount: 0,
+    calls: NO_CLIENT_CALLS,
     deliveries: PersistentList.empty,
     duplicated: [],
     deviations: NO_DEVIATIONS,
@@ -115,11 +116,11 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, answers, requestCount, deliveries } = moment;
-  if (startsNewCluster(world)) votes = PersistentList.empty;
-  let clientFacts: Moment['clientFacts'] = startsNewCluster(world)
-    ? PersistentList.empty
-    : moment.clientFacts;
+  let { votes, timeline, feed, calls, deliveries } = moment;
+  if (startsNewCluster(world)) {
+    votes = PersistentList.empty;
+    calls = { ...NO_CLIENT_CALLS, count: calls.count };
+  }
   const { event } = world;
   const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
   let isRoutine = true;
@@ -129,14 +130,15 @@ export function momentFromWorldAndSafety(
     isRoutine = false;
     if (factTrait(fact, 'topic') === 'elections')
       votes = addFactToVoteHistory(votes, fact, world.time, world);
-    const timedFact = toTimedFact(world, fact, isDuplicated);
-    if (fact.kind === 'client-asked') requestCount++;
+    if ('call' in fact)
+      calls = withClientFact(calls, fact, { world, deliveries }, isAutomaticEvent(world));
     if (fact.kind === 'message-delivered' && fact.by === 'you')
       deliveries = deliveries.append(world.events);
-    if (fact.kind === 'client-asked' || fact.kind === 'client-answered')
-      clientFacts = clientFacts.append(timedFact);
-    if (priority > 0) feed = feed.append(timedFact);
-    else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
+    if (priority === 0) continue;
+    const timedFact = toTimedFact(world, fact, isDuplicated);
+    const call = calls.ended.last();
+    const endsCall = fact.kind === 'client-answered' && call?.request.call === fact.call;
+    feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
   }
   if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
   const lastFact = event.facts.at(-1);
@@ -164,9 +166,7 @@ export function momentFromWorldAndSafety(
     commits,
     timeline,
     feed,
-    answers,
-    clientFacts,
-    requestCount,
+    calls,
     deliveries,
     duplicated,
     deviations,

@@ -12,9 +12,10 @@ import { isForcedTimer } from '../simulation/command.js';
 import { binarySearch } from '../util/binary-search.js';
 import type { Branch, UserCommandAtEvent } from './run-source.js';
 import type { RunPoint } from './run-point.js';
+import { MS_PER_EVENT_BY_HAND } from './event-age.js';
 
-/** The room for one event that was chosen by hand. It is about as much as a quick message takes by the clock. */
-export const SLOT_LENGTH = 10;
+/** The room for one event that was chosen by hand. */
+export const SLOT_LENGTH = MS_PER_EVENT_BY_HAND;
 
 /** A series of events that were chosen while the clock stood still. */
 export interface Standstill {

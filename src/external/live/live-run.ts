@@ -61,7 +61,7 @@ export class LiveRun implements RunSource {
   ) {
     this.#maxMoments = maxMoments;
     this.#builder = new LiveWorldBuilder(ids, settings, this.#lookahead, preset);
-    this.#moments = [firstMomentOfWorld(this.#builder.world)];
+    this.#moments = [{ ...firstMomentOfWorld(this.#builder.world), isObserved: true }];
   }
 
   /** The time in ms up to which all events are known. */

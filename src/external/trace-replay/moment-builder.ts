@@ -118,7 +118,11 @@ export class TraceMomentBuilder {
         safety: EMPTY_SAFETY_CHECKER_STATE,
       });
     const event: WorldEvent = { kind: 'start', facts: [] };
-    return { ...firstMomentOfWorld({ ...world, time: 0, events: 0, event }), safety };
+    return {
+      ...firstMomentOfWorld({ ...world, time: 0, events: 0, event }),
+      safety,
+      isObserved: true,
+    };
   }
 
   /** The event number of a step; null if it is not part of this recording. */

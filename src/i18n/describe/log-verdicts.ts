@@ -143,8 +143,8 @@ export const logVerdicts = {
     phrase('to-follower', fact),
   ],
   committed: committedVerdict,
-  'commit-withheld': (fact: FactOfKind<'commit-withheld'>) => [
-    phrase('may-not-commit', fact),
+  'commit-withheld': (fact: FactOfKind<'commit-withheld'>, event: AnnotatedEvent) => [
+    phrase(event.isWithheldCommitted ? 'commit-not-known' : 'may-not-commit', fact),
     phrase('other-term', fact),
   ],
   'commit-learned': learnedVerdict,
@@ -162,5 +162,7 @@ export const logVerdicts = {
     phrase('snapshot-covers', fact),
   ],
   configured: (fact: FactOfKind<'configured'>) =>
-    fact.how === 'appended' || fact.how === 'received' ? [phrase('new-members', fact)] : [],
+    fact.how === 'appended' || fact.how === 'received'
+      ? [phrase(fact.configuration.voters.length > 1 ? 'joint-members' : 'new-members', fact)]
+      : [],
 };

@@ -1,5 +1,4 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import type { Obstacle } from '../../teaching/spans/obstacle.js';
 import { phrase, type Phrase } from '../phrases.js';
 
@@ -52,22 +51,13 @@ const ROUTINE_REASONS: ReadonlySet<string> = new Set([
   'no-answer-in-time',
 ]);
 
-/**
- * Adds an obstacle to the title and reasons of a fact. It comes first if it is about the fact's server or about a
- * client. Otherwise it comes last, so that "it" in a reason still means the server in the title.
- */
+/** Adds an obstacle to a title and its reasons. It comes last, because a server decides without knowing of it. */
 export function withObstacle(
   phrases: readonly Phrase[],
-  fact: Fact,
   obstacle: Obstacle | null,
 ): readonly Phrase[] {
   const [title, ...all] = phrases;
   if (obstacle === null || title === undefined) return phrases;
   const reasons = all.filter(({ text }) => !ROUTINE_REASONS.has(text));
-  const isFirst =
-    fact.kind === 'client-answered' ||
-    ('node' in fact && 'node' in obstacle && fact.node === obstacle.node);
-  return isFirst
-    ? [title, ...obstaclePhrases(obstacle), ...reasons]
-    : [title, ...reasons, ...obstaclePhrases(obstacle)];
+  return [title, ...reasons, ...obstaclePhrases(obstacle)];
 }

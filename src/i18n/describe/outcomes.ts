@@ -74,7 +74,8 @@ export const outcomePhrases = {
       ...leftoverPhrases(outcome),
       ...deposedPhrases(outcome),
       ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),
-      ...absentPhrases(outcome),
+      // With two leaders, the headline says which of them can commit instead.
+      ...(outcome.deposed === null ? absentPhrases(outcome) : []),
       ...(count === 0 && isGuaranteed ? [phrase('majority-voted', outcome)] : []),
       ...(isUnaware && pending === null && outcome.isCorrect
         ? [phrase('commit-unknown', { leader })]

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import type { RunEvent } from '../../teaching/annotations/annotation-types.js';
 import type { SpanChange } from '../../teaching/spans/span-changes.js';
 import { phrase } from '../phrases.js';
@@ -20,8 +20,12 @@ function repliersIn(facts: readonly Fact[]) {
  * Returns the clauses that follow the names of a change's servers, as in "S2 and S3 vote for S1". Returns none if the
  * change needs a sentence of its own.
  */
-export function changeClausePhrases({ fact, facts, nodes }: SpanChange) {
+export function changeClausePhrases({ fact, facts, nodes, namesTerm }: SpanChange) {
   const servers = nodes.length;
+  if (namesTerm && fact.kind === 'vote-granted')
+    return [phrase('clause-votes-in-term', { ...fact, servers })];
+  if (namesTerm && fact.kind === 'vote-refused')
+    return [phrase('clause-refuses-in-term', { ...fact, servers })];
   switch (fact.kind) {
     case 'pre-vote-granted':
       return [phrase('clause-would-vote', fact)];
@@ -45,28 +49,50 @@ export function changeClausePhrases({ fact, facts, nodes }: SpanChange) {
   }
 }
 
-function rejectionPhrase(fact: Fact) {
-  if (fact.kind !== 'vote-refused' && fact.kind !== 'append-refused') return null;
+type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused' | 'append-refused'>;
+
+function rejectionPhrase(fact: Refusal, nodes: readonly NodeId[]) {
+  const who = { nodes, count: nodes.length };
   switch (fact.reason) {
     case 'stale-term':
-      return phrase('all-in-later-term', fact);
+      return phrase('all-in-later-term', who);
     case 'already-voted':
-      return phrase('all-have-voted', fact);
+      return phrase('all-have-voted', { ...who, term: fact.term });
+    case 'has-leader':
+      return phrase('all-have-leader', who);
     case 'log-behind':
-      return fact.despite === undefined ? phrase('all-have-newer-logs', fact) : null;
+      return 'despite' in fact
+        ? null
+        : phrase('all-have-newer-logs', { ...who, candidate: fact.candidate });
     case 'no-entry':
-    case 'other-term':
-      return phrase('all-logs-differ', fact);
+    case 'other-term': {
+      const { prevLogIndex, prevLogTerm } = fact;
+      // In a recording, a negative term is unknown.
+      return prevLogTerm < 0
+        ? null
+        : phrase('all-logs-differ', { ...who, prevLogIndex, prevLogTerm });
+    }
     default:
       return null;
   }
 }
 
-/** Says why several servers rejected a request, if they all had the same reason. */
-export function sharedRejectionPhrases({ facts, nodes }: SpanChange) {
-  const [first, ...others] = facts.map(rejectionPhrase);
-  const isShared = first != null && others.every((other) => other?.text === first.text);
-  return isShared && nodes.length > 1 ? [first] : [];
+const reasonKeyOf = (fact: Refusal): string => JSON.stringify(rejectionPhrase(fact, []));
+
+/** Says why requests were rejected in some changes. Servers with the same reason share a sentence. */
+export function rejectionPhrases(changes: readonly SpanChange[]) {
+  const refusals = changes
+    .flatMap(({ facts }) => facts)
+    .filter(
+      (fact) =>
+        fact.kind === 'vote-refused' ||
+        fact.kind === 'pre-vote-refused' ||
+        fact.kind === 'append-refused',
+    );
+  return [...new Map(refusals.map((fact) => [reasonKeyOf(fact), fact]))].flatMap(([key, fact]) => {
+    const nodes = refusals.filter((one) => reasonKeyOf(one) === key).map(({ node }) => node);
+    return rejectionPhrase(fact, [...new Set(nodes)].toSorted()) ?? [];
+  });
 }
 
 const timerOf = (world: RunEvent['after'], id: NodeId) => nodeIn(world, id)?.electionTimer;

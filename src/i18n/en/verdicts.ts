@@ -45,6 +45,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   committed: 'commits: {count} of {size} confirmed',
   'committed-by-both': 'commits: has both majorities',
   'may-not-commit': 'can’t commit: older term',
+  'commit-not-known': 'can’t know it is committed',
   'learns-commit': 'learns entry {to} is committed',
   'learns-commits': 'learns {first}–{to} are committed',
   copies: '{count} of {size} {count|has|have} it',
@@ -55,6 +56,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   'takes-snapshot': 'takes a snapshot',
   'sends-snapshot': 'sends {follower} its snapshot',
   'installs-snapshot': 'installs the snapshot',
+  'joint-members': 'uses the joint configuration',
   'new-members': 'uses the new configuration',
 
   // Clients

@@ -6,7 +6,7 @@ export const enVotesAndLogAnnotations = {
   numbered: (command: string, client: string, sequence: number) =>
     `${command} (${client}, number ${sequence})`,
   skipped: (command: string) => `${command}, skipped as a duplicate`,
-  joint: 'old+new',
+  joint: 'joint',
   sets: { old: 'old', new: 'new' },
   parts: { learner: 'learner', outsider: 'outside' },
   votes: {

@@ -43,6 +43,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   committed: '提交：{count}/{size} 已确认',
   'committed-by-both': '提交：新旧均过半',
   'may-not-commit': '不提交：条目任期旧',
+  'commit-not-known': '还无法得知已提交',
   'learns-commit': '已提交到 {to}',
   'learns-commits': '{first}–{to} 已提交',
   copies: '{count}/{size} 台存有',
@@ -53,6 +54,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'takes-snapshot': '生成快照',
   'sends-snapshot': '向 {follower} 发快照',
   'installs-snapshot': '安装快照',
+  'joint-members': '启用联合配置',
   'new-members': '启用新配置',
 
   forwards: '转发给 {leader}',

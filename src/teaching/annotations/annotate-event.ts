@@ -26,6 +26,7 @@ import type {
   RunEvent,
   WorldsAroundEvent,
 } from './annotation-types.js';
+import { isWithheldCommitted } from '../explain/event-summary.js';
 
 /** Durations of highlight animations, in real ms at the default speed. */
 export const HIGHLIGHT_ANIMATION_MS = {
@@ -76,6 +77,7 @@ export function annotateEvent(before: World, moment: Moment): RunEvent | null {
     annotations,
     isBug: isBug(fact) || deviations.current?.isRepeat === false,
     isBackground,
+    isWithheldCommitted: isWithheldCommitted(fact, moment),
     deviations,
     durationMs,
   };

@@ -196,6 +196,8 @@ export interface AnnotatedEvent extends WorldsAroundEvent {
   readonly deviations?: Deviations;
   /** True for an event that is only highlighted when the user steps to it, such as the reply to a heartbeat. */
   readonly isBackground?: boolean;
+  /** True if the entry that a leader declines to mark as committed is in fact already committed. */
+  readonly isWithheldCommitted?: boolean;
   /** True if playback should emphasize this event's deviation, usually because it leads to a violation. */
   readonly isDecisive?: boolean;
   /** How long playback pauses for the animation, in real ms at the default speed. It is 0 for a minor event. */

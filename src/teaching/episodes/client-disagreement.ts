@@ -1,11 +1,10 @@
-import { ageOf } from '../../core/history/event-age.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
-import { RETRY_WINDOW_MS } from '../../core/history/tracked-client-requests.js';
+import type { Moment } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
-import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
 import { recentFacts } from '../explain/recent-facts.js';
+import { hasFailed, recentCalls, type ClientCall } from '../../core/history/client-calls.js';
 
 /**
  * A committed write whose result differs from what its client believes. Either the client got no confirmation, or the
@@ -22,27 +21,10 @@ export type ClientDisagreement = { readonly command: string; readonly index: num
     }
 );
 
-/** One attempt by a client to write. */
-interface WriteAttempt {
-  readonly request: FactOfKind<'client-asked'>;
-  readonly event: number;
-  readonly retryOf: WriteAttempt | undefined;
-  end?: { readonly ageMs: number; readonly answer: FactOfKind<'client-answered'>['answer'] };
-  committedIndex?: number;
-}
-
-/**
- * The number of recent client facts searched. The limit keeps the cost of a headline independent of the number of
- * requests.
- */
-const MAX_CLIENT_FACTS = 60;
-
 export const isClientTimeout = (fact: Fact): boolean =>
   fact.kind === 'client-answered' &&
   'failure' in fact.answer &&
   fact.answer.failure === 'timed-out';
-
-const hasFailed = ({ end }: WriteAttempt): boolean => end !== undefined && !('index' in end.answer);
 
 /**
  * Finds an unconfirmed or repeated write among the entries that these facts commit for the first time. A repeated write
@@ -55,9 +37,14 @@ export function findClientDisagreement(
   const commits = facts.filter((fact) => fact.kind === 'committed');
   const attempts = commits.length === 0 ? [] : recentAttempts(moment);
   if (!attempts.some(hasFailed) || moment.safety.violations.length > 0) return null;
-  addCommittedIndexes(moment, attempts);
+  const indexes = findCommittedIndexes(moment, attempts);
+  const countCommitted = (attempt: ClientCall | null): number =>
+    attempt === null
+      ? 0
+      : Number(indexes.has(attempt.request.call)) + countCommitted(attempt.retryOf);
   const found = attempts.flatMap((attempt): readonly ClientDisagreement[] => {
-    const { request, end, committedIndex: index } = attempt;
+    const { request, end } = attempt;
+    const index = indexes.get(request.call);
     if (index === undefined) return [];
     const { node: firstLeader, entry } = moment.safety.committed.at(index);
     if (!commits.some(({ node, from, to }) => node === firstLeader && from < index && index <= to))
@@ -74,52 +61,22 @@ export function findClientDisagreement(
   return found.findLast(({ kind }) => kind === 'repeated') ?? found.at(-1) ?? null;
 }
 
-const countCommitted = (attempt: WriteAttempt | undefined): number =>
-  attempt === undefined
-    ? 0
-    : Number(attempt.committedIndex !== undefined) + countCommitted(attempt.retryOf);
-
-/** Lists the latest writes, oldest first. Automatic requests are left out. */
-function recentAttempts(moment: Moment): readonly WriteAttempt[] {
-  const { clientFacts, world } = moment;
-  const attempts: WriteAttempt[] = [];
-  const facts: readonly TimedFact[] = clientFacts.slice(
-    Math.max(1, clientFacts.length - MAX_CLIENT_FACTS),
-  );
-  for (const { fact, at, event, isAutomatic } of facts) {
-    if (event > world.events) break;
-    const ageMs = ageOf({ at, event }, moment);
-    if (fact.kind === 'client-asked' && !isAutomatic && keyReadBy(fact.command) === null)
-      attempts.push({ request: fact, event, retryOf: findRetried(attempts, fact, ageMs) });
-    if (fact.kind !== 'client-answered') continue;
-    const attempt = attempts.find(({ request }) => request.call === fact.call);
-    if (attempt !== undefined) attempt.end ??= { ageMs, answer: fact.answer };
-  }
-  return attempts;
+/** Lists the latest writes as of the moment's world, oldest first. Automatic requests are left out. */
+function recentAttempts({ calls, world }: Moment): readonly ClientCall[] {
+  const asOfNow = (call: ClientCall): ClientCall =>
+    (call.end?.event ?? 0) > world.events ? { ...call, end: null } : call;
+  return recentCalls(calls)
+    .filter(({ event, isAutomatic }) => event <= world.events && !isAutomatic)
+    .filter(({ request }) => keyReadBy(request.command) === null)
+    .map(asOfNow);
 }
 
-/**
- * Returns the earlier write that a new request retries, or undefined if the request is not a retry. A request counts as
- * a retry if the client's last attempt at the same command failed. If other writes were sent after that attempt, the
- * failure must also be at most `RETRY_WINDOW_MS` old.
- */
-function findRetried(
-  attempts: readonly WriteAttempt[],
-  { command, client }: FactOfKind<'client-asked'>,
-  ageMs: number,
-): WriteAttempt | undefined {
-  const same = attempts.findLast(
-    ({ request }) => request.command === command && request.client === client,
-  );
-  if (same?.end === undefined || !hasFailed(same)) return undefined;
-  return same === attempts.at(-1) || same.end.ageMs - ageMs <= RETRY_WINDOW_MS ? same : undefined;
-}
-
-/**
- * Sets `committedIndex` on the attempts that were committed. Each committed entry is matched to the latest earlier
- * attempt with the same command.
- */
-function addCommittedIndexes(moment: Moment, attempts: readonly WriteAttempt[]): void {
+/** Maps calls to their committed indexes. An entry belongs to the latest earlier attempt with the same command. */
+function findCommittedIndexes(
+  moment: Moment,
+  attempts: readonly ClientCall[],
+): ReadonlyMap<number, number> {
+  const indexes = new Map<number, number>();
   for (const { fact, event, isAutomatic } of recentFacts(moment, (attempts[0]?.event ?? 1) - 1)) {
     if (fact.kind !== 'entry-stored' || isAutomatic) continue;
     if (!wasEverCommitted(moment.safety, fact.index, fact)) continue;
@@ -127,8 +84,9 @@ function addCommittedIndexes(moment: Moment, attempts: readonly WriteAttempt[]):
       (one) =>
         one.event <= event &&
         one.request.command === fact.command &&
-        one.committedIndex === undefined,
+        !indexes.has(one.request.call),
     );
-    if (attempt !== undefined) attempt.committedIndex = fact.index;
+    if (attempt !== undefined) indexes.set(attempt.request.call, fact.index);
   }
+  return indexes;
 }

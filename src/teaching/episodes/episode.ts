@@ -21,7 +21,7 @@ import {
   type ElectionCause,
   type SettingCausingElections,
 } from './election-cause.js';
-import { findLatestAction, type LatestAction } from './latest-action.js';
+import { findLatestAction, isRefusedVote, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
 import { findOutcome, type Outcome } from './outcome.js';
@@ -29,6 +29,9 @@ import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js'
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
+import { factTrait } from '../../core/history/fact-traits.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { startsElection } from '../../core/history/news.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
@@ -203,4 +206,22 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
     findRequestOutcome(moment) ??
     (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
+}
+
+/** Returns the number of the event that brought about what the headline says between events. */
+export function findConcludingEvent(moment: Moment): number {
+  const conclusion = conclusionOf(findClosedEpisode(moment));
+  const lastEventWith = (matches: (fact: Fact) => boolean): number =>
+    (findLastFact(moment, matches) ?? moment.feed.last())?.event ?? 0;
+  if (conclusion.kind === 'still-leads' && conclusion.caughtUp.length > 0)
+    return lastEventWith(
+      (fact) =>
+        (fact.kind === 'append-accepted' || fact.kind === 'snapshot-installed') &&
+        conclusion.caughtUp.includes(fact.node),
+    );
+  if ('event' in conclusion) return conclusion.event;
+  if (conclusion.kind === 'steady') return lastEventWith(({ kind }) => kind === 'became-leader');
+  if (['campaign', 'asking', 'split', 'lost-election'].includes(conclusion.kind))
+    return lastEventWith((fact) => startsElection(fact) || isRefusedVote(fact));
+  return lastEventWith((fact) => factTrait(fact, 'episode') !== null);
 }

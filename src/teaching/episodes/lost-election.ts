@@ -5,10 +5,11 @@ import { isOutvoted } from '../../core/raft/quorum.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
-import { canKeepLeading, isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { canKeepLeading } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, isRefusedVote } from './latest-action.js';
 import { isAction, recentFacts } from '../explain/recent-facts.js';
 import { roundTripMs } from './leader-plan.js';
+import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
 
@@ -67,7 +68,7 @@ export function findLostElection(moment: Moment): LostElection | null {
     (fact.node !== candidate || refusals.length > 0);
   if (starts.some(isNewRound)) return null;
   const cannotWin = isOutvoted(node, votersOf(refusals));
-  if (!cannotWin && !isConnectedToMajority(world, candidate))
+  if (!cannotWin && isMajorityOutOfReach(world, candidate))
     return { ...lost, reason: 'no-majority' };
   const hasRetried = starts.some(
     (fact) => fact !== start && fact.node === candidate && fact.kind === start.kind,

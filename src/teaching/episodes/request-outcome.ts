@@ -7,9 +7,9 @@ import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
-import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { doRequestsOverlap, isReplicating } from '../explain/leader-log.js';
 import { findLastFact, recentFacts } from '../explain/recent-facts.js';
+import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 
@@ -66,10 +66,8 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
     case 'read-taken':
     case 'read-waits': {
       const isByClient = fact.rule !== 'no-op' && fact.rule !== 'members';
-      // Report a blocked request only if the page can see every server. The leader may still reach a real server that
-      // the page cannot.
-      const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
-      const isBlocked = isByClient && seesAll && !isConnectedToMajority(world, node.id);
+      const goal = fact.kind === 'entry-stored' ? fact : node.leadership.beyond?.reads.at(-1);
+      const isBlocked = isByClient && isMajorityOutOfReach(world, node.id, goal);
       return isBlocked
         ? {
             kind: 'blocked',

@@ -1,10 +1,10 @@
-import type { Moment } from '../../core/history/moment.js';
 import { axisOf } from '../../core/history/run-axis.js';
-import type { Branch } from '../../core/history/run-source.js';
-import { isStaleRead } from '../../core/history/stale-reads.js';
+import type { Branch, UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { isRead } from '../../core/server/read-modes.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { recentCalls, type ClientCall, type ClientCalls } from '../../core/history/client-calls.js';
+import { binarySearch } from '../../core/util/binary-search.js';
+import { EXCHANGE_TIMEOUT_MS } from '../../core/simulation/exchange.js';
 
 /** A client's request, from its sending to its answer. Both are positions on the run's axis. */
 export interface ClientInterval {
@@ -18,8 +18,6 @@ export interface ClientInterval {
   readonly isStale: boolean;
 }
 
-/** The number of a branch's newest facts about clients that are searched. */
-const MAX_FACTS = 2000;
 /** In a run with more requests than this, only those that the user sent are shown. */
 const MAX_UNCROWDED_REQUESTS = 40;
 
@@ -28,47 +26,39 @@ const MAX_UNCROWDED_REQUESTS = 40;
  * a read was stale, because the requests of a script are otherwise not what the run is about.
  */
 export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
-  const { tip } = branch;
+  const { calls, world } = branch.tip;
   const axis = axisOf(branch);
-  const eventsByUser = new Set(
-    branch.actions
-      .filter(({ timed }) => timed.command.do === 'request')
-      .map(({ after }) => after + 1),
-  );
-  const isCrowded = tip.requestCount > MAX_UNCROWDED_REQUESTS;
-  if (isCrowded && eventsByUser.size === 0) return [];
-  const end = axis.positionOf(tip.world.time, tip.world.events);
-  const asked = new Map<number, { readonly event: number; readonly interval: ClientInterval }>();
-  for (const { at, event, fact } of tip.clientFacts.slice(
-    Math.max(1, tip.clientFacts.length - MAX_FACTS),
-  )) {
-    if (fact.kind === 'client-asked' && (!isCrowded || eventsByUser.has(event))) {
-      const { call, node, command } = fact;
-      const from = axis.positionOf(at, event);
-      asked.set(call, {
-        event,
-        interval: { call, node, command, from, to: end, answer: null, isStale: false },
-      });
-    }
-    const request = fact.kind === 'client-answered' ? asked.get(fact.call) : undefined;
-    if (fact.kind !== 'client-answered' || request?.interval.answer !== null) continue;
-    const { command, answer } = fact;
-    const isStale =
-      isRead(command) &&
-      'index' in answer &&
-      isStaleRead(tip, { command, askedInEvent: request.event, ...answer });
-    const to = axis.positionOf(at, event);
-    asked.set(fact.call, { ...request, interval: { ...request.interval, to, answer, isStale } });
-  }
-  const intervals = [...asked.values()]
-    .map(({ interval }) => interval)
-    .filter(({ call, answer }) => answer !== null || isPending(tip, call));
-  return eventsByUser.size > 0 || intervals.some(({ isStale }) => isStale) ? intervals : [];
+  const byUser = branch.actions.filter(({ timed }) => timed.command.do === 'request');
+  const shown =
+    calls.count > MAX_UNCROWDED_REQUESTS
+      ? byUser.flatMap((action) => findCallOf(action, calls) ?? [])
+      : recentCalls(calls);
+  if (byUser.length === 0 && !shown.some(({ end }) => end?.isStale)) return [];
+  // The answer to a real server's client can go unobserved.
+  return shown
+    .filter(
+      ({ request, end }) => end !== null || world.exchanges.some(({ id }) => id === request.call),
+    )
+    .map(({ at, event, request: { call, node, command }, end }) => ({
+      call,
+      node,
+      command,
+      from: axis.positionOf(at, event),
+      to: axis.positionOf(end?.at ?? world.time, end?.event ?? world.events),
+      answer: end?.answer ?? null,
+      isStale: end?.isStale ?? false,
+    }));
+}
+
+function findCallOf(
+  { after, timed }: UserCommandAtEvent,
+  { open, ended }: ClientCalls,
+): ClientCall | undefined {
+  let i = binarySearch(1, ended.length + 1, (position) => ended.at(position).end.event > after);
+  for (; i <= ended.length && ended.at(i).end.at <= timed.at + EXCHANGE_TIMEOUT_MS; i++)
+    if (ended.at(i).event === after + 1) return ended.at(i);
+  return open.find(({ event }) => event === after + 1);
 }
 
 export const isAnsweredAtOnce = ({ from, to, answer }: ClientInterval): boolean =>
   from === to && answer !== null;
-
-/** A request without an answer is no longer pending if a new cluster has replaced its server. */
-const isPending = ({ world }: Moment, call: number): boolean =>
-  world.exchanges.some(({ id }) => id === call);

@@ -46,7 +46,7 @@ export function summarizeEvent(
   };
 }
 
-function isWithheldCommitted(fact: Fact, moment: Moment): boolean {
+export function isWithheldCommitted(fact: Fact, moment: Moment): boolean {
   if (fact.kind !== 'commit-withheld') return false;
   const { node, index, term } = fact;
   const leader = findServer(moment.world, node)?.node;

@@ -91,7 +91,7 @@ export const storyItemPosition = (item: StoryItem, axis: RunAxis): number =>
   axis.positionOf(item.at, item.kind === 'stop' ? item.events : item.event);
 
 /** Converts a single fact to a Story event. */
-export function storyEventOf(timedFact: TimedFact): StoryEvent {
+export function storyEventOf({ call, ...timedFact }: TimedFact): StoryEvent {
   const { fact } = timedFact;
   const read = readResultOf(fact);
   return {
@@ -101,5 +101,6 @@ export function storyEventOf(timedFact: TimedFact): StoryEvent {
     first: timedFact,
     nodes: 'node' in fact && fact.node !== null ? [fact.node] : [],
     ...(read && { read }),
+    ...(call?.forwardedTo != null && { forwardedTo: call.forwardedTo }),
   };
 }

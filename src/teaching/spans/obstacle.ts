@@ -6,9 +6,10 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findAllLeaders, findServer, rulesOf, type World } from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { canAnyServerLead } from '../episodes/open-question.js';
-import { findLastFact } from '../explain/recent-facts.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
+import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
+import { recentCalls } from '../../core/history/client-calls.js';
 
 interface StoppedServers {
   readonly down: readonly NodeId[];
@@ -81,15 +82,16 @@ function obstacleOfRequest(
   { moment, after }: RunEvent,
   { call, node }: FactOfKind<'client-asked' | 'client-answered'>,
 ): Obstacle | null {
-  const last = findLastFact(
-    moment,
-    (fact) =>
-      (fact.kind === 'client-forwarded' || fact.kind === 'client-asked') && fact.call === call,
-  )?.fact;
-  const holders = last?.kind === 'client-forwarded' ? [last.leader, node] : [node];
+  const leader = recentCalls(moment.calls).find(
+    ({ request }) => request.call === call,
+  )?.forwardedTo;
+  const holders = leader == null ? [node] : [leader, node];
   const frozen = holders.find((id) => findServer(after, id)?.status === 'paused');
   if (frozen !== undefined) return { kind: 'frozen', node: frozen };
-  return holders.flatMap((id) => minority(after, id) ?? [])[0] ?? noMajority(after);
+  // A follower that reaches the leader needs no majority of its own.
+  const needing =
+    leader != null && nodesConnectedTo(after, node).includes(leader) ? [leader] : holders;
+  return needing.flatMap((id) => minority(after, id) ?? [])[0] ?? noMajority(after);
 }
 
 const withStatus = (world: World, ids: readonly NodeId[], status: string): readonly NodeId[] =>
@@ -107,7 +109,7 @@ const missingVotersOf = (world: World, node: RaftNode): readonly NodeId[] =>
 
 function minority(world: World, id: NodeId): Obstacle | null {
   const server = findServer(world, id);
-  if (server?.status !== 'up' || !canLead(server.node) || isConnectedToMajority(world, id))
+  if (server?.status !== 'up' || !canLead(server.node) || !isMajorityOutOfReach(world, id))
     return null;
   const missing = missingVotersOf(world, server.node);
   const cutOff = withStatus(world, missing, 'up');

@@ -15,6 +15,8 @@ export interface SpanChange {
   readonly events: readonly RunEvent[];
   /** How important it is, on the scale of `factPriority`. */
   readonly rank: number;
+  /** True if the span has votes from several terms, so that a sentence about a vote must name its term. */
+  readonly namesTerm: boolean;
 }
 
 /** A change below this rank, such as a leader's bookkeeping, is left out if the span has a more important one. */
@@ -72,7 +74,7 @@ function sharedValuesOf(fact: Fact): readonly unknown[] {
     case 'vote-refused':
     case 'pre-vote-granted':
     case 'pre-vote-refused':
-      return [fact.candidate];
+      return [fact.candidate, fact.term];
     case 'election-started':
     case 'pre-vote-started':
       return [fact.term];
@@ -138,7 +140,13 @@ function listNews(events: readonly RunEvent[]): readonly ReportedFact[] {
 /** Lists what the servers did in some events, in the order in which it happened. Routine events add nothing. */
 export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChange[] {
   const changes = new Map<string, SpanChange>();
-  for (const { fact, event, since } of listNews(events)) {
+  const news = listNews(events);
+  const voteTerms = new Set(
+    news.flatMap(({ fact }) =>
+      fact.kind === 'vote-granted' || fact.kind === 'vote-refused' ? fact.term : [],
+    ),
+  );
+  for (const { fact, event, since } of news) {
     const key = JSON.stringify([fact.kind, rankOf(fact), ...sharedValuesOf(fact)]);
     const { facts = [], nodes = [], events: earlier = [] } = changes.get(key) ?? {};
     const node = 'node' in fact ? (fact.node ?? []) : [];
@@ -148,6 +156,7 @@ export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChang
       nodes: [...new Set(nodes.concat(node))].toSorted(),
       events: [...new Set([...earlier, since, event])],
       rank: rankOf(fact),
+      namesTerm: voteTerms.size > 1,
     });
   }
   const major = [...changes.values()].filter(({ rank }) => rank >= MAJOR_RANK);

@@ -8,6 +8,8 @@ import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findObstacle, type Obstacle } from './obstacle.js';
 import { listSpanChanges, type SpanChange } from './span-changes.js';
+import { findServer } from '../../core/simulation/world.js';
+import type { Log } from '../../core/raft/log.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */
@@ -35,6 +37,23 @@ export function summarizeSpan(events: readonly RunEvent[]): SpanSummary {
     obstacle: findLatestObstacle(relevant),
   };
 }
+
+/** Lists the events that get marks on the logs: the refusals whose logs are still as they were, and the main events. */
+export function markedEventsOf({ events, mainEvents, changes }: SpanSummary): readonly RunEvent[] {
+  const end = events.at(-1)?.after;
+  if (end === undefined || changes.length === 0) return mainEvents;
+  const refusals = events.filter(
+    ({ fact, after }) =>
+      (fact.kind === 'append-refused' ||
+        fact.kind === 'vote-refused' ||
+        fact.kind === 'pre-vote-refused') &&
+      hasSameEnd(findServer(after, fact.node)?.node.log, findServer(end, fact.node)?.node.log),
+  );
+  return [...refusals.filter((event) => !mainEvents.includes(event)), ...mainEvents];
+}
+
+const hasSameEnd = (a?: Log, b?: Log): boolean =>
+  a?.length === b?.length && a?.last()?.term === b?.last()?.term;
 
 /** Returns the change with the highest rank. Of equal changes, it prefers one that more servers made, or a later one. */
 export const mainChangeOf = (changes: readonly SpanChange[]): SpanChange | undefined =>

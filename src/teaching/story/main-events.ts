@@ -57,32 +57,20 @@ export function mainEventsOf(
   let { checkpoint } = known;
   let items: StoryEvent[] | null = null;
   for (let position = known.feed.length + 1; position <= feed.length; position++) {
-    const { fact, event } = feed.at(position);
+    const { fact, event, call } = feed.at(position);
     const isDue = position > checkpoint.feed.length + FACTS_PER_CHECKPOINT;
     // Take checkpoints only between events, because an item can depend on later facts of its event.
     if (isDue && feed.at(position - 1).event < event)
       checkpoint = checkpointOf(feed.truncate(position - 1), items ?? known.items, checkpoint);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
-    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp(feed, position)) continue;
+    // The timeouts of automatic requests are too frequent to list.
+    const isGivenUp = isClientTimeout(fact) && call?.isAutomatic === false;
+    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items), limits);
   }
   return { feed, items: items ?? known.items, checkpoint };
-}
-
-/**
- * True if the fact at this feed position is a client's timeout. Automatic requests are excluded, because they are too
- * frequent to list.
- */
-function isGivenUp(feed: Feed, position: number): boolean {
-  const { fact: end } = feed.at(position);
-  if (end.kind !== 'client-answered' || !isClientTimeout(end)) return false;
-  for (let i = position - 1; i > 0; i--) {
-    const { fact, isAutomatic } = feed.at(i);
-    if (fact.kind === 'client-asked' && fact.call === end.call) return !isAutomatic;
-  }
-  return false;
 }
 
 function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkpoint): Checkpoint {
@@ -104,10 +92,6 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   const { fact } = event;
   if (fact.kind === 'committed')
     return { ...event, entries: entriesOf(feed, position, fact.node, fact.from + 1, fact.to) };
-  if (fact.kind === 'client-answered') {
-    const forwardedTo = findForwardingTarget(feed, position, fact.call);
-    return forwardedTo === null ? event : { ...event, forwardedTo };
-  }
   if (fact.kind !== 'append-accepted') return event;
   const { node, leader, term, from, stored } = fact;
   const to = from + stored - 1;
@@ -118,16 +102,6 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   const isCatchUp =
     storedAt(feed, position)?.isCatchUp === true && !hasKeptUp(feed, position, node, runStartEvent);
   return { ...event, entries, ...(isCatchUp && { kind: 'catch-up' }) };
-}
-
-/** Returns the server to which a client's call was forwarded before a feed position, or null if it was not forwarded. */
-function findForwardingTarget(feed: Feed, position: number, call: number): NodeId | null {
-  for (let i = position - 1; i > 0; i--) {
-    const { fact } = feed.at(i);
-    if (fact.kind === 'client-forwarded' && fact.call === call) return fact.leader;
-    if (fact.kind === 'client-asked' && fact.call === call) break;
-  }
-  return null;
 }
 
 /**

@@ -4,7 +4,7 @@ import { endedCalls } from '../client-calls.js';
 import { configurationIn, isLogBehind, isQuorum, logsAgree, termIn } from '../paper-rules.js';
 import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
-import { stepsDownWithContacts } from './leadership.js';
+import { hasHeard, stepsDownWithContacts } from './leadership.js';
 
 type About = { readonly node: string };
 
@@ -58,6 +58,7 @@ export const briefClaims: readonly Claim[] = [
     (scene, { candidate }) => scene.received('/pre_vote', 'request')?.from === candidate,
   ),
   claim('ignores-candidate', (scene, values) => givesNoVote(scene, values) && scene.isUnchanged()),
+  claim('because-heard', (scene, { node, heard }) => hasHeard(scene, node, heard)),
   claim('leader-steps-down', ({ is }, { node }) => is(node).leadership === null),
   claim('contact-confirmed', stepsDownWithContacts),
   claim(

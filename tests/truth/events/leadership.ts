@@ -84,7 +84,7 @@ const incomingCommand = (scene: Scene) => {
 };
 
 /** Checks the time since a leader's message, which a restart can stand in for. */
-const hasHeard = (scene: Scene, id: string, heard: ReturnType<typeof lastHeardPhrase>) => {
+export const hasHeard = (scene: Scene, id: string, heard: ReturnType<typeof lastHeardPhrase>) => {
   if (heard.text === 'heard-by-edit') return msSinceLeader(scene, id) === Infinity;
   const ago =
     heard.text === 'heard-leader'

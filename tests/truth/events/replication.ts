@@ -15,7 +15,7 @@ import type { Scene } from '../scene.js';
 /** True if this is the short form of a command in a sentence. */
 export const isShortFormOf = (command: string, short: string) =>
   (command === '' && short === 'no-op') ||
-  (command.startsWith('MEMBERS') && short === (command.includes('+') ? 'old+new' : 'config')) ||
+  (command.startsWith('MEMBERS') && short === (command.includes('+') ? 'joint' : 'config')) ||
   [
     command,
     command.replace(/^ADD (\S+) /, '$1 += '),

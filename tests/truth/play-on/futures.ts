@@ -96,3 +96,48 @@ export function possibleWinners(world: World): readonly RaftNode[] {
   winnersByWorld.set(world, winners);
   return winners;
 }
+
+/** Each order picks the next message from those in flight, which are sorted by their sending. */
+const DELIVERY_ORDERS: readonly ((count: number, turn: number) => number)[] = [
+  () => 0,
+  (count) => count - 1,
+  (count, turn) => (7 * turn + 3) % count,
+];
+const MAX_DELIVERIES = 300;
+
+const futuresByWorld = new WeakMap<World, readonly World[]>();
+
+/** Returns the world after its messages and their consequences have arrived, once for each order. All faults stay. */
+export function afterDeliveries(world: World): readonly World[] {
+  const futures =
+    futuresByWorld.get(world) ?? DELIVERY_ORDERS.map((order) => deliverAll(world, order));
+  futuresByWorld.set(world, futures);
+  return futures;
+}
+
+function deliverAll(world: World, order: (typeof DELIVERY_ORDERS)[number]): World {
+  const settings = { ...world.settings, loss: 0, snapshotAfter: 0 };
+  let now: World = {
+    ...world,
+    settings,
+    oddities: { ...world.oddities, links: {} },
+    stream: null,
+    weather: null,
+    agenda: [],
+  };
+  for (let turn = 0; turn < MAX_DELIVERIES; turn++) {
+    const ids = now.exchanges
+      .filter(({ phase, lost, held }) => /request|reply/.test(phase) && lost === null && !held)
+      .map(({ id }) => id)
+      .toSorted((a, b) => a - b);
+    if (ids.length === 0) break;
+    now = act(now, { do: 'deliver', exchange: ids[order(ids.length, turn)]! });
+  }
+  return now;
+}
+
+/** Returns the futures of a write that a leader gets now, with time to send again what was lost. */
+export const afterNewWrite = (world: World, to: NodeId): readonly World[] =>
+  afterDeliveries(act(world, { do: 'request', to, command: 'SET next = 1' })).map((later) =>
+    deliverAll(settle(later), DELIVERY_ORDERS[0]!),
+  );

@@ -8,6 +8,9 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'do-entries-survive',
     'client-cannot-know',
     'finds-entries',
+    'known-by-messages',
+    'partly-seen',
+    'out-of-reach',
   ],
   'states a general rule, and names no entry': [
     'removed-leader-rule',
@@ -18,6 +21,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'change-no-voters',
     'change-fixed-voters',
     'change-under-way',
+    'could-not-commit',
   ],
   'reports what one server has done or holds, which its claim checks': [
     'marks-committed',
@@ -32,12 +36,19 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'yes-in-both',
     'two-majorities',
     'learners-stepped-down',
+    'answers-unreachable',
+    'replies-unreachable',
+    'cannot-read-yet',
+    'no-lease-has-yielded',
   ],
-  'reports a fault of the network or a disk': [
+  'reports a fault of a server, the network or a disk': [
     'is-lost',
     'lost-between-groups',
     'may-lose',
     'message-lost',
+    'cannot-be-delivered',
+    'client-finds-nothing',
+    'request-at-frozen',
   ],
   'has a brief form, which the headline shows instead': [
     'applied',
@@ -45,6 +56,8 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'knows-no-commit',
     'led-until-committed',
   ],
+  'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
+  'has the text of a sentence that is checked': ['lost-no-majority'],
   'describes a bug or its harm': [
     'was-sending',
     'snapshot-old-wrong',

@@ -4,12 +4,18 @@ import { SEED } from '../../support/seed.js';
 import { NON_PROMISES } from './non-promises.js';
 import { PROMISE_CHECKS } from './promise-checks.js';
 import { shownHeadlines } from './shown-headlines.js';
+import { CANNOT_CHECKS } from './cannot-checks.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 70);
 
-const PROMISING_WORD = /(?<!\{)\b(?:safe|committed|lost|needs|will)\b/i;
+const PROMISING_WORD = /(?<!\{)\b(?:cannot|safe|committed|lost|needs|will)\b/i;
 
-const templates: Readonly<Record<string, string>> = en.facts.texts;
+const templates: Readonly<Record<string, string>> = {
+  ...en.facts.texts,
+  'one-rival-commits': en.headline.rivals(2, '{leader}'),
+  'no-rival-commits': en.headline.rivals(2, null),
+};
+const CHECKS = { ...PROMISE_CHECKS, ...CANNOT_CHECKS };
 
 /** Matches a template's sentence or last clause, with a named group for each placeholder. */
 function patternOf(template: string): RegExp {
@@ -26,7 +32,7 @@ function patternOf(template: string): RegExp {
   return new RegExp(`(?<=^|[.?] | and )${source}`);
 }
 
-const promises = Object.entries(PROMISE_CHECKS).map(([key, check]) => ({
+const promises = Object.entries(CHECKS).map(([key, check]) => ({
   key,
   check,
   pattern: patternOf(templates[key]!),
@@ -57,10 +63,10 @@ beforeAll(() => {
     );
 }, 0);
 
-describe('A headline that contains "safe", "committed", "lost", "needs" or "will"', () => {
+describe('A headline that contains "cannot", "safe", "committed", "lost", "needs" or "will"', () => {
   it('has a check, or a reason why it needs none', () => {
     const unchecked = Object.keys(templates).filter(
-      (key) => PROMISING_WORD.test(templates[key]!) && !(key in PROMISE_CHECKS),
+      (key) => PROMISING_WORD.test(templates[key]!) && !(key in CHECKS),
     );
     expect(unchecked.toSorted()).toEqual(Object.values(NON_PROMISES).flat().toSorted());
   });

@@ -1,7 +1,15 @@
 import type { NodeId, RaftNode } from '../../../src/core/raft/node.js';
 import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
 import { configurationIn, entryIn, isQuorum, isSameEntry, termIn } from '../paper-rules.js';
-import { carryOn, idsIn, nodeIn, possibleWinners, takeOver, write } from './futures.js';
+import {
+  afterDeliveries,
+  carryOn,
+  idsIn,
+  nodeIn,
+  possibleWinners,
+  takeOver,
+  write,
+} from './futures.js';
 import type { IndexedEntry, ShownHeadline } from './shown-headlines.js';
 
 export interface Sentence extends ShownHeadline {
@@ -212,8 +220,16 @@ function needsVotesOf(
 
 const needsVotes: Check = (sentence) => needsVotesOf(sentence, actorOf(sentence));
 
+/** Repeats a check after the messages in flight have arrived in each order. Otherwise they all count as lost. */
+const inEveryOrder =
+  (check: EntryCheck): EntryCheck =>
+  (sentence, entry) =>
+    [sentence.world, ...afterDeliveries(sentence.world)].every((world) =>
+      check({ ...sentence, world }, entry),
+    );
+
 export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
-  'write-is-safe': ofEntry(cannotBeLost),
+  'write-is-safe': ofEntry(inEveryOrder(cannotBeLost)),
   'write-committed': isCommitted,
   'writes-committed': isCommitted,
   'has-committed': isCommitted,
@@ -247,8 +263,8 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'committed-kept': keepsCommitted,
   'commit-unknown': keepsCommitted,
 
-  'older-write-lost': ofEntry(isLost),
-  'older-writes-lost': ofSeveral(isLost),
+  'older-write-lost': ofEntry(inEveryOrder(isLost)),
+  'older-writes-lost': ofSeveral(inEveryOrder(isLost)),
   'deleted-uncommitted-entry': ofEntry(canBeLost),
   'deleted-uncommitted-entries': ofSeveral(canBeLost),
   'entry-left-behind': ofEntry(canBeLost),

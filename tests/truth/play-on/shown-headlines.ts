@@ -7,6 +7,7 @@ import type { Origin, World } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { createRandom, randomCapabilities, randomCommand } from '../runs.js';
+import { listNextEventChoices } from '../../../src/core/simulation/next-event-choices.js';
 
 export interface IndexedEntry extends Entry {
   readonly index: number;
@@ -43,7 +44,36 @@ function nextCommand(world: World, random: ReturnType<typeof createRandom>): Sim
   }
 }
 
-function* play(origin: Origin, canWipe: boolean): Generator<ShownHeadline, World> {
+/** Crashes servers whose replies are under way or counted, and starts elections before earlier ones have ended. */
+function nextCommandByHand(
+  world: World,
+  { pick, chance }: ReturnType<typeof createRandom>,
+): SimulationCommand {
+  const {
+    id: node,
+    status,
+    node: { leadership },
+  } = pick(world.servers);
+  const messages = listNextEventChoices(world).messages;
+  const replies = messages.filter(({ reply }) => reply?.body != null);
+  if (replies.length > 0 && chance(0.15)) return { do: 'kill', node: pick(replies).to };
+  if (messages.length > 0 && chance(0.75)) return { do: 'deliver', exchange: pick(messages).id };
+  if (status === 'down') return { do: 'restart', node };
+  if (leadership !== null)
+    return { do: 'request', to: node, command: chance(0.3) ? 'GET x' : `SET x = ${world.events}` };
+  const leader = world.servers.find((one) => one.node.leadership !== null)?.id;
+  if (chance(0.2))
+    return chance(0.5) ? { do: 'heal-all' } : { do: 'partition', groups: [[leader ?? node]] };
+  return leader !== undefined && chance(0.7)
+    ? { do: 'beat', node: leader }
+    : { do: 'time-out', node };
+}
+
+function* play(
+  origin: Origin,
+  canWipe: boolean,
+  isByHand = false,
+): Generator<ShownHeadline, World> {
   const random = createRandom(origin.seed);
   const page = createRaftarium(origin, returningVisitorPreferences, {
     lingersAtStops: false,
@@ -66,13 +96,18 @@ function* play(origin: Origin, canWipe: boolean): Generator<ShownHeadline, World
     const texts = new Set(
       [
         currentHeadline({ ...state, playing: true }, en),
-        headlineForMoment(state.moment, en, world.event.facts),
+        isByHand
+          ? currentHeadline(state, en)
+          : headlineForMoment(state.moment, en, world.event.facts),
         headlineForMoment(state.moment, en, []),
       ].map(({ title, why = '' }) => `${title} ${why}`),
     );
     // A command can make a sentence false that stays on the page.
     for (const text of texts)
-      if (!shown.has(text) || world.event.kind === 'command')
+      if (
+        !shown.has(text) ||
+        (world.event.kind === 'command' && world.event.command.do !== 'deliver')
+      )
         yield {
           text,
           world,
@@ -89,7 +124,8 @@ function* play(origin: Origin, canWipe: boolean): Generator<ShownHeadline, World
         { do: 'wipe', node: accepted.node },
         { do: 'restart', node: accepted.node },
       ]);
-    } else if (random.chance(commandRate)) page.dispatch(nextCommand(world, random));
+    } else if (isByHand) page.dispatch(nextCommandByHand(world, random));
+    else if (random.chance(commandRate)) page.dispatch(nextCommand(world, random));
     else page.stepEvent();
   }
   return page.playhead().moment.world;
@@ -107,4 +143,5 @@ export function* shownHeadlines(seed: number): Generator<ShownHeadline> {
   }));
   const capabilities = random.chance(0.5) ? randomCapabilities(random) : [];
   yield* play({ seed, nodes, disks, capabilities }, seed % 4 === 0);
+  if (seed % 4 === 1) yield* play({ seed, nodes }, false, true);
 }

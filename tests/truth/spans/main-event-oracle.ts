@@ -89,8 +89,11 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
       shown.some((change) => names(text, change)),
       'The headline is not about the highlighted event',
     );
-  for (const { node } of visibleVerdicts(state))
-    expect(title.includes(node), `The note is about ${node}, but the title is not`);
+  for (const { node, tone } of visibleVerdicts(state))
+    expect(
+      (tone === 'refusal' ? text : title).includes(node),
+      `The note is about ${node}, but the title is not`,
+    );
 
   const messages = first.exchanges.filter(
     ({ phase, lost, held }) => /request|reply/.test(phase) && !lost && !held,

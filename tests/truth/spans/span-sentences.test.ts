@@ -7,7 +7,7 @@ import { endedMajorityPhrases, obstaclePhrases } from '../../../src/i18n/describ
 import {
   changeClausePhrases,
   noNewsPhrases,
-  sharedRejectionPhrases,
+  rejectionPhrases,
 } from '../../../src/i18n/describe/spans.js';
 import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
@@ -25,7 +25,15 @@ import {
 
 type Names = Record<'node' | 'candidate' | 'leader', string>;
 type Numbers = Record<
-  'term' | 'to' | 'votes' | 'needed' | 'matchIndex' | 'nextIndex' | 'count',
+  | 'term'
+  | 'to'
+  | 'votes'
+  | 'needed'
+  | 'matchIndex'
+  | 'nextIndex'
+  | 'count'
+  | 'prevLogIndex'
+  | 'prevLogTerm',
   number
 >;
 type Values = Names &
@@ -117,6 +125,18 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
     server.states().some(({ votedFor }) => votedFor === candidate),
   'clause-refuses-vote': (server, { candidate }) =>
     server.answered(({ from }, body) => from === candidate && body['voteGranted'] === false),
+  'clause-votes-in-term': (server, { candidate, term }) =>
+    server
+      .states()
+      .some(({ votedFor, currentTerm }) => votedFor === candidate && currentTerm === term),
+  'clause-refuses-in-term': (server, { candidate, term }) =>
+    server.answered(
+      ({ from, request }, body) =>
+        from === candidate &&
+        'term' in request &&
+        request.term === term &&
+        (body['voteGranted'] === false || body['isAssumed'] === true),
+    ),
   'clause-rejects': (server, { leader }) =>
     server.answered(({ from }, body) => from === leader && body['success'] === false),
   'clause-appends': (server) => server.did('stores'),
@@ -157,17 +177,28 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
     ),
 
   'all-in-later-term': (server) =>
-    server.answered(({ request }, _, was) => 'term' in request && request.term < was.currentTerm),
-  'all-have-voted': (server) =>
-    server.answered(({ from }, _, was) => was.votedFor !== null && was.votedFor !== from),
+    server.answered(
+      ({ path, request }, _, was) =>
+        'term' in request && request.term - Number(path === '/pre_vote') < was.currentTerm,
+    ),
+  'all-have-leader': (server) =>
+    server.answered((_, __, was) => (was.leadership ?? was.leaderHeardAt) !== null),
+  'all-have-voted': (server, { term }) =>
+    server.answered(
+      ({ from }, _, was) =>
+        was.votedFor !== null && was.votedFor !== from && was.currentTerm === term,
+    ),
   'all-have-newer-logs': (server) =>
     server.answered(
       ({ request }, _, was) => 'lastLogTerm' in request && isLogBehind(request, was.log),
     ),
-  'all-logs-differ': (server) =>
+  'all-logs-differ': (server, { prevLogIndex, prevLogTerm }) =>
     server.answered(
       ({ request }, _, was) =>
-        'prevLogTerm' in request && termIn(was.log, request.prevLogIndex) !== request.prevLogTerm,
+        'prevLogTerm' in request &&
+        request.prevLogIndex === prevLogIndex &&
+        request.prevLogTerm === prevLogTerm &&
+        termIn(was.log, prevLogIndex) !== prevLogTerm,
     ),
 
   'no-news': changesNothing,
@@ -218,8 +249,9 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
     }
   };
   for (const change of changes)
-    for (const id of change.nodes)
-      check([...changeClausePhrases(change), ...sharedRejectionPhrases(change)], id);
+    for (const id of change.nodes) check(changeClausePhrases(change), id);
+  for (const reason of rejectionPhrases(changes))
+    for (const id of reason.values.nodes) check([reason], id);
   if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
   check(
     [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],

@@ -28,6 +28,7 @@ import { headlineForMoment } from './headline-content.js';
 import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
+import { findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
@@ -38,26 +39,43 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
-  if (!state.playing) return pausedHeadline(state, words);
+  if (!state.playing) return withClusterNotes(latestMoveHeadline(state, words), state, words);
   const { moment, cellsShowCommands } = state;
   if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
     return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
   const title = nextStopHint(state, words);
   return title === null
-    ? episodeHeadline(
-        currentEpisode(state),
-        withoutBrokenRules(words, moment.deviations.lines),
-        !pausesForAnimations(state),
-        cellsShowCommands,
+    ? withClusterNotes(
+        episodeHeadline(
+          currentEpisode(state),
+          withoutBrokenRules(words, moment.deviations.lines),
+          !pausesForAnimations(state),
+          cellsShowCommands,
+        ),
+        state,
+        words,
       )
     : { title };
 }
 
-function pausedHeadline(state: AppState, words: Words): HeadlineContent {
-  const headline = latestMoveHeadline(state, words);
-  if (!state.isAtRest) return headline;
-  const sentences = [headline.why || [], words.headline.quiet.atRest].flat();
-  return { ...headline, why: joinSentences(words.facts, sentences) };
+/** Appends what holds for the whole cluster: which of several leaders can commit, and that nothing will change. */
+function withClusterNotes(
+  headline: HeadlineContent,
+  state: AppState,
+  words: Words,
+): HeadlineContent {
+  const { moment, playing, isAtRest, isAnimatingHighlight, highlight } = state;
+  // The diagram reveals a winner before the text does.
+  const rivals =
+    isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader'
+      ? null
+      : findRivalLeaders(moment);
+  const notes = [
+    rivals === null ? [] : words.headline.rivals(rivals.count, rivals.able),
+    isAtRest && !playing ? words.headline.quiet.atRest : [],
+  ].flat();
+  if (notes.length === 0) return headline;
+  return { ...headline, why: joinSentences(words.facts, [headline.why || [], ...notes].flat()) };
 }
 
 function latestMoveHeadline(

@@ -8,9 +8,9 @@ import {
 } from '../../../teaching/episodes/leader-plan.js';
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
-import { isConnectedToMajority } from '../../../core/simulation/reachable-nodes.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.js';
+import { isMajorityOutOfReach } from '../../../core/history/majority-outlook.js';
 
 /**
  * Describes what the "Make leader" action is waiting for, or why it failed. Returns null if the usual headline applies.
@@ -32,7 +32,7 @@ function lossHeadline(state: AppState, candidate: NodeId, words: Words): Headlin
   const { moment, playing } = state;
   const { world } = moment;
   if (findServer(world, candidate)?.node.leadership !== null) return null;
-  const hasMajority = isConnectedToMajority(world, candidate);
+  const hasMajority = !isMajorityOutOfReach(world, candidate);
   const isLogTooOld =
     hasMajority && followsCorrectRules(moment) && !hasElectableLog(world, candidate);
   const logReason = words.headline.logTooOld(candidate);

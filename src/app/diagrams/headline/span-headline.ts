@@ -4,7 +4,7 @@ import { endedMajorityPhrases, obstaclePhrases } from '../../../i18n/describe/ob
 import {
   changeClausePhrases,
   noNewsPhrases,
-  sharedRejectionPhrases,
+  rejectionPhrases,
 } from '../../../i18n/describe/spans.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { factHeadlinePhrases } from '../../../i18n/format-headlines.js';
@@ -57,8 +57,8 @@ export function spanHeadline(
     ]),
     why: joinSentences(words.facts, [
       ...new Set([
-        ...format(sharedRejectionPhrases(mainChange)),
         ...others.flatMap((sentence) => formatChanges(sentence, words)),
+        ...format(rejectionPhrases(changes)),
         ...format(obstaclePhrases(obstacle)),
       ]),
     ]),

@@ -75,7 +75,7 @@ export function layOutCell(
   if (dense) return dense;
   const fitsTerm = widthEm >= Math.max(MIN_WIDTH_EM.term, smallWidthEm(`t${term}`));
   if (!isWide) return { className: fitsTerm ? 'term-only' : 'term-only number-only', lines };
-  // Names such as “old+new” have narrower letters and no value, so CSS truncates them.
+  // Names such as “config” have narrower letters and no value, so CSS truncates them.
   const fits = (short: string) => smallWidthEm(short) <= (isTall ? aboveEm : besideEm);
   return {
     className: isTall ? 'above' : 'beside small-text',

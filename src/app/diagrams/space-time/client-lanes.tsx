@@ -24,7 +24,7 @@ export function ClientLanes({ intervals, layout, x, labelsLeft }: Props) {
     axisOf(branch).positionOf(world.time, world.events),
   );
   const tick = 0.25 * layout.em;
-  return placeClientIntervals(intervals, layout, x, textOf, labelsLeft).map(
+  return placeClientIntervals(intervals, layout, x, textOf, labelsLeft, now).map(
     ({ interval, left, right, y, label }) => {
       const { call, node, answer, isStale } = interval;
       const ends = answer === null ? [left] : [left, right];

@@ -16,7 +16,7 @@ export interface SpaceTimeView extends SpaceTimeFolding {
 
 export type SpaceTimeViewState = FoldingState & Pick<AppState, 'timeWindow' | 'zoomedAt'>;
 
-/** A picture that shows messages has fewer active periods than this on each side of the playhead. */
+/** A picture that shows messages has fewer active periods and folds than this on each side of the playhead. */
 const NEARBY_PERIODS = 100;
 /** The picture reaches back over at most this many events with news, because more cannot be read. */
 const MAX_EVENTS = 110;
@@ -33,9 +33,14 @@ export function spaceTimeViewOf(
   const startOf = ({ from, firstEvent }: ActivePeriod): number => axis.positionOf(from, firstEvent);
   const centre = timeWindow === null ? position : timeWindow[1];
   const begun = binarySearch(0, periods.length, (i) => startOf(periods.at(i + 1)) > centre);
+  const folds = foldsOf(state);
+  const passed = binarySearch(0, folds.length, (i) => axis.positionOf(folds[i]!.from) > centre);
   const parts = {
     periods: periods.slice(begun - NEARBY_PERIODS, begun + NEARBY_PERIODS),
-    folds: foldsOf(state),
+    folds:
+      timeWindow === null
+        ? folds.slice(Math.max(0, passed - NEARBY_PERIODS), passed + NEARBY_PERIODS)
+        : folds,
     unfolded: unfoldedRangesOf(state),
   };
   const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));

@@ -18,8 +18,12 @@ export function createFolding(ranges: readonly ShortenedRange[]): Folding {
   const [positions, offsets] = [[-1], [-1]];
   let saved = 0;
   for (const { from, to, length } of ranges) {
-    positions.push(from, to);
-    offsets.push(from - saved, from - saved + length);
+    if (from !== positions.at(-1)) {
+      positions.push(from);
+      offsets.push(from - saved);
+    }
+    positions.push(to);
+    offsets.push(from - saved + length);
     saved += to - from - length;
   }
   const end = (ranges.at(-1)?.to ?? -1) + 1;

@@ -4,11 +4,11 @@ import {
 } from '../../../teaching/explain/space-time-data.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
-import { parseKvCommand } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import type { World } from '../../../core/simulation/world.js';
+import { recentCalls } from '../../../core/history/client-calls.js';
 
 /** A client's call. Times in ms. */
 export interface ChartClientRequest {
@@ -42,7 +42,8 @@ export interface ComparisonChartData {
 
 /** Plays a run, and collects what happens between two times in ms. */
 export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
-  const calls = new Map<number, ChartClientRequest>();
+  /** These requests found no leader, so no call was made. */
+  const refused: ChartClientRequest[] = [];
   const cutChanges: World[] = [];
   let lastMoment = run.at(0, 0);
   let maxLogLength = 0;
@@ -51,24 +52,17 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
     const { world } = lastMoment;
     if (world.cuts !== cutChanges.at(-1)?.cuts) cutChanges.push(world);
     maxLogLength = Math.max(maxLogLength, ...world.servers.map(({ node }) => node.log.length));
-    for (const fact of world.event.facts) {
-      if (fact.kind === 'client-asked') {
-        calls.set(fact.call, { command: fact.command, from: world.time, to, answer: null });
-      } else if (fact.kind === 'command-refused' && fact.reason === 'no-leader') {
-        // This request reached no node and has no call number, so its key is the negated event number.
-        const { event, events, time } = world;
-        if (event.kind !== 'command' || event.command.do !== 'request') continue;
-        calls.set(-events, {
-          command: event.command.command,
-          from: time,
-          to: time,
-          answer: { error: 'no-leader' },
-        });
-      } else if (fact.kind === 'client-answered') {
-        const call = calls.get(fact.call);
-        if (call) calls.set(fact.call, { ...call, to: world.time, answer: fact.answer });
-      }
-    }
+    const { event, time } = world;
+    const isRefused = event.facts.some(
+      (fact) => fact.kind === 'command-refused' && fact.reason === 'no-leader',
+    );
+    if (isRefused && event.kind === 'command' && event.command.do === 'request')
+      refused.push({
+        command: event.command.command,
+        from: time,
+        to: time,
+        answer: { error: 'no-leader' },
+      });
   }
   const cuts = cutChanges
     .flatMap((world, i) =>
@@ -82,27 +76,26 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
     )
     .filter((cut) => cut.from < cut.to);
   // One ms earlier, so that events at the very start are included.
-  const traffic = collectSpaceTimeData(run, run.branch(0), from - 1, to);
-  const allCalls = [...calls.values()];
-  const visibleCalls = allCalls
-    .filter((call) => call.to >= from)
-    .map((call) => ({ ...call, isStale: allCalls.some((other) => missesWrite(call, other)) }));
+  const all = collectSpaceTimeData(run, run.branch(0), from - 1, to);
+  const traffic = { ...all, events: all.events.filter(({ kind }) => kind !== 'store') };
+  const visibleCalls = [...callsOf(lastMoment, to), ...refused]
+    .toSorted((a, b) => a.from - b.from)
+    .filter((call) => call.to >= from);
   const ends = [...visibleCalls, ...cuts].flatMap((period) => [period.from, period.to]);
   const stopTimes = [...ends, ...traffic.events.map(({ at }) => at)];
   return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength, stopTimes };
 }
 
-function missesWrite(read: ChartClientRequest, write: ChartClientRequest): boolean {
-  const [parsedRead, parsedWrite] = [parseKvCommand(read.command), parseKvCommand(write.command)];
-  if (!parsedRead.ok || !parsedWrite.ok) return false;
-  if (parsedRead.command.do !== 'GET' || parsedWrite.command.do === 'GET') return false;
-  const isSameKey = parsedRead.command.key === parsedWrite.command.key;
-  const endsBeforeRead = write.to <= read.from;
-  return isSameKey && endsBeforeRead && logIndexOf(write) > logIndexOf(read);
+/** Lists the calls. Open ones last until the time `now`. */
+function callsOf({ calls }: Moment, now: number): readonly ChartClientRequest[] {
+  return recentCalls(calls, Infinity).map(({ request: { command }, at, end }) => ({
+    command,
+    from: at,
+    to: end?.at ?? now,
+    answer: end?.answer ?? null,
+    isStale: end?.isStale ?? false,
+  }));
 }
-
-const logIndexOf = ({ answer }: ChartClientRequest) =>
-  answer !== null && 'index' in answer ? answer.index : NaN;
 
 function isolatedNodes(world: World): readonly NodeId[] {
   const [smallest = [], ...others] = findPartitionGroups(world).toSorted(

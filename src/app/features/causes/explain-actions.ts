@@ -7,7 +7,7 @@ import { explainClickedEntry, type ClickedEntry } from '../../../teaching/explai
 import { collectViolationEvidence } from '../../../teaching/explain/violations/violation-evidence.js';
 import { Run } from '../../../core/history/run.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
-import { findOutcome } from '../../../teaching/episodes/outcome.js';
+import { findConcludingEvent } from '../../../teaching/episodes/episode.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -48,14 +48,14 @@ export function clickedEntryExplanation(state: AppState): ClickedEntry | null {
 }
 
 /**
- * Highlights and explains the event that the headline describes. If the headline describes no single event, an earlier
- * event is used: the latest outcome, or else the latest recorded fact.
+ * Highlights and explains the event that the headline describes. If the headline describes no single event, it explains
+ * the event that brought about the outcome in the headline.
  */
 export function explainCurrentEvent(raftarium: Raftarium): void {
   raftarium.pause();
   const { moment } = raftarium.playhead();
-  const lastEvent = findOutcome(moment)?.event ?? moment.feed.last()?.event ?? 0;
-  const event = worldAfterHeadlineEvent(raftarium.store.getState())?.events ?? lastEvent;
+  const event =
+    worldAfterHeadlineEvent(raftarium.store.getState())?.events ?? findConcludingEvent(moment);
   const violation = moment.safety.violations.findLast((one) => one.event === event);
   // Look for the first wrong step only in a simulated run, because only simulated steps can be compared with correct
   // Raft.

@@ -1,4 +1,3 @@
-import type { Moment } from '../../../core/history/moment.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import { lessonProgressOf, type Tool } from '../state/app-state.js';
 import type { BranchActions } from './branch-actions.js';
@@ -152,8 +151,8 @@ export function createStepActions(
       controller.pause();
     },
 
-    /** Returns the moment to which the next step leads. */
-    peekNextStep: (): Moment => findNextStep(controller.playhead, steppedBranch()).moment,
+    /** Returns the playhead to which the next step leads. */
+    peekNextStep: (): Playhead => findNextStep(controller.playhead, steppedBranch()),
 
     stepBackEvent(): void {
       controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));

@@ -24,7 +24,11 @@ import {
   findRecentSpan,
   replaySpan,
 } from '../../../teaching/spans/span-events.js';
-import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
+import {
+  markedEventsOf,
+  summarizeSpan,
+  type SpanSummary,
+} from '../../../teaching/spans/summarize-span.js';
 import type {
   Highlight,
   AnnotatedEvent,
@@ -66,11 +70,13 @@ function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
 }
 
 function highlightOfSpan(
-  { mainEvents }: SpanSummary,
+  span: SpanSummary,
   struckOutEntries: readonly DeletionAnnotation[],
 ): Highlight | null {
-  const latest = mainEvents.at(-1);
-  return latest === undefined ? null : highlightOfEvents(latest, mainEvents, struckOutEntries);
+  const latest = span.mainEvents.at(-1);
+  return latest === undefined
+    ? null
+    : highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
 }
 
 /** Finds the span of events to explain at a playhead, and the annotations to show. The caches only avoid replays. */

@@ -4,6 +4,7 @@ export const enBriefHeadlines = {
   'denies-vote': '{node} refuses to vote for {candidate} in term {term}.',
   'denies-pre-vote': '{node} would not vote for {candidate}.',
   'ignores-candidate': '{node} ignores {candidate}’s request for a vote.',
+  'because-heard': 'That is because {heard}.',
   'leader-steps-down': '{node} steps down.',
   'contact-confirmed': 'In the last {within} ms, it confirmed contact with only {share}.',
   'own-vote-taken': 'It has already voted for itself in this term.',

@@ -48,7 +48,7 @@ export const enLeadershipHeadlines = {
   // CheckQuorum
   'ignores-as-leader': '{node} is the leader, so it ignores {candidate}’s request for a vote.',
   'ignores-for-leader': '{node} ignores {candidate}’s request for a vote: {heard}.',
-  'cannot-depose': 'This addition to Figure 2 protects an active leader.',
+  'cannot-depose': 'This addition to Figure 2 protects a leader that may still be working.',
   'steps-down-alone':
     '{node} steps down: in the last {within} ms, it confirmed contact with only {share}.',
   'counts-itself': 'That includes itself.',

@@ -1,6 +1,8 @@
 /** Texts about several events together, and about what keeps the cluster from making progress. */
 export const enSpanHeadlines = {
   // Clauses, which follow the names of one or more servers
+  'clause-votes-in-term': '{servers|votes|vote} for {candidate} in term {term}',
+  'clause-refuses-in-term': '{servers|refuses|refuse} to vote for {candidate} in term {term}',
   'clause-would-vote': 'would vote for {candidate}',
   'clause-would-not-vote': 'would not vote for {candidate}',
   'clause-follows': '{servers|follows|follow} {leader} in term {term}',
@@ -9,11 +11,13 @@ export const enSpanHeadlines = {
   'clause-records-copies': 'records that {repliers} {count|has|have} entry {matchIndex}',
   'clause-goes-back': 'tries again with {repliers}, starting at entry {nextIndex}',
 
-  // Why several servers rejected a request
-  'all-in-later-term': 'They are already in a later term.',
-  'all-have-voted': 'They have already voted in this term.',
-  'all-have-newer-logs': 'Their logs are more up to date than {candidate}’s.',
-  'all-logs-differ': 'Their logs do not have the entry that the message continues from.',
+  // Why servers rejected a request
+  'all-in-later-term': '{nodes} {count|is|are} already in a later term.',
+  'all-have-voted': '{nodes} {count|has|have} already voted in term {term}.',
+  'all-have-newer-logs':
+    '{nodes} {count|has a|have} more up-to-date {count|log|logs} than {candidate}.',
+  'all-have-leader': '{nodes} {count|assumes|assume} that there is still a leader.',
+  'all-logs-differ': '{nodes} did not have entry {prevLogIndex} from term {prevLogTerm}.',
 
   // Messages without news
   'no-news': 'These messages bring no news.',

@@ -4,6 +4,7 @@ export const zhBriefHeadlines = {
   'denies-vote': '{node} 拒绝在任期 {term} 投票给 {candidate}',
   'denies-pre-vote': '{node} 不愿投票给 {candidate}',
   'ignores-candidate': '{node} 不理会 {candidate} 的投票请求',
+  'because-heard': '因为它{heard}。',
   'leader-steps-down': '{node} 退位',
   'contact-confirmed': '最近 {within} 毫秒内，{share}与它保持联系，数量不够。',
   'own-vote-taken': '它在这个任期已投给自己。',

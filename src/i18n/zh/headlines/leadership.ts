@@ -42,7 +42,7 @@ export const zhLeadershipHeadlines = {
   // CheckQuorum
   'ignores-as-leader': '{node} 不理会 {candidate} 的投票请求：{node} 自己就是领导者',
   'ignores-for-leader': '{node} 不理会 {candidate} 的投票请求：{node} {heard}',
-  'cannot-depose': '这是图 2 之外的规则，用来保护在任的领导者。',
+  'cannot-depose': '这是图 2 之外的规则，用来保护可能仍在任的领导者。',
   'steps-down-alone': '{node} 退位：最近 {within} 毫秒内，{share}与它保持联系，数量不够',
   'counts-itself': '这已经算上了它自己。',
   'could-not-commit': '联系不上多数派就无法提交，继续当领导者只会让客户端空等。',

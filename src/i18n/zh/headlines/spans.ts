@@ -1,6 +1,8 @@
 /** Texts about several events together, and about what keeps the cluster from making progress. */
 export const zhSpanHeadlines = {
   // Clauses, which follow the names of one or more servers
+  'clause-votes-in-term': '在任期 {term} 投票给 {candidate}',
+  'clause-refuses-in-term': '在任期 {term} 拒绝投票给 {candidate}',
   'clause-would-vote': '表示愿意投票给 {candidate}',
   'clause-would-not-vote': '表示不愿投票给 {candidate}',
   'clause-follows': '在任期 {term} 跟随 {leader}',
@@ -8,11 +10,12 @@ export const zhSpanHeadlines = {
   'clause-records-copies': '确认 {repliers} 存有条目 {matchIndex}',
   'clause-goes-back': '从条目 {nextIndex} 开始向 {repliers} 重发',
 
-  // Why several servers rejected a request
-  'all-in-later-term': '它们已经进入更高的任期。',
-  'all-have-voted': '它们在这个任期已经投过票。',
-  'all-have-newer-logs': '它们的日志比 {candidate} 的更新。',
-  'all-logs-differ': '消息要接在某个条目之后，而它们的日志里没有那个条目。',
+  // Why servers rejected a request
+  'all-in-later-term': '{nodes} 已经进入更高的任期。',
+  'all-have-voted': '{nodes} 在任期 {term} 已经投过票。',
+  'all-have-newer-logs': '{nodes} 的日志比 {candidate} 的更新。',
+  'all-have-leader': '{nodes} 认为领导者还在。',
+  'all-logs-differ': '{nodes} 当时没有任期 {prevLogTerm} 的条目 {prevLogIndex}。',
 
   // Messages without news
   'no-news': '这些消息没有带来新内容',

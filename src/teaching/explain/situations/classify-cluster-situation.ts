@@ -11,6 +11,7 @@ import {
 import type { ClusterSituation } from './situation-types.js';
 import { findLeaderUnreachableFromPage } from './unseen-leader.js';
 import { firstUncommittedOwnTermIndex } from '../voter-tallies.js';
+import { isMajorityOutOfReach } from '../../../core/history/majority-outlook.js';
 
 /**
  * Describes a world in which nothing new has happened. `isCommitted` tells whether an entry is committed, which the
@@ -37,6 +38,7 @@ export function classifySituation(
   if (leader?.leadership == null) return electionSituation(world, needed);
   const { id, log, commitIndex, currentTerm: term } = leader;
   const { length: reached } = nodesReachableFrom(world, id);
+  const isUnheard = reached < needed && isMajorityOutOfReach(world, id);
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
   const isWithheld = (at: number) =>
     at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
@@ -51,11 +53,10 @@ export function classifySituation(
       index,
       command,
       ...counts,
-      ...(reached < needed && { isUnheard: true }),
+      ...(isUnheard && { isUnheard }),
     };
   }
-  if (reached < needed && !isOnMajority)
-    return { kind: 'unheard', leader: id, term, reached, nodes };
+  if (isUnheard && !isOnMajority) return { kind: 'unheard', leader: id, term, reached, nodes };
   if (commitIndex >= log.length) return { kind: 'steady', leader: id, term, nodes };
   let last = isOnMajority ? commitIndex : log.length;
   while (isWithheld(last + 1)) last++;
@@ -88,7 +89,7 @@ function partlySeenSituation(world: World): ClusterSituation | null {
 
 function noRepliesSituation(world: World): ClusterSituation | null {
   const leader = world.cuts.length === 0 ? undefined : findLeader(world)?.node;
-  if (leader === undefined || isConnectedToMajority(world, leader.id)) return null;
+  if (leader === undefined || !isMajorityOutOfReach(world, leader.id)) return null;
   const reached = nodesReachableFrom(world, leader.id);
   const followers = world.servers
     .filter(({ id, node }) => reached.includes(id) && node.currentTerm <= leader.currentTerm)
@@ -126,7 +127,7 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     .filter(({ id, node }) => node.currentTerm === term && node.votedFor === id)
     .map(({ id }) => id);
   const split = { kind: 'split', ...election, selfVoters } as const;
-  const canReachMajority = candidates.some(({ id }) => isConnectedToMajority(world, id));
+  const canReachMajority = candidates.some(({ id }) => !isMajorityOutOfReach(world, id));
   if (bestResult >= needed) {
     const absent = nodesAbsentFromElection(world, election.candidates);
     const without = world.servers

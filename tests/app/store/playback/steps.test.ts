@@ -25,7 +25,7 @@ const positionOf = (page: Raftarium) => ({
 /** The positions before, between and after some steps forward. A run without running servers can end earlier. */
 function stepForward(page: Raftarium) {
   const positions = [positionOf(page)];
-  while (positions.length <= STEPS && page.peekNextStep() !== page.playhead().moment) {
+  while (positions.length <= STEPS && page.peekNextStep().moment !== page.playhead().moment) {
     page.stepOver(1);
     positions.push(positionOf(page));
   }

@@ -1,0 +1,109 @@
+/* Decides whether an election, a write or a read can still get its majority, if no fault is repaired. */
+import { termAt, type NodeId, type RaftNode } from '../raft/node.js';
+import { hasQuorum, nodesWithEntry, voterSetsOf } from '../raft/quorum.js';
+import type { Exchange } from '../simulation/exchange.js';
+import { mayBeUp, type RaftServer } from '../server/raft-server.js';
+import { findServer, linkName, rulesOf, type World } from '../simulation/world.js';
+
+/**
+ * - `possible`: the positive replies that were received, are in flight or can still be given are a majority.
+ * - `refused`: a majority has replied or can reply, but too many of those replies are negative.
+ * - `out-of-reach`: crashes, frozen servers or cut links leave too few servers that reply at all.
+ */
+export type MajorityOutlook = 'possible' | 'refused' | 'out-of-reach';
+
+/** What a leader needs a majority for: the entry at an index, or the heartbeats that confirm a read. */
+type LeaderGoal = { readonly index: number } | { readonly round: number };
+
+/**
+ * Returns the outlook of a candidate's election, or of a leader's goal. Without a goal, it is the best outlook among
+ * everything that the leader is waiting for.
+ */
+export function majorityOutlookOf(world: World, id: NodeId, goal?: LeaderGoal): MajorityOutlook {
+  const server = findServer(world, id);
+  if (server === undefined || !mayBeUp(server)) return 'out-of-reach';
+  const { node } = server;
+  const isMajority = (...groups: readonly (readonly NodeId[])[]): boolean =>
+    hasQuorum(voterSetsOf(node), [...new Set(groups.flat())], rulesOf(world));
+  const replies = world.exchanges.filter((one) => isReplyOnItsWay(one, node));
+  const supporters =
+    node.leadership === null
+      ? [votersFor(node, replies)]
+      : (goal === undefined ? oldestGoalsOf(node) : [goal]).map((one) =>
+          confirmersOf(node, one, replies),
+        );
+  const reachable = world.servers.filter((other) => canReplyTo(world, other, id));
+  const refused = node.candidacy?.refused ?? [];
+  const willing = reachable.filter(
+    (other) => other.node.currentTerm <= node.currentTerm && !refused.includes(other.id),
+  );
+  if (supporters.some((yes) => isMajority(yes, idsOf(willing)))) return 'possible';
+  return supporters.some((yes) => isMajority(yes, refused, idsOf(reachable)))
+    ? 'refused'
+    : 'out-of-reach';
+}
+
+export const isMajorityOutOfReach = (world: World, id: NodeId, goal?: LeaderGoal): boolean =>
+  majorityOutlookOf(world, id, goal) === 'out-of-reach';
+
+/** A real server that the page cannot reach may still be running, so it counts as able to reply. */
+export const canReplyTo = ({ cuts }: World, server: RaftServer, caller: NodeId): boolean =>
+  mayBeUp(server) &&
+  !cuts.includes(linkName(server.id, caller)) &&
+  !cuts.includes(linkName(caller, server.id));
+
+const idsOf = (servers: readonly RaftServer[]): readonly NodeId[] => servers.map(({ id }) => id);
+
+const isReplyOnItsWay = (
+  { from, phase, lost, abandoned, request }: Exchange,
+  node: RaftNode,
+): boolean =>
+  from === node.id &&
+  phase === 'reply' &&
+  lost === null &&
+  !abandoned &&
+  'term' in request &&
+  request.term === (node.candidacy?.term ?? node.currentTerm);
+
+function votersFor(
+  { candidacy, currentTerm }: RaftNode,
+  replies: readonly Exchange[],
+): readonly NodeId[] {
+  if (candidacy === null) return [];
+  const path = candidacy.term > currentTerm ? '/pre_vote' : '/request_vote';
+  const coming = replies.filter((one) => one.path === path && one.reply?.body?.voteGranted);
+  return [...candidacy.granted, ...coming.map(({ to }) => to)];
+}
+
+/** A leader's oldest read, and its first entry that copies can commit. That may be an entry that it has yet to append. */
+function oldestGoalsOf({
+  log,
+  commitIndex,
+  currentTerm,
+  leadership,
+}: RaftNode): readonly LeaderGoal[] {
+  let index = Math.max(commitIndex, log.start) + 1;
+  while (index <= log.length && termAt(log, index) < currentTerm) index++;
+  return [{ index }, ...(leadership?.beyond?.reads.slice(0, 1) ?? [])];
+}
+
+function confirmersOf(
+  leader: RaftNode,
+  goal: LeaderGoal,
+  replies: readonly Exchange[],
+): readonly NodeId[] {
+  const coming = replies.filter((one) => confirms(one, goal)).map(({ to }) => to);
+  if ('index' in goal) return [...nodesWithEntry(leader, goal.index), ...coming];
+  const heard = Object.entries(leader.leadership?.beyond?.heardRound ?? {});
+  return [...heard.filter(([, round]) => round >= goal.round).map(([id]) => id), ...coming];
+}
+
+function confirms({ path, request, reply }: Exchange, goal: LeaderGoal): boolean {
+  if (reply?.body == null) return false;
+  if ('round' in goal) return 'readRound' in request && (request.readRound ?? 0) >= goal.round;
+  return (
+    path === '/append_entries' &&
+    reply.body.success &&
+    request.prevLogIndex + request.entries.length >= goal.index
+  );
+}

@@ -1,0 +1,21 @@
+import { majorityOutlookOf } from '../../core/history/majority-outlook.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { findAllLeaders } from '../../core/simulation/world.js';
+import { followsCorrectRules } from '../explain/entry-status.js';
+
+/**
+ * If several servers act as leader, returns their number and the one that can get a majority for a new write, if any.
+ * Returns null if that is not certain, because the servers are real or do not follow Raft.
+ */
+export function findRivalLeaders(
+  moment: Moment,
+): { readonly count: number; readonly able: NodeId | null } | null {
+  const { world } = moment;
+  const leaders = findAllLeaders(world);
+  if (leaders.length < 2 || moment.isObserved || !followsCorrectRules(moment)) return null;
+  const able = leaders.filter(
+    ({ id, node }) => majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible',
+  );
+  return able.length > 1 ? null : { count: leaders.length, able: able[0]?.id ?? null };
+}
