@@ -39,9 +39,16 @@ export interface ClientCalls {
   readonly ended: PersistentList<EndedCall>;
   /** The number of requests in the run, including those to earlier clusters. */
   readonly count: number;
+  /** The position in `ended` of the latest call that failed. It spares most requests the search for an earlier attempt. */
+  readonly lastFailure: number;
 }
 
-export const NO_CLIENT_CALLS: ClientCalls = { open: [], ended: PersistentList.empty, count: 0 };
+export const NO_CLIENT_CALLS: ClientCalls = {
+  open: [],
+  ended: PersistentList.empty,
+  count: 0,
+  lastFailure: -Infinity,
+};
 
 /** If a failed request is repeated within this many ms, it counts as a retry. */
 const RETRY_WINDOW_MS = 1500;
@@ -86,7 +93,7 @@ export function withClientFact(
     forwardedTo: null,
     end: null,
   };
-  return { open: [...calls.open, call], ended: calls.ended, count: calls.count + 1 };
+  return { ...calls, open: [...calls.open, call], count: calls.count + 1 };
 }
 
 /**
@@ -98,9 +105,11 @@ function findRetried(
   { client, sequence, command }: ClientCall['request'],
   now: Present,
 ): ClientCall | null {
+  const hasSession =
+    client !== undefined && sequence !== undefined && rulesOf(now.world).hasSessions();
+  if (!hasSession && calls.lastFailure <= calls.ended.length - RECENT_CALLS) return null;
   const own = recentCalls(calls).filter(({ request }) => request.client === client);
-  if (rulesOf(now.world).hasSessions() && client !== undefined && sequence !== undefined)
-    return own.findLast(({ request }) => request.sequence === sequence) ?? null;
+  if (hasSession) return own.findLast(({ request }) => request.sequence === sequence) ?? null;
   const same = own.findLast(({ request }) => request.command === command);
   if (same?.end == null || !hasFailed(same)) return null;
   const isInDoubt =
@@ -137,6 +146,7 @@ function withCallEnded(
     open: open.filter((one) => one !== call),
     ended: ended.append({ ...call, end: { at, event, answer, isStale, highestIndex } }),
     count,
+    lastFailure: 'index' in answer ? calls.lastFailure : ended.length + 1,
   };
 }
 

@@ -128,9 +128,9 @@ export function momentFromWorldAndSafety(
     const priority = factTrait(fact, 'priority');
     if (priority === null) continue;
     isRoutine = false;
-    if (factTrait(fact, 'topic') === 'elections')
-      votes = addFactToVoteHistory(votes, fact, world.time, world);
-    if ('call' in fact)
+    const topic = factTrait(fact, 'topic');
+    if (topic === 'elections') votes = addFactToVoteHistory(votes, fact, world.time, world);
+    if (topic === 'clients')
       calls = withClientFact(calls, fact, { world, deliveries }, isAutomaticEvent(world));
     if (fact.kind === 'message-delivered' && fact.by === 'you')
       deliveries = deliveries.append(world.events);

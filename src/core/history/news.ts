@@ -49,13 +49,23 @@ export const startsElection = (fact: Fact) =>
 
 /** Returns what to remember after one more fact. It is the same object if nothing has changed. */
 export function rememberFact(known: Repetitions, fact: Fact): Repetitions {
-  if (startsElection(fact) || fact.kind === 'term-adopted') {
-    // An election counts only once, together with its pre-vote.
-    if (fact.kind === 'election-started' && fact.rule === 'pre-vote') return known;
-    return withElections(known, fact.node, (known.elections[fact.node] ?? 0) + 1);
+  switch (fact.kind) {
+    // These come first only because they are the most frequent.
+    case 'heartbeat-sent':
+    case 'append-acknowledged':
+      return known;
+    case 'append-accepted':
+    case 'became-leader':
+      return known.elections[fact.node] ? withElections(known, fact.node, 0) : known;
+    case 'election-started':
+    case 'pre-vote-started':
+    case 'term-adopted':
+      // An election counts only once, together with its pre-vote.
+      if (fact.kind === 'election-started' && fact.rule === 'pre-vote') return known;
+      return withElections(known, fact.node, (known.elections[fact.node] ?? 0) + 1);
+    default:
+      break;
   }
-  if (fact.kind === 'append-accepted' || fact.kind === 'became-leader')
-    return known.elections[fact.node] ? withElections(known, fact.node, 0) : known;
   if (ATTEMPTS.has(fact.kind)) {
     const [key, json] = [attemptKeyOf(fact), JSON.stringify({ ...fact, currentTerm: null })];
     if (known.attempts[key] === json) return known;

@@ -36,7 +36,9 @@ export const NodeLanes = memo(function NodeLanes({
   bends = NO_BENDS,
   viewer = null,
 }: Props) {
-  const visibleTimers = timers.filter(({ node }) => viewer === null || node === viewer);
+  const wedges = timers
+    .filter(({ node }) => viewer === null || node === viewer)
+    .flatMap((timer) => outlineOfTimer(timer, { layout, window, x, axis, bends }) ?? []);
   return (
     <g aria-hidden="true">
       <defs>
@@ -50,17 +52,12 @@ export const NodeLanes = memo(function NodeLanes({
           <path className="lane-hatch" d="M0,0V5" />
         </pattern>
       </defs>
-      {visibleTimers.map((timer) => (
-        <ElectionTimerWedge
-          key={`${timer.node} ${timer.from} ${timer.deadline}`}
-          timer={timer}
-          axis={axis}
-          bends={bends}
-          layout={layout}
-          window={window}
-          x={x}
-        />
-      ))}
+      {wedges.length > 0 && (
+        <g className="timer-wedge">
+          <path d={wedges.map(({ edge, top }) => `${edge}V${top}Z`).join('')} />
+          <path className="edge" d={wedges.map(({ edge }) => edge).join('')} />
+        </g>
+      )}
       {lanes.map((lane, i) =>
         roleRangesInWindow(periodsOnAxis(lane, axis), window).map(({ from, to, term, role }) => {
           const thickness = role === 'follower' ? layout.thin : layout.thick;
@@ -120,14 +117,10 @@ export function roleRangesInWindow(
 }
 
 /** An election timer from the moment it was set until it was reset. The height shows the remaining time. */
-function ElectionTimerWedge({
-  timer,
-  layout,
-  window,
-  x,
-  axis,
-  bends,
-}: Omit<Required<Props>, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
+function outlineOfTimer(
+  timer: ElectionTimerSpan,
+  { layout, window, x, axis, bends }: Omit<Required<Props>, 'lanes' | 'timers' | 'viewer'>,
+): { readonly edge: string; readonly top: number } | null {
   const wedge = timerWedgeShape(timer, layout, window[1], axis);
   if (wedge === null) return null;
   const { top, to, heightAt } = wedge;
@@ -136,10 +129,5 @@ function ElectionTimerWedge({
     .toSorted((a, b) => a - b);
   const corners = [timer.from, ...between, to];
   const edge = `M${x(timer.from)},${top}${corners.map((at) => `L${x(at)},${top + heightAt(at)}`).join('')}`;
-  return (
-    <g className="timer-wedge">
-      <path d={`${edge}V${top}Z`} />
-      <path className="edge" d={edge} />
-    </g>
-  );
+  return { edge, top };
 }
