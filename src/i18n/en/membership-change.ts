@@ -77,7 +77,7 @@ export const enMembershipChange = {
       voter: 'will join',
       learner: 'as learner',
       outsider: 'will leave',
-      restart: 'will run',
+      restart: 'will restart',
       none: 'won’t join',
     },
     newServer: 'New server',

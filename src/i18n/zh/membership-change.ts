@@ -59,7 +59,7 @@ export const zhMembershipChange: MembershipChangeWords = {
       voter: '将加入',
       learner: '当学习者',
       outsider: '将离开',
-      restart: '将运行',
+      restart: '将重启',
       none: '不加入',
     },
     newServer: '新服务器',

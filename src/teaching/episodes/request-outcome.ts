@@ -1,6 +1,6 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
-import { keyReadBy, readResultOf, type ReadResult } from '../../core/history/read-results.js';
+import { keyReadBy, type ReadResult } from '../../core/history/read-results.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
@@ -8,7 +8,7 @@ import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import { doRequestsOverlap, isReplicating } from '../explain/leader-log.js';
-import { findLastFact, recentFacts } from '../explain/recent-facts.js';
+import { findLastFact } from '../explain/recent-facts.js';
 import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
@@ -110,11 +110,16 @@ function findReadResult(
   key: string,
   index: number,
 ): ReadResult | null {
+  const { ended } = moment.calls;
+  const servedIn = findLastFact(moment, (fact) => fact === served)?.event ?? 0;
   let first: ReadResult | null = null;
-  for (const { fact } of recentFacts(moment)) {
-    if (fact === served) break;
-    const read = readResultOf(fact);
-    if (read?.key === key && read.index >= index) first = read;
+  for (let i = ended.length; i > 0 && ended.at(i).end.event >= servedIn; i--) {
+    const {
+      request,
+      end: { answer },
+    } = ended.at(i);
+    if (keyReadBy(request.command) === key && 'index' in answer && answer.index >= index)
+      first = { key, value: answer.result, index: answer.index };
   }
   return first;
 }

@@ -57,8 +57,10 @@ export function spanHeadline(
     ]),
     why: joinSentences(words.facts, [
       ...new Set([
-        ...others.flatMap((sentence) => formatChanges(sentence, words)),
-        ...format(rejectionPhrases(changes)),
+        ...format(rejectionPhrases(inTitle)),
+        ...others.flatMap((sentence) =>
+          formatChanges(sentence, words).concat(format(rejectionPhrases(sentence))),
+        ),
         ...format(obstaclePhrases(obstacle)),
       ]),
     ]),
