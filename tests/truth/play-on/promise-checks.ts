@@ -45,9 +45,10 @@ const ofEntry =
     const [, command, number, term] =
       [
         ...sentence.context.matchAll(
-          /(\w = \d+)|[Ee]ntr(?:y|ies \d+ to) (\d+)(?: from term (\d+))?/g,
+          /(\w = \d+)|[Ee]ntr(?:y|ies \d+ to) (\d+)(?: from term (\d+))?|GET \w/g,
         ),
       ].at(-1) ?? [];
+    // A read does not identify its entry.
     if (command === undefined && number === undefined) return null;
     const index = Number(number);
     const named = sentence.entries.filter((entry) =>
