@@ -234,14 +234,17 @@ function findServer({ servers }: World, id: NodeId): RaftServer {
 }
 
 /** Every event of a run, in order. */
-export function* scenesOf(worlds: Iterable<World>): Generator<Scene> {
+export function* scenesOf(worlds: Iterable<World>, { isObserved = false } = {}): Generator<Scene> {
   let before: World | null = null;
   let past: RunHistory | null = null;
   let moment: Moment | null = null;
   for (const after of worlds) {
     // The world stays the same if nothing will ever happen.
     if (after === before) continue;
-    moment = moment === null ? firstMomentOfWorld(after) : momentFromNextWorld(moment, after);
+    moment =
+      moment === null
+        ? { ...firstMomentOfWorld(after), isObserved }
+        : momentFromNextWorld(moment, after);
     if (before === null || past === null) past = new RunHistory(after);
     else {
       past.commitment.record(after);

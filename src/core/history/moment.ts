@@ -29,6 +29,7 @@ import {
   type ClientCall,
   type ClientCalls,
 } from './client-calls.js';
+import { changesAnyServer } from './news.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -156,6 +157,7 @@ export function momentFromWorldAndSafety(
   const duplicated = duplicatedExchanges(moment, world);
   const isNotable =
     isDuplicated ||
+    (moment.isObserved && changesAnyServer(moment.world, world)) ||
     deviations.current?.isRepeat === false ||
     safety.violations.length > moment.safety.violations.length;
   return {

@@ -7,6 +7,7 @@ import type { Fact } from '../simulation/facts.js';
 import type { World } from '../simulation/world.js';
 import { factTrait } from './fact-traits.js';
 import { findTermVotes, type VoteHistory } from './vote-history.js';
+import type { RaftServer } from '../server/raft-server.js';
 
 /** What must be remembered in order to recognise a repetition. An action on the cluster clears it. */
 export interface Repetitions {
@@ -98,6 +99,16 @@ export function bringsNews(
   if (event.kind === 'command' || before.attempts !== after.attempts) return true;
   return event.facts.some((fact) => isNews(fact, votes, after));
 }
+
+/** True if an event changes a server's status, leadership or log. A real server can do so without a fact that says why. */
+export const changesAnyServer = (before: World, after: World): boolean =>
+  after.servers.some((server, i) => {
+    const old = before.servers[i];
+    return old !== server && (old === undefined || outlineOf(old) !== outlineOf(server));
+  });
+
+const outlineOf = ({ status, node: { leadership, log, commitIndex } }: RaftServer): string =>
+  [status, leadership === null, log.length, log.last()?.term, commitIndex].join();
 
 /** A kind of fact that is not listed here is always news, so a new kind is never hidden by mistake. */
 function isNews(fact: Fact, votes: VoteHistory, known: Repetitions): boolean {

@@ -10,6 +10,8 @@ import {
   write,
   type Move,
 } from '../../support/short-runs.js';
+import { isAtNews } from '../../../src/core/history/activity.js';
+import { momentFromNextWorld } from '../../../src/core/history/moment.js';
 
 const stretchesOf = (moves: readonly Move[], origin?: Partial<Origin>) => [
   ...playWithLeader(moves, origin).activity.quietStretches,
@@ -92,4 +94,17 @@ it('A cluster is not at rest while its script has a command left', () => {
     true,
     false,
   ]);
+});
+
+it.each([
+  [{}, false],
+  [{ leadership: null }, true],
+  [{ commitIndex: 0 }, true],
+])('A real server that changes %o without a fact is news: %s', (change, isNews) => {
+  const { world, ...rest } = playWithLeader([write(1), 500]);
+  const leader = world.servers[0]!;
+  const servers = world.servers.with(0, { ...leader, node: { ...leader.node, ...change } });
+  const event = { kind: 'timer', node: 'S1', facts: [] } as const;
+  const next = { ...world, servers, event, events: world.events + 1 };
+  expect(isAtNews(momentFromNextWorld({ ...rest, world, isObserved: true }, next))).toBe(isNews);
 });

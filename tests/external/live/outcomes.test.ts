@@ -38,7 +38,7 @@ describe('The outcome headlines of a live cluster', () => {
       moments.map((moment) => [moment.world, findRequestOutcome(moment) ?? findOutcome(moment)]),
     );
     const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
-    for (const scene of scenesOf(outcomes.keys())) {
+    for (const scene of scenesOf(outcomes.keys(), { isObserved: true })) {
       const outcome = outcomes.get(scene.after);
       if (outcome) checker.check(outcomeHeadlinePhrases(outcome), scene, 'live');
     }

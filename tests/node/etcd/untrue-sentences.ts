@@ -39,7 +39,7 @@ export function findUntrueSentencesIn(
       new ClaimChecker(withHeartbeatCheck(mergeClaims(claims, others), heartbeats), texts),
   );
   const errors = new Map<string, number>();
-  for (const scene of scenesOf(worlds)) {
+  for (const scene of scenesOf(worlds, { isObserved: true })) {
     const { events } = scene.after;
     for (const [i, { textsOf }] of TEXT_SOURCES.entries()) {
       try {
