@@ -108,3 +108,8 @@ it.each([
   const next = { ...world, servers, event, events: world.events + 1 };
   expect(isAtNews(momentFromNextWorld({ ...rest, world, isObserved: true }, next))).toBe(isNews);
 });
+
+it('A follower that stores an entry is news, and one that gets it again is not', () => {
+  const start = [cut('S1'), crash('S2'), write(1)];
+  expect([10, 280].map((ms) => playWithLeader([...start, ms]).activity.newsAt)).toEqual([60, 60]);
+});
