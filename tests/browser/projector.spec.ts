@@ -122,8 +122,10 @@ test('Space-time takes the room of the logs, and holds a read together with the 
   await page.keyboard.press('v');
   const picture = await boundingBoxOf(page.locator('.diagram'));
   expect(picture.width).toBeGreaterThan(800);
-  const write = await boundingBoxOf(page.getByRole('img', { name: 'guest = tom: done' }));
-  const read = await boundingBoxOf(page.locator('.client-interval.stale text'));
+  const write = await boundingBoxOf(
+    page.getByRole('img', { name: 'guest = tom: done' }).locator('.bar'),
+  );
+  const read = await boundingBoxOf(page.locator('.client-interval.stale circle'));
   expect(write.x).toBeGreaterThan(picture.x);
   expect(read.x).toBeGreaterThan(write.x + write.width);
   await expect(lecture.list.getByRole('button', { name: hand.deliverAll })).toBeInViewport();

@@ -26,8 +26,11 @@ export function countClientLanes(intervals: readonly ClientInterval[]): number {
     ({ from }) => intervals.filter((one) => one.from <= from && from <= one.to).length,
   );
   // A second lane lets the text of a short request reach past the start of the next one.
-  // A stale read needs a third, because it is compared with a write and a correct read.
-  const forTexts = Math.min(intervals.some(({ isStale }) => isStale) ? 3 : 2, intervals.length);
+  // The long texts of two stale reads would fill both.
+  const forTexts = Math.min(
+    intervals.filter(({ isStale }) => isStale).length > 1 ? 3 : 2,
+    intervals.length,
+  );
   return Math.min(MAX_LANES, Math.max(overlapping ?? 0, forTexts));
 }
 

@@ -20,6 +20,8 @@ export type SpaceTimeViewState = FoldingState & Pick<AppState, 'timeWindow' | 'z
 const NEARBY_PERIODS = 100;
 /** The picture reaches back over at most this many events with news, because more cannot be read. */
 const MAX_EVENTS = 110;
+/** Events chosen by hand do not overlap, and many of them have a label. */
+const EM_PER_EVENT_BY_HAND = 2;
 
 /** Chooses the view for a playhead at a position: the user's zoom, or else the latest events that can be read. */
 export function spaceTimeViewOf(
@@ -46,7 +48,11 @@ export function spaceTimeViewOf(
   const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));
   const folded = foldSpaceTime(parts, axis, now);
   const { folding } = folded;
-  const starts = readablePeriods(periods, begun).map((period) => folding(startOf(period)));
+  const isByHand = axis.pointAt(position).events !== undefined;
+  const maxEvents = isByHand ? layout.width / (EM_PER_EVENT_BY_HAND * layout.em) : MAX_EVENTS;
+  const starts = readablePeriods(periods, begun, maxEvents).map((period) =>
+    folding(startOf(period)),
+  );
   const pastMs = lengthOfPast(followedOffset(folded, position), starts, layout);
   const shownAt = (at: number): TimeWindow =>
     timeWindow === null
@@ -55,14 +61,21 @@ export function spaceTimeViewOf(
   return { ...folded, shown: shownAt(position), shownAt };
 }
 
-/** Lists the last of the first `count` periods that are not too many for one picture, newest first. */
-function readablePeriods(periods: Activity['periods'], count: number): readonly ActivePeriod[] {
+/**
+ * Lists the last of the first `count` periods that are not too many for one picture, newest first. Two always
+ * count, so that a read appears with the write before it.
+ */
+function readablePeriods(
+  periods: Activity['periods'],
+  count: number,
+  maxEvents: number,
+): readonly ActivePeriod[] {
   let events = 0;
   return periods
     .slice(count - NEARBY_PERIODS, count)
     .toReversed()
     .filter(
       ({ firstEvent, lastEvent }, i) =>
-        (events += lastEvent - firstEvent + 1) <= MAX_EVENTS || i === 0,
+        (events += lastEvent - firstEvent + 1) <= maxEvents || i < 2,
     );
 }
