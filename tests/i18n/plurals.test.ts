@@ -21,7 +21,6 @@ const NEVER_SINGULAR = [
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|reached)$/,
   /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+|entries-left-behind)$/,
   /\btop\.bugCount$/,
-  /\bheadline\.rivals$/,
   /\bvotes\.repeated$/,
   /\blogSheet\.(?:task|votes)$/,
   /\bplayback\.markers\.(?:requests|elections)$/,

@@ -148,7 +148,7 @@ it('The headline of a step across a fold says what happened there', () => {
       expect(
         why
           .replace(quiet.atRest, '')
-          .replace(/Of the \d leaders.*/, '')
+          .replace(/(Only S\d|No leader) can commit.*/, '')
           .trim(),
       ).toBe(expected.filter(Boolean).join(' '));
     }

@@ -207,8 +207,8 @@ export const en = {
       preVotes: (nodes: string) => `${nodes} kept asking for pre-votes.`,
       atRest: 'Nothing will change until you act.',
     },
-    rivals: (count: number, able: string | null) =>
-      `Of the ${count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
+    rivals: (able: string | null) =>
+      `${able === null ? 'No leader' : `Only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>
       `${node} waits for ${leader}’s entries before it takes over.`,
     logTooOld: (node: string) => `${node}’s log is too far behind to win.`,

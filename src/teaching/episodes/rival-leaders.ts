@@ -5,17 +5,15 @@ import { findAllLeaders } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 
 /**
- * If several servers act as leader, returns their number and the one that can get a majority for a new write, if any.
+ * If several servers act as leader, returns the one that can get a majority for a new write, if any.
  * Returns null if that is not certain, because the servers are real or do not follow Raft.
  */
-export function findRivalLeaders(
-  moment: Moment,
-): { readonly count: number; readonly able: NodeId | null } | null {
+export function findRivalLeaders(moment: Moment): { readonly able: NodeId | null } | null {
   const { world } = moment;
   const leaders = findAllLeaders(world);
   if (leaders.length < 2 || moment.isObserved || !followsCorrectRules(moment)) return null;
   const able = leaders.filter(
     ({ id, node }) => majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible',
   );
-  return able.length > 1 ? null : { count: leaders.length, able: able[0]?.id ?? null };
+  return able.length > 1 ? null : { able: able[0]?.id ?? null };
 }

@@ -94,7 +94,7 @@ describe('After Deliver all', () => {
     deliverAll(page);
     expect(headlineOf(page)).toMatchObject({
       title: 'S3, S4 and S5 reject S1’s message.',
-      why: `S3, S4 and S5 are already in a later term. ${en.headline.rivals(2, 'S3')}`,
+      why: `S3, S4 and S5 are already in a later term. ${en.headline.rivals('S3')}`,
     });
     const before = page.store.getState();
     deliverAll(page);

@@ -12,8 +12,8 @@ const PROMISING_WORD = /(?<!\{)\b(?:cannot|safe|committed|lost|needs|will)\b/i;
 
 const templates: Readonly<Record<string, string>> = {
   ...en.facts.texts,
-  'one-rival-commits': en.headline.rivals(2, '{leader}'),
-  'no-rival-commits': en.headline.rivals(2, null),
+  'one-rival-commits': en.headline.rivals('{leader}'),
+  'no-rival-commits': en.headline.rivals(null),
 };
 const CHECKS = { ...PROMISE_CHECKS, ...CANNOT_CHECKS };
 

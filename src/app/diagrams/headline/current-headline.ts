@@ -71,7 +71,7 @@ function withClusterNotes(
       ? null
       : findRivalLeaders(moment);
   const notes = [
-    rivals === null ? [] : words.headline.rivals(rivals.count, rivals.able),
+    rivals === null ? [] : words.headline.rivals(rivals.able),
     isAtRest && !playing ? words.headline.quiet.atRest : [],
   ].flat();
   if (notes.length === 0) return headline;
