@@ -44,7 +44,7 @@ export function CellText({ lines, term }: Pick<CellLayout, 'lines'> & Pick<Entry
   );
 }
 
-/** An entry in a log. Pressing it highlights its causes. */
+/** An entry in a log. Pressing it highlights its causes, unless the active tool handles the press. */
 export function LogCell({ node, entry, index, state, room, rivals, appearance }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
@@ -60,6 +60,7 @@ export function LogCell({ node, entry, index, state, room, rivals, appearance }:
     words.log.states[state],
   );
   const pressProps = buttonPressProps(() => {
+    if (raftarium.store.getState().tool?.onEntryPress?.(node, index)) return;
     void loadCauses().then(({ explainEntry }) => explainEntry(raftarium, node, index));
   });
   return (

@@ -72,7 +72,13 @@ export function LogEntries(props: Props) {
       const missing = renderMissing?.({ from, to }, widthEm);
       return (
         missing && (
-          <span key={column.from} style={box} className={isPointed ? 'pointed' : undefined}>
+          <span
+            key={column.from}
+            style={box}
+            className={isPointed ? 'pointed' : undefined}
+            role="presentation"
+            onClick={() => from === to && raftarium.store.getState().tool?.onEntryPress?.(id, to)}
+          >
             {missing}
           </span>
         )

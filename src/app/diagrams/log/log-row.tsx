@@ -9,7 +9,7 @@ import type {
   AnnotatedEvent,
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
-import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
+import { useApp, useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
@@ -158,9 +158,15 @@ export function RowHeading({
   );
 }
 
+/** A server's role and name. The active tool may handle a click on it; keyboard users press the server's disc. */
 export function ServerName({ server }: { readonly server: RaftServer }) {
+  const { raftarium } = useApp();
   return (
-    <div className="log-name">
+    <div
+      className="log-name"
+      role="presentation"
+      onClick={() => raftarium.store.getState().tool?.onNodePress?.(server.id)}
+    >
       <RoleIcon role={roleOrStatusOf(server)} />
       <b translate="no">{server.id}</b>
     </div>

@@ -83,8 +83,7 @@ export function ClusterDiagram({
   const pressNode = useCallback(
     (id: string) => {
       const activeTool = raftarium.store.getState().tool;
-      if (activeTool?.onNodePress === undefined) raftarium.inspect({ kind: 'node', id });
-      else activeTool.onNodePress(id);
+      if (!activeTool?.onNodePress?.(id)) raftarium.inspect({ kind: 'node', id });
     },
     [raftarium],
   );

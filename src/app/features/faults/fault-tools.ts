@@ -22,7 +22,10 @@ export function startPartitionTool(
   startTool(raftarium, {
     name: 'partition',
     groups,
-    onNodePress: (id) => startPartitionTool(raftarium, moveToNextPartitionGroup(groups, id)),
+    onNodePress(id) {
+      startPartitionTool(raftarium, moveToNextPartitionGroup(groups, id));
+      return true;
+    },
   });
 }
 
@@ -39,7 +42,10 @@ export function startManualMode(raftarium: Raftarium): void {
   startTool(raftarium, {
     name: 'by-hand',
     // Open the server's menu without switching to the Inspect tab, which would hide the list of possible next events.
-    onNodePress: (id) => raftarium.select({ kind: 'node', id }),
+    onNodePress(id) {
+      raftarium.select({ kind: 'node', id });
+      return true;
+    },
     onMessagePress: (exchange) => deliverMessages(raftarium, [exchange]),
   });
 }

@@ -82,7 +82,10 @@ type ToolData =
   | { readonly name: 'predict'; readonly prediction: PredictionState };
 
 interface ToolHandlers {
-  readonly onNodePress?: (id: NodeId) => void;
+  /** Handles a press on a server, or on its name in the logs. Returns false to let the default action happen. */
+  readonly onNodePress?: (id: NodeId) => boolean;
+  /** Handles a press on a log entry or an empty slot. Returns false to let the default action happen. */
+  readonly onEntryPress?: (server: NodeId, index: number) => boolean;
   readonly onMessagePress?: (exchange: Exchange) => void;
   /** True if links are only drawn, and cannot be pressed. */
   readonly ignoresLinks?: boolean;
