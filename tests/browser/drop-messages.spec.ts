@@ -85,9 +85,9 @@ test('Dropping a merged group of messages drops only one message', async ({ app,
     for (let i = 0; i < 7; i++) raftarium.dispatch({ do: 'duplicate', exchange: id });
   `);
   const count = page.locator('.message-count');
-  await expect(count).toHaveText('8');
+  await expect(count).toHaveText('8×');
   await app.messages().filter({ has: count }).locator('.halo').click();
   await app.selectionAction('drop').click();
   await expect(page.locator('.message.gone')).toHaveCount(1);
-  await expect(count).toHaveText('7');
+  await expect(count).toHaveText('7×');
 });

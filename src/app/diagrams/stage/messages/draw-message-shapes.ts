@@ -170,15 +170,17 @@ function drawCount(
 ): void {
   const { radius, overhang } = COUNT_BADGE_PX;
   const inset = radius - overhang;
+  const text = `${count}×`;
+  const extra = (glyphTextWidth(text) - radius) / 2;
   const badge = group
     .append('g')
     .attr('class', 'message-count')
-    .attr('transform', `translate(${halfWidth - inset},${inset - halfHeight})`);
+    .attr('transform', `translate(${halfWidth - inset - extra},${inset - halfHeight})`);
   badge
     .append('ellipse')
-    .attr('rx', radius + (glyphTextWidth(`${count}`) - radius) / 2)
+    .attr('rx', radius + extra)
     .attr('ry', radius);
-  badge.append('text').attr('dy', '0.35em').text(count);
+  badge.append('text').attr('dy', '0.35em').text(text);
 }
 
 function drawEntry(
