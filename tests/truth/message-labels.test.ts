@@ -3,12 +3,14 @@ import { describeCarriedEntries } from '../../src/app/features/faults/describe-c
 import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
+  beginnerLabelPhrase,
   messageLabelPhrase,
   type MessageLabelPhrase,
 } from '../../src/i18n/describe/message-labels.js';
 import { enFaultControls } from '../../src/i18n/en/fault-controls.js';
 import { enMessageLabels } from '../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
+import { commandInSentence } from '../../src/i18n/short-command-formats.js';
 import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
@@ -58,6 +60,9 @@ function isStored(exchange: Exchange, scene: Scene): boolean {
     areStoredAfter(prevLogIndex) || (appendsBlindly && areStoredAfter(log.length - entries.length))
   );
 }
+
+const carriesWrite = (exchange: Exchange, write: string) =>
+  appendOf(exchange)?.entries.some(({ command }) => commandInSentence(command) === write) === true;
 
 /** Each label is checked in the event that sends its message. */
 const CLAIMS: { readonly [K in Key]: Holds<K> } = {
@@ -109,6 +114,18 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
   failed: ({ reply }) => reply?.body != null && 'error' in reply.body,
   lost: ({ lost }) => lost !== null,
   unreadable: ({ reply }) => reply?.failure === 'bad-answer',
+  'store-write': (exchange, _, { write }) =>
+    exchange.phase === 'request' && carriesWrite(exchange, write),
+  'stored-write': (exchange, scene, { write }) =>
+    carriesWrite(exchange, write) && isStored(exchange, scene),
+  'asks-presence': (exchange) =>
+    is(exchange, '/append_entries', 'request') &&
+    !appendOf(exchange)!.entries.some(({ command }) => command.startsWith('SET ')),
+  present: (exchange) => says(exchange, 'success', true),
+  'missed-earlier': (...args) => CLAIMS['no-match'](...args),
+  'is-leader': (exchange, scene) =>
+    CLAIMS.leads(exchange, scene, { term: appendOf(exchange)!.term }),
+  outdated: (...args) => CLAIMS['old-term'](...args),
 };
 
 /** The messages between servers that an event sends. A connection error is not drawn, and a duplicate was sent earlier. */
@@ -140,6 +157,7 @@ function isTrueRow(text: string, exchange: Exchange, scene: Scene): boolean {
 
 const rowVerbs = new Set<string>();
 const falseRows: string[] = [];
+const beginnerTexts = new Set<string>();
 const used = new Set<string>();
 /** The first false case of each label. */
 const failures = new Map<Key, string>();
@@ -152,12 +170,15 @@ beforeAll(() => {
         const row = describeCarriedEntries(exchange, enFaultControls.hand);
         if (row !== null) rowVerbs.add(row.split(' ')[0]!);
         if (row !== null && !isTrueRow(row, exchange, scene)) falseRows.push(`“${row}” in ${name}`);
-        const label = messageLabelPhrase(exchange, scene.after);
-        used.add(label.text);
-        const holds = CLAIMS[label.text] as Holds<Key>;
-        if (holds(exchange, scene, label.values) || failures.has(label.text)) continue;
-        const text = formatPhrase(enMessageLabels, label);
-        failures.set(label.text, `“${text}” in ${name}, event ${scene.after.events}`);
+        const forBeginners = beginnerLabelPhrase(exchange, scene.after, false);
+        if (appendOf(exchange)) beginnerTexts.add(formatPhrase(enMessageLabels, forBeginners));
+        for (const label of [messageLabelPhrase(exchange, scene.after), forBeginners]) {
+          used.add(label.text);
+          const holds = CLAIMS[label.text] as Holds<Key>;
+          if (holds(exchange, scene, label.values) || failures.has(label.text)) continue;
+          const text = formatPhrase(enMessageLabels, label);
+          failures.set(label.text, `“${text}” in ${name}, event ${scene.after.events}`);
+        }
       }
     }
   }
@@ -166,6 +187,11 @@ beforeAll(() => {
 describe('The label of a message', () => {
   it('is true when the message is sent, also with bugs', () => {
     expect([...failures.values()]).toEqual([]);
+  });
+
+  it('mentions no entry, log, term or commit before a lesson has introduced them', () => {
+    expect([...beginnerTexts].filter((text) => /entr|log|term|commit/.test(text))).toEqual([]);
+    expect(beginnerTexts).toContain('I have x = 1');
   });
 
   it.runIf(IS_FULL_SIZE)('appears in at least one run, unless it requires a real server', () => {

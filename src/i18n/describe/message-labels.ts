@@ -1,6 +1,7 @@
 import type { AppendExchange, Exchange } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
+import { commandInSentence } from '../short-command-formats.js';
 import { nodeIn } from './phrase-parts.js';
 
 /** Returns a short label for a message in flight, written from the sender's point of view. */
@@ -10,7 +11,36 @@ export function messageLabelPhrase(exchange: Exchange, world: World) {
   return exchange.phase === 'reply' ? replyPhrase(exchange, world) : requestPhrase(exchange, world);
 }
 
-export type MessageLabelPhrase = PhrasesReturnedBy<{ label: typeof messageLabelPhrase }>;
+/** Returns a label for a reader who does not know about logs yet, and perhaps not about terms either. */
+export function beginnerLabelPhrase(exchange: Exchange, world: World, knowsTerms: boolean) {
+  const usual = messageLabelPhrase(exchange, world);
+  if (exchange.path !== '/append_entries') return usual;
+  const entry = exchange.request.entries.findLast(({ command }) => /^(SET|ADD|DEL) /.test(command));
+  const named = entry && { write: commandInSentence(entry.command) };
+  switch (usual.text) {
+    case 'store':
+    case 'store-several':
+      return named ? phrase('store-write', named) : phrase('asks-presence');
+    case 'stored':
+    case 'stored-several':
+      return named ? phrase('stored-write', named) : phrase('present');
+    case 'checks':
+    case 'committed':
+      return phrase('heartbeat');
+    case 'matches':
+      return phrase('received');
+    case 'no-match':
+      return phrase('missed-earlier');
+    case 'leads':
+      return knowsTerms ? usual : phrase('is-leader');
+    case 'old-term':
+      return knowsTerms ? usual : phrase('outdated');
+    default:
+      return usual;
+  }
+}
+
+export type MessageLabelPhrase = PhrasesReturnedBy<{ label: typeof beginnerLabelPhrase }>;
 
 function requestPhrase(exchange: Exchange, world: World) {
   switch (exchange.path) {

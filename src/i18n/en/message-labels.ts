@@ -30,4 +30,11 @@ export const enMessageLabels = defineEnglishTemplates<MessageLabelPhrase>()({
   failed: 'request failed',
   lost: 'gets lost',
   unreadable: 'unreadable reply',
+  'store-write': 'store {write}',
+  'stored-write': 'I have {write}',
+  'asks-presence': 'are you there?',
+  present: 'I’m here',
+  'missed-earlier': 'I missed something',
+  'is-leader': 'I am the leader',
+  outdated: 'you’re out of date',
 });

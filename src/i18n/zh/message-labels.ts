@@ -29,4 +29,11 @@ export const zhMessageLabels = defineChineseTemplates<MessageLabelPhrase>()({
   failed: '请求失败',
   lost: '途中丢失',
   unreadable: '应答无法解析',
+  'store-write': '请存储 {write}',
+  'stored-write': '我已有 {write}',
+  'asks-presence': '你在吗？',
+  present: '我在',
+  'missed-earlier': '我缺少之前的数据',
+  'is-leader': '我是领导者',
+  outdated: '你的消息已过期',
 });

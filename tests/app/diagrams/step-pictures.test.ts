@@ -78,10 +78,10 @@ function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Stil
   const causes = placed.filter(({ message }) => message.part === 'cause');
   const effects = placed.filter(({ message }) => message.part === 'effect');
   const labels = placeStepLabels(
-    causes[0] ? { message: causes[0].message, text: formatCauseLabel(step, en, false) } : null,
+    causes[0] ? { message: causes[0].message, text: formatCauseLabel(step, en, 'usual') } : null,
     effects.map(({ message }) => ({
       message,
-      text: formatMessageLabel(message.exchange, after, en, false),
+      text: formatMessageLabel(message.exchange, after, en, 'usual'),
     })),
     placed,
     obstacles,
@@ -177,7 +177,7 @@ describe.each(sampleOf(CASES))(
         );
         const emphasis = {
           partOf: createMessageRoleLookup(step),
-          causeLabel: formatCauseLabel(step, en, false),
+          causeLabel: formatCauseLabel(step, en, 'usual'),
         };
         const x = scaleLinear(window, [0, layout.width]);
         const { flights, events } = placeSpaceTimeElements(

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { showsFigure2Names } from '../../store/modes/lesson-view.js';
+import { labelVocabularyOf } from '../stage/messages/label-vocabulary.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import {
   createMessageRoleLookup,
@@ -12,13 +12,13 @@ import type { StepMessageHighlights } from './element-placement.js';
 export function useStepMessageHighlights(): StepMessageHighlights {
   const { raftarium } = useApp();
   const words = useWords();
-  const namesRpcs = useAppState(showsFigure2Names);
+  const vocabulary = useAppState(labelVocabularyOf);
   const step = useAppState((state) => findWorldsAroundStep(state, raftarium.playhead()));
   return useMemo(
     () => ({
       partOf: createMessageRoleLookup(step),
-      causeLabel: step === null ? '' : formatCauseLabel(step, words, namesRpcs),
+      causeLabel: step === null ? '' : formatCauseLabel(step, words, vocabulary),
     }),
-    [namesRpcs, step, words],
+    [vocabulary, step, words],
   );
 }

@@ -62,6 +62,11 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
   const { server, caption, selected, words, className = '', ariaDetails, onSelect } = props;
   const { raftarium } = useApp();
   const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
+  const hasRole = useHasRole();
+  const write = useLatestWrite(server);
+  const label = hasRole
+    ? nodeAriaLabel(server, words, ariaDetails, roleName)
+    : [server.id, server.status === 'down' && words.roles.down, write].filter(Boolean).join(', ');
   return (
     <g
       className={`${nodeClassNames(server, selected)} ${className}`}
@@ -72,7 +77,7 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
         role="button"
         tabIndex={0}
         aria-pressed={selected}
-        aria-label={nodeAriaLabel(server, words, ariaDetails, roleName)}
+        aria-label={label}
         data-node={server.id}
         {...buttonPressProps(() => onSelect(server.id))}
       >
@@ -81,11 +86,19 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
       {/* The text can be pressed like the disc. */}
       <g aria-hidden="true" onClick={() => onSelect(server.id)}>
         {caption && <rect className="target" {...boxOf(caption)} />}
-        <Caption {...props} />
+        <Caption {...props} eventWord={hasRole ? props.eventWord : undefined} />
       </g>
     </g>
   );
 }, arePropsEqualIgnoringTimers);
+
+const useHasRole = (): boolean =>
+  useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
+
+const useLatestWrite = ({ node }: RaftServer): string =>
+  useAppState((state) =>
+    partsHiddenByLesson(state).includes('log') ? latestWriteLabel(node, state.moment) : '',
+  );
 
 const useIsUnseenLeader = (server: RaftServer): boolean =>
   useAppState(
@@ -101,11 +114,9 @@ export function nodeClassNames(server: RaftServer, selected: boolean): string {
 
 /** Draws a server's disc. Its shape shows the role, and its colour shows the term. */
 export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) {
-  const write = useAppState((state) =>
-    partsHiddenByLesson(state).includes('log') ? latestWriteLabel(server.node, state.moment) : '',
-  );
+  const write = useLatestWrite(server);
   const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
-  const hasRole = useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
+  const hasRole = useHasRole();
   const role = roleOrStatusOf(server);
   const leads = useIsUnseenLeader(server) || role === 'leader';
   function details(): readonly string[] {

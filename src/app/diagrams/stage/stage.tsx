@@ -3,6 +3,7 @@ import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useAppState } from '../../ui/app-context.js';
 import { ClusterDiagram } from './cluster-diagram.js';
 import { useDiagramLayers } from '../diagram-layers.js';
+import { currentLessonStep } from '../../store/modes/lesson-view.js';
 
 export function Stage() {
   const { CapabilityStage } = useDiagramLayers();
@@ -13,7 +14,8 @@ export function Stage() {
       world.capabilities.length > 0 ||
       world.servers.some(({ node }) => node.log.start > 0 || !hasFixedMembers(node)),
   );
-  if (!hasCapabilities) return <ClusterDiagram />;
+  const picksServers = useAppState((state) => currentLessonStep(state)?.bet === true);
+  if (!hasCapabilities && !picksServers) return <ClusterDiagram />;
   return (
     <Suspense fallback={<ClusterDiagram />}>
       <CapabilityStage />

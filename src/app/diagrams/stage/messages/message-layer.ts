@@ -8,6 +8,7 @@ import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
+import type { LabelVocabulary } from './label-vocabulary.js';
 import { rankMessagesToLabel, type MessageLabelScope } from './message-label-choice.js';
 import { drawLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
@@ -41,8 +42,7 @@ export interface MessageLayerState extends Required<MessageFilter> {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
   readonly labelReach: MessageLabelScope;
-  /** True if a request's label is the name of its RPC. */
-  readonly namesRpcs: boolean;
+  readonly vocabulary: LabelVocabulary;
 }
 
 export interface MessageLayerOptions {
@@ -111,11 +111,11 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofHighlight, labelReach, namesRpcs }: MessageLayerState,
+    { ofHighlight, labelReach, vocabulary }: MessageLayerState,
   ): readonly MessageText[] {
     return rankMessagesToLabel(messages, world, ofHighlight, labelReach).map(({ message }) => ({
       message,
-      text: formatMessageLabel(message.exchange, world, words, namesRpcs),
+      text: formatMessageLabel(message.exchange, world, words, vocabulary),
     }));
   }
 
@@ -125,14 +125,14 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function syncStep(world: World, view: MessageLayerState): void {
     for (const erase of stepErasers) erase();
     stepErasers = [];
-    const { step, texts, namesRpcs } = view;
+    const { step, texts, vocabulary } = view;
     if (step === null) return;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const cause = placed.find(({ message }) => message.part === 'cause');
     const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
     const labels = placeStepLabels(
-      cause ? { message: cause.message, text: formatCauseLabel(step, words, namesRpcs) } : null,
+      cause ? { message: cause.message, text: formatCauseLabel(step, words, vocabulary) } : null,
       labelTextsOf(effects, world, view),
       placed,
       { geometry, texts },

@@ -5,7 +5,10 @@ import {
   type Exchange,
 } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
-import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js';
+import {
+  beginnerLabelPhrase,
+  messageLabelPhrase,
+} from '../../../../i18n/describe/message-labels.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatPhrase } from '../../../../i18n/phrases.js';
 import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
@@ -20,6 +23,7 @@ import {
 import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
+import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from './message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
 
@@ -93,28 +97,36 @@ export function createMessageRoleLookup(
   };
 }
 
-/** Returns the label of a message. If `namesRpcs` is true, a request is labelled with the name of its RPC. */
+/** Returns the label of a message. */
 export function formatMessageLabel(
   exchange: Exchange,
   world: World,
   words: Words,
-  namesRpcs: boolean,
+  vocabulary: LabelVocabulary,
 ): string {
   const { phase, path } = exchange;
-  return namesRpcs && phase === 'request' && path !== '/request'
-    ? RPC_NAMES[path]
-    : formatPhrase(words.messageLabels, messageLabelPhrase(exchange, world));
+  if (vocabulary === 'rpc-names' && phase === 'request' && path !== '/request')
+    return RPC_NAMES[path];
+  const label =
+    vocabulary === 'before-terms' || vocabulary === 'before-logs'
+      ? beginnerLabelPhrase(exchange, world, vocabulary === 'before-logs')
+      : messageLabelPhrase(exchange, world);
+  return formatPhrase(words.messageLabels, label);
 }
 
 /** Returns the label of the message that caused a step, or an empty string if there is no such message. */
-export function formatCauseLabel(step: WorldsAroundStep, words: Words, namesRpcs: boolean): string {
+export function formatCauseLabel(
+  step: WorldsAroundStep,
+  words: Words,
+  vocabulary: LabelVocabulary,
+): string {
   const cause = findStepTriggerMessage(step);
   if (cause === null) return '';
   const { exchange, failure } = cause;
   // Use the world before the step, because a heartbeat's label names what is new to its receiver.
   const label =
     failure === null
-      ? formatMessageLabel(exchange, step.before, words, namesRpcs)
+      ? formatMessageLabel(exchange, step.before, words, vocabulary)
       : words.messages[failure];
   return words.messages.withRoute(...senderAndReceiver(exchange), label);
 }
