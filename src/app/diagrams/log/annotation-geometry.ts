@@ -69,6 +69,7 @@ function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box 
   const row = logs.findIndex((log) => log.node === node);
   // The logs have no width before their first layout, and while they are hidden.
   if (row < 0 || spans.cells.width === 0 || columns.x(1) === 0) return null;
+  if (typeof column !== 'number' && spans[column].width === 0) return null;
   const vertical = { y: row * rows.row + (rows.row - rows.cell) / 2, height: rows.cell };
   if (column === 'term') return { x: spans.term.left, width: spans.term.width, ...vertical };
   if (column === 'vote') {

@@ -3,9 +3,10 @@ import { showsFigure2Names } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import type { LessonAids } from './lesson-aids.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
 
-interface Props {
+interface Props extends LessonAids {
   readonly columns: LogColumns;
   /** The length of the longest log. Later columns have no number. */
   readonly length?: number;
@@ -20,7 +21,13 @@ const FIGURE_2_HEADINGS = {
 } as const;
 
 /** The headings above the rows. An index that is too wide for its column keeps its last digits. */
-export function LogAxis({ columns, length = Infinity, trackRef }: Props) {
+export function LogAxis({
+  columns,
+  length = Infinity,
+  trackRef,
+  introducesLogs,
+  showsValues,
+}: Props) {
   const { log } = useWords();
   const hasFigure2Names = useAppState(showsFigure2Names);
   const headings = hasFigure2Names ? FIGURE_2_HEADINGS : log;
@@ -28,12 +35,19 @@ export function LogAxis({ columns, length = Infinity, trackRef }: Props) {
   return (
     <div className={hasFigure2Names ? 'log-axis figure-2-names' : 'log-axis'} aria-hidden="true">
       <span />
-      <span className="log-term" data-field="currentTerm">
-        {headings.term}
-      </span>
-      <span className="log-vote" data-field="votedFor">
-        {headings.voted}
-      </span>
+      {showsValues && <span className="log-value">{log.value}</span>}
+      {introducesLogs ? (
+        <span className="log-title">{log.index}</span>
+      ) : (
+        <>
+          <span className="log-term" data-field="currentTerm">
+            {headings.term}
+          </span>
+          <span className="log-vote" data-field="votedFor">
+            {headings.voted}
+          </span>
+        </>
+      )}
       <div ref={trackRef}>
         {columns.ranges.map(({ from, to }) => {
           if (from > Math.max(1, length)) return null;

@@ -9,6 +9,7 @@ import type {
   AnnotatedEvent,
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
+import type { MemoryOnlyState } from '../../../teaching/annotations/memory-only-state.js';
 import { useApp, useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -18,6 +19,10 @@ import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useDiagramLayers } from '../diagram-layers.js';
+import { AppliedValues } from './applied-values.js';
+import { MemoryOnlyFrame } from './disk-marks.js';
+import { INTRODUCED_SLOTS, type LessonAids } from './lesson-aids.js';
+import { indexRangePixelBounds, type IndexRange } from './log-columns.js';
 import type { LogRowProps } from './log-row-props.js';
 import { LogEntries } from './log-entries.js';
 import {
@@ -29,7 +34,8 @@ import { StruckOutEntry } from './struck-entry.js';
 import { layOutStruckOutEntries } from './struck-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
-interface Props extends LogRowProps {
+interface Props extends LogRowProps, LessonAids {
+  readonly memoryOnly?: MemoryOnlyState | null | undefined;
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
   readonly isSpotted?: boolean;
@@ -41,7 +47,15 @@ interface Props extends LogRowProps {
 /** One server's persistent state, as in Figure 2, and its commitIndex. */
 export const LogRow = memo(function LogRow(props: Props) {
   const { server, leader, columns, isTall, maxLines, onOpenFold, behind = 0 } = props;
-  const { length, isSpotted = false, moving, strike } = props;
+  const {
+    length,
+    isSpotted = false,
+    moving,
+    strike,
+    memoryOnly,
+    introducesLogs = false,
+    showsValues = false,
+  } = props;
   const words = useWords();
   const { LogCauseHighlights } = useDiagramLayers();
   const { id, node } = server;
@@ -66,7 +80,12 @@ export const LogRow = memo(function LogRow(props: Props) {
   const struck = strike
     ? layOutStruckOutEntries(strike, log.length, { columns, isTall, em, next })
     : [];
-  const hasDot = (index: number) => index > log.length + behind && index <= length;
+  function renderMissing({ from }: IndexRange) {
+    if (from <= log.length + behind) return null;
+    if (introducesLogs)
+      return from <= Math.max(length, INTRODUCED_SLOTS) && <i className="log-slot" />;
+    return from <= length && <i className="missing-dot" />;
+  }
   return (
     <li
       ref={motion}
@@ -74,7 +93,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       aria-label={words.log.row(id, words.roles[role], log.length - log.start)}
     >
       <RowHeading
-        server={server}
+        {...{ server, memoryOnly, introducesLogs, showsValues }}
         isTermKnown={!unrecorded.has('currentTerm') && !wasNeverReached(server)}
         isVoteKnown={!unrecorded.has('votedFor') && !wasNeverReached(server)}
       />
@@ -88,8 +107,16 @@ export const LogRow = memo(function LogRow(props: Props) {
           {...{ server, columns, isTall, maxLines, onOpenFold }}
           moving={annotations}
           struck={struck}
-          renderMissing={({ from }) => hasDot(from) && <i className="missing-dot" />}
+          renderMissing={renderMissing}
         />
+        {memoryOnly?.logFrom != null && (
+          <MemoryOnlyFrame
+            box={indexRangePixelBounds(columns, {
+              from: memoryOnly.logFrom,
+              to: Math.max(1, log.length),
+            })}
+          />
+        )}
         {hasIndexMarkers && (
           <MatchAndNextIndexMarkers
             {...{ leader, columns, length, struck }}
@@ -131,8 +158,10 @@ export function RowHeading({
   server,
   isTermKnown,
   isVoteKnown,
-}: {
-  readonly server: RaftServer;
+  memoryOnly,
+  introducesLogs,
+  showsValues,
+}: Pick<Props, 'server' | 'memoryOnly' | keyof LessonAids> & {
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
 }): Markup {
@@ -146,14 +175,23 @@ export function RowHeading({
     <>
       <ServerName server={server} />
       <span className="log-label">{roles[roleOrStatusOf(server)]}</span>
-      <div className={`log-term ${color} ${isPointed ? 'pointed' : ''}`}>
-        <span className="log-label">{log.term} </span>
-        {isTermKnown ? currentTerm : '?'}
-      </div>
-      <div className={`log-vote ${color}`}>
-        <span className="log-label">{log.voted} </span>
-        {votedFor === null ? noVote : <b>{votedFor}</b>}
-      </div>
+      {showsValues && <AppliedValues server={server} />}
+      {introducesLogs ? (
+        <div className="log-title">{log.name}</div>
+      ) : (
+        <>
+          <div className={`log-term ${color} ${isPointed ? 'pointed' : ''}`}>
+            <span className="log-label">{log.term} </span>
+            {isTermKnown ? currentTerm : '?'}
+            {memoryOnly?.term && <MemoryOnlyFrame />}
+          </div>
+          <div className={`log-vote ${color}`}>
+            <span className="log-label">{log.voted} </span>
+            {votedFor === null ? noVote : <b>{votedFor}</b>}
+            {memoryOnly?.vote && <MemoryOnlyFrame />}
+          </div>
+        </>
+      )}
     </>
   );
 }

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { lessonAidsOf } from '../../../src/app/diagrams/log/lesson-aids.js';
+import { labelVocabularyOf } from '../../../src/app/diagrams/stage/messages/label-vocabulary.js';
+import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
+import { scenarioAt } from '../../support/opened-scenario.js';
+
+/** Returns the page's state at each step of a lesson. */
+async function statesOf(name: string) {
+  const page = scenarioAt('replication');
+  const { getState } = page.store;
+  await openLessonByName(page, name);
+  return getState()
+    .runDescription!.lesson!.parts.flatMap(({ steps }) => steps)
+    .map((_, index) => {
+      openLessonStep(page, getState().runDescription!, index);
+      return getState();
+    });
+}
+
+it.each([
+  ['write', { introducesLogs: true, showsValues: true }],
+  ['disk', { introducesLogs: false, marksDisk: true }],
+  ['five-logs', { introducesLogs: false, showsValues: false, marksDisk: false }],
+])('Every step of the lesson "%s" draws its logs with %o', async (name, aids) => {
+  for (const state of await statesOf(name)) expect(lessonAidsOf(state)).toMatchObject(aids);
+});
+
+it('A later lesson shows values only in the steps about applying entries', async () => {
+  const shown = (await statesOf('figure-2')).map((state) => lessonAidsOf(state).showsValues);
+  expect([...new Set(shown)]).toEqual([false, true]);
+});
+
+it.each([
+  ['majority', ['before-terms']],
+  ['leader', ['before-terms', 'before-logs']],
+  ['write', ['usual']],
+])('Messages in the lesson "%s" are labelled with the vocabularies %j', async (name, expected) => {
+  expect([...new Set((await statesOf(name)).map(labelVocabularyOf))]).toEqual(expected);
+});
