@@ -6,6 +6,7 @@ import {
   LESSON_NAMES,
   COURSE_EXAM_LOADERS,
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import earlierQuestions from '../../../src/teaching/scenarios/earlier-questions.json';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { parseResultLine } from '../../../src/formats/parse-result-line.js';
@@ -87,6 +88,37 @@ describe('A built-in lesson or test', () => {
   );
 });
 
+describe('Progress saved before a lesson was reordered', () => {
+  it.each([
+    ['five-logs', 3, 3, 0],
+    ['five-logs', 8, 8, 2],
+    ['five-logs', 9, 10, 10],
+    ['five-logs', 11, 10, 11],
+    ['five-logs', 12, 11, 12],
+    ['majority', 1, 0, 1],
+    ['majority', 4, 1, 3],
+    ['majority', 7, 3, 7],
+  ])(
+    'in %s at step %i with %i answers continues at step %i',
+    async (name, step, count, expected) => {
+      const answers = Object.fromEntries(Array.from({ length: count }, (_, id) => [id, 1]));
+      const before = { step, began: 1, done: step === 12, answers, wrote: { 12: 'It retries.' } };
+      const page = await loadPageWith(JSON.stringify({ [name]: before }));
+      expect(page.loadLessonProgress(readLesson(`lessons/${name}`))).toEqual({
+        ...before,
+        step: expected,
+      });
+    },
+  );
+
+  it('is moved only once', async () => {
+    const lesson = readLesson('lessons/five-logs');
+    const page = await loadPageWith('{"five-logs":{"step":3,"began":1,"done":false,"answers":{}}}');
+    page.saveCurrentStep(lesson, 2);
+    expect((await loadPageWith(page.stored())).loadLessonProgress(lesson).step).toBe(2);
+  });
+});
+
 describe('Progress saved by the first release', () => {
   const [majority, test] = [readLesson('lessons/majority'), readLesson('tests/test-a')];
   // A link from that release contains the lesson without a version.
@@ -142,7 +174,10 @@ describe('Progress saved by the first release', () => {
         question: String,
         answer: String,
       });
-      const answered = listLessonQuestions(before).flatMap(({ answers }, id) => {
+      // The first version of the lesson on elections has its own wording.
+      const asked =
+        before === leader.lesson ? earlierQuestions.leader : listLessonQuestions(before);
+      const answered = asked.flatMap(({ answers }, id) => {
         const answerId = result.firstAnswers[id];
         return answerId == null ? [] : [english(answers[answerId]!.say)];
       });

@@ -107,7 +107,7 @@ const acknowledgedByS1 = (count: number) => holds({ acknowledged: count, on: ['S
 /** A step, its key, where the runs part, the time to which they play, what is observed, and all values that occur. */
 // oxfmt-ignore
 const KEYS: readonly (readonly [string, string, typeof fromStart, number, (played: Played) => unknown, readonly unknown[]])[] = [
-  ['majority 5', 'No, it is only one of three', fromQuestion, 979, acknowledgedByS1(2), [true]],
+  ['majority 4', 'No, it is only one of three', fromQuestion, 979, acknowledgedByS1(2), [true]],
   ['majority 9', 'One, just as with three', fromStart, 2000, acknowledgedByS1(1), [true]],
   ['leader 3', 'They keep hearing from S2', fromQuestion, 309, holds({ elections: 1 }), [true]],
   ['leader 5', 'Nobody', fromQuestion, 230, hasWon, [false]],
@@ -228,6 +228,26 @@ function withReplacedLeader(): ManualCluster {
   write(cluster, 'S1', 'S2');
   return elect(cluster, 'S3', 'S4', 'S5');
 }
+
+it.each([
+  [5, 'Yes, if it was a leader that was cut off'],
+  [7, 'Yes, if no term-3 entry reached a majority'],
+  [8, 'No, terms never go down'],
+  [9, 'No, entry 1 doesn’t match'],
+])('The solver agrees about the logs in five-logs %i: “%s”', (step, key) => {
+  const { figure } = stepWithKey(`five-logs ${step}`, key);
+  const logs = figure!.map(({ log }) => log as number[]);
+  expect(solve([...logs, [1], [1], [1]]).possible).toBe(key.startsWith('Yes'));
+});
+
+it('Only S3 and S4 can win with the logs from before the repair', () => {
+  const { figure } = stepWithKey('five-logs 10', 'S3 or S4');
+  const running = figure!.map(({ name }) => name);
+  const logs = figure!.map(({ log }) => log as number[]).toSpliced(1, 0, []);
+  const wins = (id: string) =>
+    roleOf(elect(clusterWith(logs), id, ...running).node(id)) === 'leader';
+  expect(running.filter(wins)).toEqual(['S3', 'S4']);
+});
 
 describe('In test B', () => {
   it('the first log is impossible only because of its last entry', () => {

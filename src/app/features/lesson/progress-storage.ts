@@ -14,6 +14,7 @@ import {
 import { readStoredFields, writeStored } from '../../store/util/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
+import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
 import { isSameWording } from './same-wording.js';
 import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
 import { countLessonSteps } from './step-lookup.js';
@@ -144,7 +145,8 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
   // Progress under an old title belongs to the lesson's first version.
   const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
   const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
-  if (stored !== undefined) return inCurrentFormat(stored);
+  if (stored !== undefined)
+    return adaptToStepOrder(inCurrentFormat(stored), name, questionsOf(runDescription));
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
       versionKeyCoversLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
@@ -280,7 +282,12 @@ export function resetLessonProgress(runDescription: RunDescription): void {
 
 function saveProgress(runDescription: RunDescription, progress: StoredProgress): void {
   const lesson = customLessonOf(runDescription);
-  const record = { ...progress, ...(lesson && { steps: stepIdentitiesOf(lesson) }) };
+  const asked = questionStepsOf(lessonIdOf(runDescription), questionsOf(runDescription));
+  const record = {
+    ...progress,
+    ...(asked && { asked }),
+    ...(lesson && { steps: stepIdentitiesOf(lesson) }),
+  };
   const changes = { ...unsaved, [progressKeyOf(runDescription)]: record };
   unsaved = writeStored('local', STORAGE_KEY, { ...loadAllProgress(), ...changes }) ? {} : changes;
 }

@@ -15,6 +15,8 @@ export interface StoredProgress {
   readonly answers: SavedAnswers;
   /** The furthest step that the learner has reached, if it is not the current one. */
   readonly reached?: number;
+  /** The step of each question when this was saved. Only built-in lessons that were reordered have it. */
+  readonly asked?: readonly number[];
   /** The sentences that the learner wrote, by the number of their step. */
   readonly wrote?: Readonly<Record<number, string>>;
   /** The steps at which the learner has compared a written answer with the expected points. */
