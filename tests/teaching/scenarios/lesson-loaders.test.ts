@@ -135,13 +135,10 @@ describe('The course', () => {
     const texts = CORE_LESSON_NAMES.flatMap((name) => {
       const lesson = lessonIn(fileOf(name));
       const steps = lesson.parts.flatMap((part) => part.steps);
-      return steps.flatMap(({ say, ask, answers, points, do: action, seen }, step) => [
-        {
-          text: JSON.stringify([say, ask, answers, points, action]),
-          later: hiddenPagePartsAt(lesson, step),
-        },
-        { text: JSON.stringify([seen]), later: hiddenPagePartsAt(lesson, step + 1) },
-      ]);
+      return steps.map(({ say, ask, answers, points, do: action, seen }, step) => ({
+        text: JSON.stringify([say, ask, answers, points, action, seen]),
+        later: hiddenPagePartsAt(lesson, step),
+      }));
     });
     const early = texts.flatMap(({ text, later }) =>
       later.flatMap((part) => {

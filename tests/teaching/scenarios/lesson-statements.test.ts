@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { latestWriteLabel } from '../../../src/app/diagrams/stage/latest-write.js';
+import { nextMoment } from '../../../src/core/history/moment.js';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { termsOf } from '../../support/nodes.js';
 import { sampleOf } from '../../support/sample.js';
 
 /** The moment at the end of each step. Tests count the steps from 0. */
@@ -22,6 +24,68 @@ function stepEndsOf(name: string) {
     });
   });
 }
+
+it('The lesson on majorities asks for two of them among five connected servers', () => {
+  const { servers, cuts } = stepEndsOf('majority')[5]!.world;
+  expect([servers.length, cuts]).toEqual([5, []]);
+});
+
+describe('The lesson on elections', () => {
+  const ends = stepEndsOf('leader').map(({ world }) => world);
+
+  it('has S1 start term 2 while the votes for term 1 are on their way', () => {
+    const { servers, exchanges } = ends[8]!;
+    expect(servers.map(({ node }) => `${node.currentTerm} ${node.votedFor}`)).toEqual([
+      '2 S1',
+      '1 S1',
+      '1 S1',
+    ]);
+    expect(exchanges.map(({ from }) => from)).toEqual(['S1', 'S1', 'S1', 'S1']);
+  });
+
+  it('shows only the first heartbeats once the longer timers have worked', () => {
+    expect(ends[9]!.exchanges).toHaveLength(2);
+  });
+});
+
+it('The lesson on a write sets x first on the leader, and then on all three', () => {
+  const ends = stepEndsOf('write');
+  const valuesAt = (step: number) =>
+    ends[step]!.world.servers.map(({ machine }) => machine.get('x'));
+  expect([valuesAt(2), valuesAt(5)]).toEqual([
+    ['5', undefined, undefined],
+    ['5', '5', '5'],
+  ]);
+});
+
+describe('The lesson on five logs', () => {
+  const ends = stepEndsOf('five-logs');
+  const nodesAt = (step: number) => ends[step]!.world.servers.map(({ node }) => node);
+
+  it('moves nextIndex back with each rejection, and repairs S3 first', () => {
+    expect([0, 1].map((step) => nodesAt(step)[1]!.leadership)).toMatchObject([
+      { nextIndex: { S1: 3, S3: 3, S4: 3, S5: 3 } },
+      { nextIndex: { S1: 2 } },
+    ]);
+    expect(termsOf(nodesAt(1)[2]!.log)).toEqual([1, 2, 4]);
+  });
+
+  it.each([
+    [3, [1, 2, 4, 5]],
+    [12, [1, 2, 4, 5, 5]],
+  ])('ends step %i with five equal, committed logs', (step, terms) => {
+    for (const { log, commitIndex } of nodesAt(step))
+      expect([termsOf(log), commitIndex]).toEqual([terms, terms.length]);
+  });
+
+  it('loses the reply of S3', () => {
+    let moment = ends[10]!;
+    while (moment.world.event.kind !== 'command') moment = nextMoment(moment);
+    expect(moment.world.event.facts).toMatchObject([
+      { kind: 'message-dropped', to: 'S3', leg: 'reply' },
+    ]);
+  });
+});
 
 describe('The lesson on retries', () => {
   const ends = stepEndsOf('only-once');
@@ -98,6 +162,7 @@ it.each([
   ['one-two', 2, ['x=1', 'x=1']],
   ['one-two', 4, ['x=3', 'x=2']],
   ['one-two', 5, ['x=2?', 'x=1']],
+  ['one-two', 7, ['x=3', 'x=2']],
   ['majority', 6, ['x=2?', 'x=2?', 'x=3', 'x=3', 'x=3']],
 ])('Only unconfirmed writes have a question mark in %s, step %i', (name, step, labels) => {
   const moment = stepEndsOf(name)[step]!;
