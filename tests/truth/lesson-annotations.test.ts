@@ -48,7 +48,7 @@ const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number 
 describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
   it('each step has a highlight target, and a result if it plays', async () => {
     const steps = await playSteps(name);
-    const withPicture = steps.filter(({ step }) => !step.points && !step.figure);
+    const withPicture = steps.filter(({ step }) => !step.figure);
     expect(numbersOf(withPicture.filter(({ step }) => !step.about))).toEqual([]);
     expect(numbersOf(steps.filter(({ step, plays }) => plays && !step.seen))).toEqual([]);
   });
