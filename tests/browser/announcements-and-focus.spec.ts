@@ -17,7 +17,7 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
   await expect(liveRegion).toContainText(await card.locator('.seen').innerText());
   await expect(liveRegion).not.toContainText(step);
   await next.press('Enter');
-  const question = await card.locator('.ask').innerText();
+  const question = await card.locator('.question').innerText();
   await expect(liveRegion).toContainText(question);
   for (const answer of await card.locator('.answers button span').allInnerTexts())
     await expect(liveRegion).toContainText(answer);
@@ -36,7 +36,7 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
 test('A step is announced even when the headline is hidden', async ({ app, page }) => {
   for (const address of ['/lesson/one-two/', '/scenario/replication/?parts=stage,log&play=no']) {
     await app.open(address);
-    await app.step();
+    await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('status').first()).toHaveText(/\p{L}/u);
   }
 });

@@ -146,7 +146,7 @@ test.describe('On a phone in landscape', () => {
     page,
   }) => {
     await app.open('/lesson/majority/');
-    await page.locator('.step-track').waitFor();
+    await page.locator('.step-number').waitFor();
     await page.locator('.to-menu').tap();
     await page.locator('.to-space-time').tap();
     await expect(page.locator('.lane-names button').last()).toBeInViewport();

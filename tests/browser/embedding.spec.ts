@@ -267,7 +267,9 @@ for (const attributes of ['scenario="figure-8"', 'lesson="majority"']) {
     await page.setViewportSize({ width: 390, height: 664 });
     await page.goto(await serve(element(attributes)));
     const frame = page.frameLocator('iframe');
-    await expect(frame.locator('.headline-actions .primary')).toBeInViewport({ ratio: 1 });
+    await expect(frame.locator(':is(.headline-actions, .lesson-controls) .primary')).toBeInViewport(
+      { ratio: 1 },
+    );
     expect(
       await frame.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight),
     ).toBe(0);

@@ -204,8 +204,8 @@ test('A saved picture leaves room for an icon between two words', async ({ app, 
 });
 
 for (const { address, shown, absent } of [
-  { address: '/lesson/one-two/', shown: '.headline > *', absent: 'term' },
-  { address: '/lesson/five-logs/', shown: '.headline > *, .figure span', absent: 'voted' },
+  { address: '/lesson/one-two/', shown: '.premise', absent: 'term' },
+  { address: '/#lesson=test-a', shown: '.question, .figure span', absent: 'voted' },
   { address: '/scenario/figure-8/?play=no', shown: '.headline > *', absent: 'partition' },
 ])
   test(`A saved picture of ${address} has the author's headline, and nothing that the page hides`, async ({
@@ -213,7 +213,7 @@ for (const { address, shown, absent } of [
     page,
   }) => {
     await app.open(address);
-    await expect(app.headline).toBeVisible();
+    await expect(page.locator(shown).first()).toBeVisible();
     const texts = await page.locator(shown).allTextContents();
     await app.openShare('picture');
     const pictureWords = await wordsOfSavedPicture(page);

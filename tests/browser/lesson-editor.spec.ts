@@ -36,18 +36,18 @@ test('A question takes at most six clicks, and a phone shows its outcome and fee
   const student = await context.newPage();
   await student.setViewportSize({ width: 390, height: 664 });
   await student.goto(link);
-  await expect(student.getByRole('heading', { level: 1 })).toHaveText('What now?');
+  await expect(student.locator('.question')).toHaveText('What now?');
   const leader = student.locator('.stage').getByText(words.page.roles.leader, { exact: true });
   await expect(leader).toHaveCount(0);
   await student.getByRole('button', { name: 'Nothing' }).click();
   await expect(student.locator('.answer-feedback .wrong')).toBeVisible();
   await expect(student.getByRole('heading', { level: 1 })).toContainText(/S\d/);
-  await expect(student.locator('.lesson-card .ask')).toBeHidden();
+  await expect(student.locator('.lesson-card .headline')).toBeInViewport();
   // While a step plays, this key skips to its end.
   await student.keyboard.press('PageDown');
   for (const answer of ['.right', '.wrong'])
     await expect(student.locator(`.answer-feedback ${answer}`)).toBeInViewport({ ratio: 0.95 });
-  await expect(student.getByRole('heading', { level: 1 })).toHaveText('What now?');
+  await expect(student.locator('.question')).toHaveText('What now?');
   await expect(leader).toBeInViewport();
   await expect(student.locator('.log-row').last()).toBeInViewport();
 });
@@ -79,7 +79,7 @@ test('The editor keeps a question through a reload, a removal with Undo, and an 
   await expect(question).toHaveValue('Continued');
 });
 
-test('A lesson flags a violation only when the student gets there, and keeps its counter readable', async ({
+test('A lesson flags a violation only when the student gets there', async ({
   app,
   page,
   context,
@@ -107,12 +107,13 @@ test('A lesson flags a violation only when the student gets there, and keeps its
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const student = await context.newPage();
   await student.goto(link);
-  await expect(student.getByRole('heading', { level: 1 })).toHaveText('Is this safe?');
+  await expect(student.locator('.question')).toHaveText('Is this safe?');
+  await student.getByRole('button', { name: words.lesson.experiment }).click();
   await expect(student.locator('.term-labels')).toBeAttached();
   await expect(student.locator('.violation-flag')).toHaveCount(0);
   await student.getByRole('button', { name: 'Two leaders' }).click();
   await expect(student.locator('.violation-flag')).toBeVisible({ timeout: 60_000 });
-  await expect(student.locator('.by-broken .step-number')).toHaveCSS('color', 'rgb(255, 255, 255)');
+  await expect(student.locator('.lesson-card .by-broken')).toBeInViewport();
 });
 
 test('The editor says at once that a recording cannot become a lesson', async ({ app, page }) => {

@@ -32,14 +32,6 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
       await expectNoAxeViolations(page, 'a question');
       expect(await pageOverflow(page)).toEqual([0, 0]);
-      await switchLesson(page, 'five-logs');
-      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
-      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-      await lesson.locator('.answers button').first().click();
-      await expect(lesson.locator('.answer-feedback .right')).toBeVisible();
-      await expect(lesson.locator('.figure td').first()).toHaveText('t1');
-      if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
-      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
       // Stage, step and logs each have their own place.
       await switchLesson(page, 'own-term');
       await expect(page.locator(NEXT_BUTTON)).toBeInViewport({ ratio: 1 });
@@ -62,37 +54,11 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
         await expect(page.locator('.step-number')).toBeInViewport({ ratio: 1 });
         await lesson.locator('.answers button').last().click();
         await expect(lesson.locator('.seen')).toBeAttached();
-        const result = await lesson.locator('.seen').textContent();
-        expect(result).toContain((await page.locator('h1').textContent())!);
-        for (const part of ['.headline', '.answer-feedback'])
+        for (const part of ['.seen', '.answer-feedback'])
           await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
         await expect(page.locator(NEXT_BUTTON)).toBeInViewport({ ratio: 1 });
       }
     });
-  });
-}
-
-for (const viewport of [
-  { width: 820, height: 1100 },
-  { width: 844, height: 340 },
-]) {
-  test(`A step’s text is the headline, and appears only there, at ${viewport.width} × ${viewport.height}`, async ({
-    app,
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    await app.open('/lesson/leader/');
-    await expect(app.headline).toHaveText('Who will act first?');
-    await expect(app.headline).toBeInViewport({ ratio: 0.99 });
-    await expect(app.headlineRegion.getByText(/When.that.runs.out/)).toBeInViewport({
-      ratio: 0.99,
-    });
-    await expect(page.locator('.lesson-card')).not.toContainText(/Who.will.act|When.that.runs/, {
-      useInnerText: true,
-    });
-    await expect(page.locator('.answers')).toBeInViewport({ ratio: 1 });
-    const stepNumber = page.locator('.step-number');
-    expect(await stepNumber.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   });
 }
 
@@ -101,7 +67,7 @@ test('A frame without a headline shows the step’s text above its answers', asy
   page,
 }) => {
   await app.open('/lesson/leader/?parts=stage,log');
-  await expect(page.locator('.lesson-card .ask')).toBeVisible();
+  await expect(page.locator('.lesson-card .question')).toBeVisible();
 });
 
 test('The space bar leads through a lesson, but waits for each answer', async ({ page }) => {
@@ -128,10 +94,10 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
   page,
 }) => {
   await app.open('/lesson/leader-dies/');
+  await page.getByRole('button', { name: words.lesson.experiment }).click();
   await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
-  await app.exitButton.click();
-  await expect(app.playButton).toBeVisible();
+  await page.getByRole('button', { name: words.lesson.resume }).click();
   await expect(page.locator(NEXT_BUTTON)).toHaveText('Ask S1 to write x = 2');
   await expect(app.modeName).toContainText(words.page.modes.numberedLesson(5));
   await app.exitButton.click();
@@ -140,6 +106,7 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
 
 test('A paused detour from a lesson is still paused after a reload', async ({ app, page }) => {
   await app.open('/lesson/leader-dies/');
+  await page.getByRole('button', { name: words.lesson.experiment }).click();
   await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await app.pauseButton.click();
   await page.reload();
@@ -172,26 +139,6 @@ for (const [path, viewport] of [
     expect(questions).toBeGreaterThan(5);
   });
 }
-
-test('The cluster stays in place when a lesson introduces the logs, the actions and the timeline', async ({
-  app,
-  page,
-}) => {
-  await app.open('/lesson/leader/');
-  await expect(page.locator('.answers')).toBeVisible();
-  await expect(page.locator('.log')).toBeHidden();
-  await expect(page.locator('.step-track button:not([aria-disabled="true"])')).toHaveCount(1);
-  // Its top depends on the length of the step's text.
-  const edges = async () => {
-    const { x, y, width, height } = await boundingBoxOf(page.locator('.stage'));
-    return [x, width, y + height].map(Math.round);
-  };
-  const place = await edges();
-  await switchLesson(page, 'two-leaders');
-  await expect(page.locator('.log')).toBeVisible();
-  await expect(page.locator('.timeline')).toBeVisible();
-  expect(await edges()).toEqual(place);
-});
 
 test('A screen reader hears nothing of commits in the logs until a lesson has explained them', async ({
   app,
@@ -226,7 +173,7 @@ test('A teacher picks a moment in the lesson editor, and shares the lesson from 
   await expect(link).toHaveValue(/#run=/);
   const student = await page.context().newPage();
   await student.goto(await link.inputValue());
-  await expect(student.getByRole('heading', { level: 1 })).toHaveText('Watch the timers.');
+  await expect(student.locator('.premise')).toHaveText('Watch the timers.');
 });
 
 test('A quiz ends with the wrong answers, the right ones, and a link to the lesson for each', async ({
@@ -261,6 +208,17 @@ test.describe('A newcomer', () => {
     await page.clock.runFor(15_000);
     await expect(app.headline).toHaveText(greetingPattern('survived'));
     await expect(page.getByRole('button', { name: words.page.greeting.startLesson })).toBeVisible();
+  });
+
+  test('is offered lesson 1 until a lesson is opened', async ({ app, page }) => {
+    await app.open('/');
+    const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
+    await app.step();
+    await expect(app.headline).not.toHaveText(greetingPattern('purpose'));
+    await offer.click();
+    await app.exitButton.click();
+    await expect(app.headlineRegion).toBeVisible();
+    await expect(offer).toHaveCount(0);
   });
 
   test('is told to press Play if the page does not move by itself', async ({ app, page }) => {

@@ -113,16 +113,11 @@ test('A lesson keeps the cluster, the log and its text in view, up to the last s
     else if ((await next.count()) > 0) await next.dispatchEvent('click');
     else await page.keyboard.press('PageDown');
     if ((await card.locator('.seen').count()) === 0) continue;
-    for (const part of [app.cluster, app.logRow('S3'), app.headline, next])
+    for (const part of [app.cluster, app.logRow('S3'), card.locator('.seen'), next])
       await expect(part).toBeInViewport({ ratio: 0.95 });
   }
   await card.getByRole('button', { name: words.lesson.compare }).tap();
-  for (const part of [
-    sentence,
-    card.getByText(words.lesson.submit.title),
-    card.getByText(words.lesson.startOver, { exact: true }),
-    next,
-  ])
+  for (const part of [app.logRow('S3'), card.locator('.points'), next])
     await expect(part).toBeInViewport({ ratio: 1 });
 });
 
@@ -141,17 +136,19 @@ test('Lesson steps about logs, snapshots and members show the relevant view and 
   await page.addInitScript(() => {
     const at = { began: 1, done: false, answers: {} };
     const progress = {
-      'five-logs': { ...at, step: 6 },
       'log-grows@2': { ...at, step: 8 },
       'joint-consensus': { ...at, step: 3 },
     };
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
   await app.open('/lesson/five-logs/');
-  await expect(app.logRow('S5').getByTitle(/^nextIndex/)).toBeInViewport({ ratio: 1 });
-  // Play is the largest button, and must not give the answer away.
-  await app.playButton.tap();
-  await expect(page.locator('.answers button').first()).toBeVisible();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(app.logRow('S5').getByTitle(/^nextIndex/)).toBeInViewport({
+      ratio: 1,
+      timeout: 500,
+    });
+  }).toPass();
   // Even the smallest snapshot is drawn as a book, with a spine and pages.
   await switchLesson(page, 'log-grows');
   await expect(page.locator('.message.request .snapshot-block .pages')).toHaveCount(1);
@@ -196,35 +193,4 @@ test('With five servers, the cluster is 200 px high and every log is in view', a
     await page.keyboard.press('PageDown');
     await expectRoom();
   }
-});
-
-for (const lesson of ['leader', 'own-term'])
-  test(`The cluster keeps its size through the lesson "${lesson}"`, async ({ app, page }) => {
-    await app.open(`/lesson/${lesson}/`);
-    await page.locator('.lesson-controls').waitFor();
-    const heights = new Set<number>();
-    while ((await page.locator('.lesson-card textarea').count()) === 0) {
-      const box = await page.locator('.stage').boundingBox();
-      if (box !== null) heights.add(box.height);
-      await page.keyboard.press('PageDown');
-    }
-    expect(heights.size).toBe(1);
-    expect(Math.min(...heights)).toBeGreaterThan(160);
-  });
-
-test('A question about the logs hides the cluster only while both do not fit', async ({
-  app,
-  page,
-}) => {
-  await page.addInitScript(() => {
-    const progress = { 'five-logs': { began: 1, done: false, answers: {}, step: 6 } };
-    localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
-  });
-  await page.setViewportSize({ width: 360, height: 440 });
-  await app.open('/lesson/five-logs/');
-  await expect(page.locator('.answers')).toBeInViewport({ ratio: 1 });
-  await expect(app.logRow('S5')).toBeInViewport();
-  await expect(app.cluster).toBeHidden();
-  await page.setViewportSize({ width: 390, height: 664 });
-  await expect(app.cluster).toBeVisible();
 });

@@ -99,14 +99,14 @@ test('In a lecture, a detour from a lesson stays paused, shows its headline, and
   await app.open('/#class=lesson/five-logs');
   const card = page.locator('.lesson-card');
   await expect(card.locator('.answers')).toBeVisible();
-  const question = await app.headline.innerText();
+  const question = await card.locator('.question').innerText();
   await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S2' })");
   await expect(app.headlineRegion).toContainText(factPattern('you-crashed'));
   await page.reload();
   await expect(app.headlineRegion).toContainText(factPattern('you-crashed'));
   await expect(app.playButton).toBeVisible();
   await app.exitButton.click();
-  await expect(app.headline).toHaveText(question);
+  await expect(card.locator('.question')).toHaveText(question);
   await page.keyboard.press('PageDown');
   await expect(card.locator('.answer-feedback')).toBeVisible();
   expect(await card.textContent()).not.toContain(words.lesson.skipped);

@@ -12,7 +12,7 @@ const DEVICES = ['projector', 'laptop', 'phone'] as const;
 /** Ends a tour that makes no progress. No scenario or lesson has this many views. */
 const MAX_VIEWS = 60;
 
-const PLAYING = '.play .lucide-pause';
+const PLAYING = `:is(.play, .pause:not([aria-disabled='true'])) .lucide-pause`;
 
 /** Matches while a lesson plays to the end of a step, but not while it plays up to the learner's action. */
 const PLAYING_TO_STEP_END = `body:has(${PLAYING}) .lesson-controls .forward`;

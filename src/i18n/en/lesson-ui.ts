@@ -5,15 +5,19 @@ export const enLessonUi = {
   step: (at: number, of: number) => `Step ${at} of ${of}`,
   steps: 'Steps',
   next: 'Next step',
+  skip: 'Skip ahead',
+  back: 'Back',
+  replay: 'Replay',
+  experiment: 'Experiment',
+  index: 'index',
   toNext: 'Next lesson',
   secondPart: 'Open part 2',
   toList: 'All lessons',
   yours: 'your answer is wrong',
-  theRight: 'the correct answer is',
+  verdicts: { right: 'Right.', wrong: 'Not quite.' },
   correction: 'Correct answer: ',
-  /** The next three texts are only read aloud. */
-  beforeAnswer: (verdict: string) => `${verdict}: `,
   fullStop: '.',
+  /** This text is only read aloud. */
   pressTab: 'Press Tab to choose an answer.',
   pictureLater: 'The picture now shows a later moment than the question.',
   inherited: {
@@ -29,7 +33,7 @@ export const enLessonUi = {
   isRight: 'correct',
   /** The error shown instead of a step's result if the run never reaches the end of the step. */
   lost: 'There is a mistake in this lesson: the run never reaches the end of this step. Please tell your teacher.',
-  away: 'You are on your own branch now, so try anything you like. Exit takes you back to the lesson.',
+  away: 'Try anything you like. The lesson waits for you.',
   otherBranch: 'This branch is not part of the lesson.',
   resume: 'Continue the lesson',
   inWords: 'Explain it in your own words.',

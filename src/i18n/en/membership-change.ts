@@ -107,6 +107,18 @@ export const enMembershipChange = {
       remove: (ids: Ids) => [`Remove ${and(ids)}`, 'it no longer counts once the entry is stored'],
     },
   },
+  majorities: {
+    first: 'Group 1',
+    second: 'Group 2',
+    pickFirst: (needed: number, all: number) =>
+      `Select a majority: any ${needed} of the ${all} servers.`,
+    pickSecond: 'Now select a second majority.',
+    avoid: (ids: Ids) => `Can you do it without ${or(ids)}?`,
+    shared: (ids: Ids) => `${and(ids)} ${ids.length === 1 ? 'is' : 'are'} in both groups.`,
+    always: (left: number, needed: number) =>
+      `Two majorities always overlap: the first leaves out only ${left}, and the second needs ${needed}.`,
+    again: 'Try other groups',
+  },
   bet: {
     title: 'Which servers are enough?',
     ask: (index: number) => `Select enough servers to commit entry ${index}.`,

@@ -79,6 +79,17 @@ export const zhMembershipChange: MembershipChangeWords = {
       remove: (ids) => [`移除 ${and(ids)}`, '从此不计入多数派'],
     },
   },
+  majorities: {
+    first: '第一组',
+    second: '第二组',
+    pickFirst: (needed, all) => `选出一个多数派：共 ${all} 台服务器，任选 ${needed} 台。`,
+    pickSecond: '现在再选一个多数派。',
+    avoid: (ids) => `不选 ${and(ids)}，你能做到吗？`,
+    shared: (ids) => `${and(ids)} 同时在两组里。`,
+    always: (left, needed) =>
+      `两个多数派总有重叠：第一组之外只剩 ${left} 台，而第二组需要 ${needed} 台。`,
+    again: '换两组再试',
+  },
   bet: {
     title: '哪些服务器就够了？',
     ask: (index) => `条目 ${index} 存到哪些服务器上就能提交？请点选`,

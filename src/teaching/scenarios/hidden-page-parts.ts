@@ -29,3 +29,9 @@ export function hiddenPagePartsAt({ parts }: LessonVisibility, step: number): re
     ? []
     : PAGE_PARTS_IN_COURSE_ORDER.slice(PAGE_PARTS_IN_COURSE_ORDER.indexOf(last) + 1);
 }
+
+/** Returns the parts that a step adds to the page. The first step adds none: it shows what learners already know. */
+export function pagePartsIntroducedAt(lesson: LessonVisibility, step: number): readonly PagePart[] {
+  const hidden = hiddenPagePartsAt(lesson, step);
+  return hiddenPagePartsAt(lesson, step - 1).filter((part) => !hidden.includes(part));
+}

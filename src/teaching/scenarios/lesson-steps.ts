@@ -2,7 +2,7 @@
  * The format of lesson steps (docs/reference/lessons.md).
  *
  * A lesson consists of scripted runs, each divided into steps. A step can give background (`say`), ask a question
- * (`ask`) and wait for a button that plays a scripted command (`do`). The run then plays to `until`, and the headline
+ * (`ask`) and wait for a button that plays a scripted command (`do`). The run then plays to `until`, and the page
  * shows the result (`seen`). lesson-step-ranges.ts replays the run to find the events of each step.
  */
 import {
@@ -73,7 +73,7 @@ export interface LessonStep {
   readonly figure?: readonly LogFigureRow[];
   /**
    * True to replace the question with a quiz in which the learner selects enough servers to commit a joint
-   * configuration.
+   * configuration. Without such a configuration, the learner selects two majorities.
    */
   readonly bet?: boolean;
   readonly ask?: LocalizedText;
@@ -86,7 +86,7 @@ export interface LessonStep {
   readonly command?: number;
   /** When the step ends. Default: right after the learner's action. */
   readonly until?: StepEndCondition;
-  /** The result, which is the headline at the end of the step. */
+  /** The result, which appears at the end of the step. */
   readonly seen?: LocalizedText;
   /** What is highlighted at the end of the step. Default: the last event. */
   readonly seenAbout?: HighlightTarget;

@@ -18,9 +18,9 @@ const PARTS = [
   ['.log-row', '.log-rows'],
   ['.log-verdict.beside p', '.log-rows'],
   ['.log-verdict.below p', '.log-view'],
-  ['.answers button', '.panel'],
-  // Replies scroll in the panel.
-  ['.answer-feedback :is(b, p), .seen', '.lesson-card'],
+  ['.lesson-controls > button', '.lesson-card'],
+  // The text of a step scrolls in its column.
+  ['.answer-list button, .answer-feedback p, .seen', '.lesson-text > .stack'],
   ['.panel', '.page > main'],
   ['.acts > button', '.page'],
 ] as const;
@@ -140,7 +140,7 @@ export async function findCutOffParts(
         await open(`lesson=${name}`, () => has('.step') && !has('.start-over'));
         for (;;) {
           // A step that plays is checked where it ends, which is the same on every machine.
-          const isPlaying = has('.play .lucide-pause');
+          const isPlaying = has('.pause:not([aria-disabled="true"]) .lucide-pause');
           if (!isPlaying || has('.answers, .lesson-controls .primary')) {
             raftarium.pause();
             await check(`${name}, ${find('.step-number')?.textContent}`);

@@ -17,7 +17,7 @@ const OBSTACLE_SELECTOR =
 
 /** The parts of the page that a menu should not cover, most important first. */
 const KEPT_FREE_SELECTORS = [
-  '.regions > .headline-bar',
+  '.regions > .headline-bar, .lesson-card',
   '.page > .bar',
   '.transport > .buttons',
   '.transport',

@@ -18,6 +18,7 @@ import { LogQuestionSheet } from '../log-questions/lazy.js';
 import { RunIntroHeadline } from '../scenarios/run-intro-headline.js';
 import { useStopHeadline } from '../scenarios/stop-headline.js';
 import { StateMachineValuesView } from '../state-machine/lazy.js';
+import { pictureOfStep, showsRun } from '../lesson/step-picture.js';
 import './picture-content.css';
 
 export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
@@ -70,12 +71,12 @@ export function PictureContent({
 }
 
 /**
- * Renders the run's logs, or its values if the page shows those. While a lesson question with its own figure is unanswered, renders that figure instead,
- * because the logs would reveal the answer.
+ * Renders the run's logs, or its values if the page shows those. If a lesson step shows its own figure, renders that
+ * figure instead.
  */
 function PictureLogs() {
   const current = useActiveStep();
-  const figure = current?.phase === 'awaiting-answer' ? current.step.figure : undefined;
+  const figure = showsRun(pictureOfStep(current)) ? undefined : current?.step.figure;
   const showsValues = useAppState(({ logView }) => logView === 'values');
   if (figure !== undefined) return <QuestionLogsFigure rows={figure} />;
   return (

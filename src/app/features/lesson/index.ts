@@ -1,7 +1,4 @@
-export { LessonCard } from './lesson-card.js';
-export { LessonControls } from './lesson-controls.js';
-export { LessonHeadline } from './lesson-headline.js';
-export { LessonStepTrack } from './step-track.js';
+export { LessonPage } from './lesson-page.js';
 export { SubmitChallengeForm, SubmitResultForm } from './submit-result.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { findCustomLessonProblems, resumeLesson, openLessonByName } from './open-lesson.js';

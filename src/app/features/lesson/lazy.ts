@@ -5,10 +5,7 @@ const lesson = lazyModule(() => import('./index.js'));
 
 export const loadLesson = lesson.load;
 
-export const LessonCard = lesson.component((module) => module.LessonCard);
-export const LessonControls = lesson.component((module) => module.LessonControls, null);
-export const LessonHeadline = lesson.component((module) => module.LessonHeadline);
-export const LessonStepTrack = lesson.component((module) => module.LessonStepTrack, null);
+export const LessonPage = lesson.component((module) => module.LessonPage);
 export const SubmitChallengeForm = lesson.component((module) => module.SubmitChallengeForm);
 export const SubmitResultForm = lesson.component((module) => module.SubmitResultForm);
 export const WarnIfLessonHasProblems = lesson.component((module) => module.WarnIfLessonHasProblems);

@@ -1,67 +1,104 @@
-import { ArrowRight } from 'lucide-react';
+import { ArrowLeft, ArrowRight, Pause, Play, RotateCcw } from 'lucide-react';
 import { Suspense, use } from 'react';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import { useApp, useAppState } from '../../ui/app-context.js';
-import { MenuButton } from '../../ui/menu.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { useTogglePlayback } from '../playback/use-toggle-playback.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { continueOrRestartLesson, resumeLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
 import { lessonIdOf } from './progress-storage.js';
 import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from './syllabus.js';
 import {
+  answerLessonQuestion,
+  canGoToPreviousStep,
   goToNextStep,
+  replayLessonStep,
   performLessonAction,
   openLessonStep,
   type ActiveLessonStep,
 } from './lesson-runner.js';
-import { LessonStepTrack } from './step-track.js';
-import { useActiveStep } from './use-active-step.js';
-import { useLessonFocus } from './use-lesson-focus.js';
+import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
-/** Beside the headline: the number of the step, and the button for its action or for the next step. */
-export function LessonControls() {
+/** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
+export function LessonControls({
+  current,
+  runDescription,
+}: {
+  readonly current: ActiveLessonStep | null;
+  readonly runDescription: RunDescription;
+}): Markup {
   const words = useLessonWords();
   const { raftarium } = useApp();
-  const runDescription = useAppState((state) => state.runDescription);
-  const current = useActiveStep();
-  const canExit = useAppState(isOnDetour);
-  useLessonFocus();
-  if (runDescription === null || canExit) return null;
-  return (
-    <div className="headline-actions lesson-controls">
-      {current === null || current.phase === 'other-branch' ? (
+  const isDetour = useAppState(isOnDetour);
+  if (current === null || current.phase === 'other-branch')
+    return (
+      <div className="lesson-controls">
         <button
           type="button"
-          className="primary"
-          onClick={() => resumeLesson(raftarium, runDescription)}
+          onClick={() =>
+            isDetour ? raftarium.endDetour() : resumeLesson(raftarium, runDescription)
+          }
         >
           {words.resume}
         </button>
-      ) : (
-        <>
-          <MenuButton
-            className="step-number plain"
-            label={words.steps}
-            button={words.step(current.progress.step + 1, countLessonSteps(current.lesson))}
-          >
-            {(close) => <LessonStepTrack onOpen={close} />}
-          </MenuButton>
-          <ForwardButton current={current} runDescription={runDescription} />
-        </>
-      )}
+      </div>
+    );
+  const { progress, lesson } = current;
+  return (
+    <div className="lesson-controls">
+      <button
+        key="back"
+        type="button"
+        className="step-playback"
+        disabled={progress.step === 0 || !canGoToPreviousStep(current)}
+        onClick={() => openLessonStep(raftarium, runDescription, progress.step - 1)}
+      >
+        <ArrowLeft size="1.3em" aria-hidden="true" /> {words.back}
+      </button>
+      {!lesson.test && <MotionButtons current={current} />}
+      <ForwardButton current={current} runDescription={runDescription} />
     </div>
   );
 }
 
+/** Replay and Pause. They are disabled while the step has nothing to play, so they never reveal an answer. */
+function MotionButtons({ current: { phase, hasPlayedOn } }: Pick<StepProps, 'current'>): Markup {
+  const { replay } = useLessonWords();
+  const { play, pause } = useWords().playback;
+  const { raftarium } = useApp();
+  const playing = useAppState((state) => state.playing);
+  const toggle = useTogglePlayback();
+  const canResume = phase === 'running' && !playing;
+  const Icon = canResume ? Play : Pause;
+  return (
+    <>
+      <button
+        type="button"
+        className="step-playback"
+        disabled={!hasPlayedOn || phase === 'awaiting-action'}
+        onClick={() => replayLessonStep(raftarium)}
+      >
+        <RotateCcw size="1.3em" aria-hidden="true" /> {replay}
+      </button>
+      <button
+        type="button"
+        className="step-playback pause"
+        disabled={!playing && !canResume}
+        onClick={toggle}
+      >
+        <Icon size="1.3em" aria-hidden="true" /> {canResume ? play : pause}
+      </button>
+    </>
+  );
+}
+
 function ForwardButton({
-  current: { step, progress, lesson, phase },
+  current: { step, progress, lesson, phase, isOutcomeShown },
   runDescription,
-}: {
-  readonly current: ActiveLessonStep;
-  readonly runDescription: RunDescription;
-}) {
+}: StepProps): Markup {
   const words = useLessonWords();
   const { raftarium } = useApp();
   const localize = useLocalizer();
@@ -73,6 +110,16 @@ function ForwardButton({
         onClick={ignoreDoubleClick(() => performLessonAction(raftarium))}
       >
         {localize(step.do)}
+      </button>
+    );
+  if (phase === 'awaiting-answer' && step.points !== undefined)
+    return (
+      <button
+        key="compare"
+        type="button"
+        onClick={ignoreDoubleClick(() => answerLessonQuestion(raftarium, 0))}
+      >
+        {words.compare}
       </button>
     );
   const isComplete = phase === 'complete';
@@ -89,7 +136,8 @@ function ForwardButton({
       aria-disabled={!isComplete && phase !== 'running'}
       onClick={ignoreDoubleClick(() => goToNextStep(raftarium, runDescription))}
     >
-      {words.next} <ArrowRight size="1em" aria-hidden="true" />
+      {phase === 'running' && !isOutcomeShown ? words.skip : words.next}{' '}
+      <ArrowRight size="1em" aria-hidden="true" />
     </button>
   );
 }

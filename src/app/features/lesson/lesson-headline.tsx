@@ -5,10 +5,7 @@ import { headlineOfStep, headlineOfText, type StepHeadline } from './step-headli
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
-/**
- * Shows the step's text, and later its result, as the headline. The lesson's card announces this text to screen
- * readers, together with the answers.
- */
+/** The caption of an exported picture: the step's text, and later its result. */
 export function LessonHeadline() {
   const localize = useLocalizer();
   const title = useAppState(({ runDescription }) => runDescription?.title ?? '');

@@ -25,7 +25,7 @@ import { usePersistedDraft } from '../../ui/use-draft.js';
  * shown the outcome.
  */
 export function LessonQuestion({
-  current: { step, progress, phase, lesson, isOutcomeShown, hasPlayedOn },
+  current: { step, progress, lesson, isOutcomeShown, hasPlayedOn },
   runDescription,
   hidesFeedback,
 }: {
@@ -36,33 +36,35 @@ export function LessonQuestion({
   const words = useLessonWords();
   const localize = useLocalizer();
   const questionId = useId();
+  const presenting = useAppState((state) => state.presenting);
   const given = progress.said[progress.step];
-  if (lesson.test && given !== undefined) return null;
-  // Once the headline shows the step's result instead of the question, repeat the question here, because the feedback
-  // refers to it.
-  const isResultShown = phase === 'complete' && step.seen !== undefined;
+  if (lesson.test && given !== undefined) return <h2 className="question">{words.testOver}</h2>;
+  const chosen = step.answers?.find((_, i) => i === given);
+  const revealed = step.answers?.filter(({ right }) => right && isOutcomeShown) ?? [];
+  const judged = hidesFeedback ? [] : [...new Set([chosen ?? [], revealed].flat())];
   // The built-in lessons word their questions so that they stay true while the run plays on.
   const isPictureLater =
     hasPlayedOn && given !== undefined && customLessonOf(runDescription) !== undefined;
   return (
     <>
       {step.ask !== undefined && (
-        <p className={isResultShown ? 'note' : 'ask step-text'} id={questionId}>
+        <h2 className="question" id={questionId}>
           {withNonBreakingPhrases(localize(step.ask))}
-        </p>
+        </h2>
       )}
-      {step.answers !== undefined &&
-        (given === undefined ? (
-          <AnswerButtons
-            answers={step.answers}
-            labelledBy={questionId}
-            testStep={lesson.test ? progress.step : null}
-          />
-        ) : (
-          !hidesFeedback && (
-            <AnswerFeedback answers={step.answers} given={given} isRevealed={isOutcomeShown} />
-          )
-        ))}
+      {step.answers !== undefined && (
+        <AnswerButtons
+          answers={step.answers}
+          judged={judged}
+          isOpen={given === undefined}
+          labelledBy={questionId}
+          testStep={lesson.test ? progress.step : null}
+        />
+      )}
+      {step.answers !== undefined && given === null && !isOutcomeShown && !presenting && (
+        <small className="in-words">{words.skipped}</small>
+      )}
+      {judged.length > 0 && <AnswerFeedback judged={judged} chosen={chosen} />}
       {step.answers !== undefined && isPictureLater && !hidesFeedback && (
         <small>{words.pictureLater}</small>
       )}
@@ -73,13 +75,21 @@ export function LessonQuestion({
   );
 }
 
-/** The possible answers, each with its number as a shortcut. In a test, the previous choice is marked. */
+/**
+ * The possible answers, each with its number as a shortcut. They stay in place once the question is answered. In a
+ * test, the previous choice is marked.
+ */
 function AnswerButtons({
   answers,
+  judged,
+  isOpen,
   labelledBy,
   testStep,
 }: {
   readonly answers: readonly LessonAnswer[];
+  /** The answers that are marked as right or wrong. */
+  readonly judged: readonly LessonAnswer[];
+  readonly isOpen: boolean;
   readonly labelledBy: string;
   /** The number of the question in a test; null in a lesson. */
   readonly testStep: number | null;
@@ -95,15 +105,25 @@ function AnswerButtons({
   const idAt = (index: number | null) => (index === null ? null : (answers[index]?.id ?? index));
   const buttonProps = (index: number | null) => ({
     'aria-pressed': testStep === null ? undefined : idAt(index) === savedAnswer,
+    disabled: !isOpen,
     onClick: ignoreDoubleClick(() => answerLessonQuestion(raftarium, index)),
   });
   return (
     <>
       {/* The list is unordered so that its numbers are not announced. Screen readers use the digit keys themselves. */}
-      <ul className="answers" aria-labelledby={labelledBy} tabIndex={-1} data-open-question>
+      <ul
+        className={isOpen ? 'answer-list answers' : 'answer-list'}
+        aria-labelledby={labelledBy}
+        tabIndex={isOpen ? -1 : undefined}
+        data-open-question={isOpen || undefined}
+      >
         {answers.map((option, i) => (
           <li key={localize(option.say)}>
-            <button className="text-button" type="button" {...buttonProps(i)}>
+            <button
+              className={`text-button ${judged.includes(option) ? markOf(option) : ''}`}
+              type="button"
+              {...buttonProps(i)}
+            >
               <i aria-hidden="true">{i + 1}</i>{' '}
               <span>{withNonBreakingPhrases(localize(option.say))}</span>
             </button>
@@ -119,69 +139,42 @@ function AnswerButtons({
           </li>
         )}
       </ul>
-      <p className="in-words">{words.pressTab}</p>
+      {isOpen && <p className="in-words">{words.pressTab}</p>}
     </>
   );
 }
 
-/**
- * Shows the chosen answer with its feedback. The correct answer is added once playback has shown the outcome
- * (`isRevealed`). If nothing was chosen, as in a lecture, all options stay visible until that point.
- */
+const markOf = ({ right }: LessonAnswer): string => (right ? 'is-right' : 'is-wrong');
+
+/** The feedback for the chosen answer, and then the correct answer with its reason. */
 function AnswerFeedback({
-  answers,
-  given,
-  isRevealed,
+  judged,
+  chosen,
 }: {
-  readonly answers: readonly LessonAnswer[];
-  readonly given: number | null;
-  readonly isRevealed: boolean;
-}) {
+  readonly judged: readonly LessonAnswer[];
+  readonly chosen: LessonAnswer | undefined;
+}): Markup {
   const words = useLessonWords();
   const localize = useLocalizer();
-  const presenting = useAppState((state) => state.presenting);
-  if (given === null && !isRevealed) {
-    return (
-      <>
-        {!presenting && <small className="in-words">{words.skipped}</small>}
-        <ul className="answer-feedback">
-          {answers.map((option, i) => (
-            <li key={localize(option.say)}>
-              <i>{i + 1}</i> <span>{withNonBreakingPhrases(localize(option.say))}</span>
-            </li>
-          ))}
-        </ul>
-      </>
-    );
-  }
-  const chosen = answers.filter((_, i) => i === given);
-  const shown = new Set([...chosen, ...answers.filter(({ right }) => right && isRevealed)]);
   return (
     <ul className="answer-feedback">
-      {[...shown].map((option) => {
+      {judged.map((option) => {
         const Icon = option.right ? Check : X;
-        const rightLabel = chosen.includes(option) ? words.isRight : words.theRight;
-        const label = option.right ? rightLabel : words.yours;
+        const verdict = option.right ? 'right' : 'wrong';
+        const say = localize(option.say);
         return (
-          <li
-            key={localize(option.say)}
-            className={`with-icon ${option.right ? 'right' : 'wrong'}`}
-          >
-            <Icon size={17} strokeWidth={3} aria-hidden="true" />
-            <div>
-              <span className="in-words">{words.beforeAnswer(label)}</span>
+          <li key={say} className={`with-icon ${verdict}`}>
+            <Icon size="1.1em" strokeWidth={3} aria-hidden="true" />
+            <p>
               <b>
-                {/* Label the correction, because on a phone the wrong answer above it may have scrolled out of view. */}
-                {given !== null && !chosen.includes(option) && (
-                  <span className="correction" aria-hidden="true">
-                    {words.correction}
-                  </span>
-                )}
-                {withNonBreakingPhrases(localize(option.say))}
-              </b>
-              <SpokenFullStop after={localize(option.say)} />
-              {option.reply !== '' && <p>{withNonBreakingPhrases(localize(option.reply))}</p>}
-            </div>
+                {option === chosen
+                  ? words.verdicts[verdict]
+                  : withNonBreakingPhrases(
+                      words.correction + say + (lacksFullStop(say) ? words.fullStop : ''),
+                    )}
+              </b>{' '}
+              {withNonBreakingPhrases(localize(option.reply))}
+            </p>
           </li>
         );
       })}
@@ -189,10 +182,12 @@ function AnswerFeedback({
   );
 }
 
+const lacksFullStop = (text: string): boolean => /[\p{L}\p{N}]$/u.test(text);
+
 /** Ends an answer with the language's full stop when it is read aloud, unless the answer has its own punctuation. */
 function SpokenFullStop({ after }: { readonly after: string }): Markup | null {
   const { fullStop } = useLessonWords();
-  return /[\p{L}\p{N}]$/u.test(after) ? <span className="in-words">{fullStop}</span> : null;
+  return lacksFullStop(after) ? <span className="in-words">{fullStop}</span> : null;
 }
 
 function PointCheckbox({ name }: { readonly name: string }): Markup {
@@ -210,7 +205,6 @@ function FreeTextAnswer({
 }) {
   const words = useLessonWords();
   const localize = useLocalizer();
-  const { raftarium } = useApp();
   const runDescription = useAppState((state) => state.runDescription);
   const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
   const attempt =
@@ -237,13 +231,11 @@ function FreeTextAnswer({
           if (runDescription !== null) saveFreeTextAnswer(runDescription, step, target.value);
         }}
       />
-      {isUnanswered ? (
-        <button type="button" onClick={() => answerLessonQuestion(raftarium, 0)}>
-          {words.compare}
-        </button>
-      ) : (
-        <>
-          <p className="ask">{words.didYouMention}</p>
+      {!isUnanswered && (
+        <div className="key-points stack">
+          <p>
+            <b>{words.didYouMention}</b>
+          </p>
           <ul className="points">
             {points.map((point, i) => (
               <li key={localize(point)}>
@@ -254,7 +246,7 @@ function FreeTextAnswer({
               </li>
             ))}
           </ul>
-        </>
+        </div>
       )}
     </>
   );

@@ -9,10 +9,13 @@
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import { axisOf } from '../../../core/history/run-axis.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import type { World } from '../../../core/simulation/world.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 import type { Lesson, RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
-import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
+import {
+  hiddenPagePartsAt,
+  pagePartsIntroducedAt,
+} from '../../../teaching/scenarios/hidden-page-parts.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import { openRunDocument } from '../../store/runs/run-document.js';
 import {
@@ -35,6 +38,7 @@ import {
 import { customLessonOf, saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
+import { findPressedAnswer, type PressedObject } from './pressed-answer.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
@@ -100,7 +104,9 @@ export function openLessonStep(
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said: otherAnswers });
   saveCurrentStep(runDescription, step);
-  raftarium.selectTab('story');
+  raftarium.toggleSheet(null);
+  raftarium.hideControls();
+  if (pagePartsIntroducedAt(lesson, step).includes('details')) raftarium.showControls();
   playIfStepNeedsIt(raftarium);
 }
 
@@ -144,6 +150,23 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
   else playIfStepNeedsIt(raftarium);
 }
 
+/** Answers the open question if a pressed server or entry is one of its answers. Returns whether it did. */
+export function answerByPress(raftarium: Raftarium, pressed: PressedObject): boolean {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current?.phase !== 'awaiting-answer') return false;
+  const answer = findPressedAnswer(current.step.answers ?? [], pressed);
+  if (answer !== null) answerLessonQuestion(raftarium, answer);
+  return answer !== null;
+}
+
+/** Returns to the start of the current step, and plays it again. The answer stays. */
+export function replayLessonStep(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current === null) return;
+  seekOnBranch(raftarium, current.progress.path, current.range.begins);
+  playIfStepNeedsIt(raftarium);
+}
+
 /** Carries out the action that the step waits for. */
 export function performLessonAction(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
@@ -168,16 +191,16 @@ export function goToNextStep(raftarium: Raftarium, runDescription: RunDescriptio
   else seekOnBranch(raftarium, progress.path, range.ends);
 }
 
-/** True if another tab, a sheet or a server's view hides the lesson, so that the learner would miss a step. */
+/** True if a sheet or a server's view hides the lesson, so that the learner would miss a step. */
 function isLessonHidden({ store }: Raftarium): boolean {
-  const { tab, sheet, viewpoint, presenterWindow } = store.getState();
+  const { sheet, viewpoint, presenterWindow } = store.getState();
   const isCoveredBySheet = sheet !== null && presenterWindow === null;
-  return tab !== 'story' || isCoveredBySheet || viewpoint !== null;
+  return isCoveredBySheet || viewpoint !== null;
 }
 
 /** Shows the lesson again, with the whole cluster. */
 function revealLesson(raftarium: Raftarium): void {
-  raftarium.selectTab('story');
+  raftarium.toggleSheet(null);
   raftarium.setViewpoint(null);
 }
 
@@ -317,13 +340,20 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         void openStepOrAdjacentLesson(raftarium, runDescription, targetStep);
       return true;
     },
-    // Override clicks on servers, messages and links, so that they open no details that the lesson has not explained
-    // yet.
-    ...(hidesDetails && {
-      onNodePress: (id: string) => raftarium.select({ kind: 'node', id }),
-      onMessagePress: () => {},
-      ignoresLinks: true,
-    }),
+    // A press on a server opens only its menu, because the panel would take room from the picture.
+    onNodePress(id) {
+      if (!answerByPress(raftarium, { server: id })) raftarium.select({ kind: 'node', id });
+      return true;
+    },
+    onEntryPress(server, index) {
+      const log = findServer(raftarium.playhead().moment.world, server)?.node.log;
+      const command = log?.has(index) ? log.at(index).command : undefined;
+      // The explanation of an entry says whether it is committed, which an open question may ask.
+      const isAsking = getCurrent()?.phase === 'awaiting-answer';
+      return answerByPress(raftarium, { server, index, command }) || isAsking;
+    },
+    // Messages and links open no details that the lesson has not explained yet.
+    ...(hidesDetails && { onMessagePress: () => {}, ignoresLinks: true }),
     onCommand(command) {
       const current = getCurrent();
       if (current?.phase !== 'awaiting-action') return false;
@@ -337,7 +367,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       if (!goesStepByStep) raftarium.play();
     },
     onDetourEnd() {
-      raftarium.selectTab('story');
+      raftarium.hideControls();
       playIfStepNeedsIt(raftarium);
     },
   };

@@ -1,9 +1,8 @@
-import { Suspense, useEffect, useReducer, useRef } from 'react';
+import { Suspense, useEffect, useReducer, type ReactNode } from 'react';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
-import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { ClientSessionTable } from './client-table.js';
 import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
@@ -11,12 +10,13 @@ import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './s
 import { countLessonSteps } from './step-lookup.js';
 import { loadLessonProgress, resetLessonProgress, saveResultSeen } from './progress-storage.js';
 import { LessonQuestion } from './lesson-question.js';
-import { openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
+import { openLessonStep } from './lesson-runner.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import { InlineQuorumQuiz } from '../members/lazy.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
+import type { StepProps } from './use-active-step.js';
 
 const WrongAnswersReview = lazyComponent(
   async () => (await import('./wrong-answers-review.js')).WrongAnswersReview,
@@ -26,65 +26,53 @@ const WrongAnswersReview = lazyComponent(
 export function LessonStepContent({
   current,
   runDescription,
-}: {
-  readonly current: ActiveLessonStep;
-  readonly runDescription: RunDescription;
-}) {
-  const { step, range, progress, phase, isOutcomeShown } = current;
+  narration,
+}: StepProps & { readonly narration: ReactNode }) {
+  const { lesson, step, range, progress, phase } = current;
   const words = useLessonWords();
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
-  const end = useRef<HTMLDivElement>(null);
   const presenting = useAppState((state) => state.presenting);
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Answers that may belong to another lesson get no feedback and cannot be handed in.
   const isInDoubt = !presenting && loadLessonProgress(runDescription).inherited === 'unconfirmed';
   useLessonFocus();
-  // Scroll to the top for a new step. Scroll to the bottom once feedback or the conclusion appears there.
-  useEffect(() => {
-    if (!mayTakeFocus()) return;
-    if (isOutcomeShown || progress.said[progress.step] !== undefined)
-      end.current?.scrollIntoView({ block: 'nearest' });
-    else end.current?.closest('.panel')?.scrollTo(0, 0);
-    // Keep the wrong answer in view. If a short panel showed only the ticked correct answer, it would look like
-    // success.
-    text.current?.querySelector('.wrong')?.scrollIntoView({ block: 'nearest' });
-  }, [isOutcomeShown, progress, text]);
-  const isDone = phase === 'complete' && progress.step === countLessonSteps(current.lesson) - 1;
+  const isDone = phase === 'complete' && progress.step === countLessonSteps(lesson) - 1;
+  const isTestOver = isDone && lesson.test;
   return (
     <>
-      <div ref={text}>
-        <div className="step stack">
-          {step.say !== undefined && (
-            <p className="step-text">{withNonBreakingPhrases(localize(step.say))}</p>
-          )}
-          {step.figure !== undefined && <QuestionLogsFigure rows={step.figure} />}
-          <LessonQuestion
-            current={current}
-            hidesFeedback={isInDoubt}
-            runDescription={runDescription}
-          />
-          <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
-          {step.do !== undefined && (phase === 'running' || phase === 'complete') && (
-            <small className="in-words">
-              {withNonBreakingPhrases(words.did(localize(step.do)))}
-            </small>
-          )}
-          {phase === 'complete' && range.lacks !== null && <p className="seen">{words.lost}</p>}
-          {phase === 'complete' && range.lacks === null && step.seen !== undefined && (
-            <p className="seen step-text">{withNonBreakingPhrases(localize(step.seen))}</p>
-          )}
-        </div>
+      <div className="step stack" ref={text}>
+        {step.say !== undefined && !isTestOver && (
+          <p className="premise">{withNonBreakingPhrases(localize(step.say))}</p>
+        )}
+        {step.figure !== undefined && !isTestOver && (
+          // Outside a test, the figure is the step's picture, and this copy is for screen readers.
+          <div className={lesson.test ? undefined : 'in-words'}>
+            <QuestionLogsFigure rows={step.figure} />
+          </div>
+        )}
+        <LessonQuestion
+          current={current}
+          hidesFeedback={isInDoubt}
+          runDescription={runDescription}
+        />
+        <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
+        {step.do !== undefined && (phase === 'running' || phase === 'complete') && (
+          <small className="in-words">{withNonBreakingPhrases(words.did(localize(step.do)))}</small>
+        )}
+        {phase === 'complete' && range.lacks !== null && <p className="seen">{words.lost}</p>}
+        {phase === 'complete' && range.lacks === null && step.seen !== undefined && (
+          <p className="seen">{withNonBreakingPhrases(localize(step.seen))}</p>
+        )}
       </div>
+      {narration}
       {step.points === undefined && <ClientSessionTable />}
       {progress.step === 0 && <UnsavedProgressWarning />}
       {isInDoubt && (
         <InheritedAnswersPrompt runDescription={runDescription} onResolved={rerender} />
       )}
-      {/* This scroll target precedes the summary, because scrolling to the summary would hide the feedback. */}
-      <div className="step-end" ref={end} />
       {isDone && <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt} />}
-      {isDone && !isInDoubt && runDescription.lesson?.test === true && (
+      {isTestOver && !isInDoubt && (
         <Suspense>
           <WrongAnswersReview runDescription={runDescription} />
         </Suspense>

@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 
 /** Elements that have the focus only by default, or that can no longer be used. */
-const IDLE_FOCUS = `body, main, .lesson-card, .lesson-controls [aria-disabled='true']`;
+const IDLE_FOCUS = `body, main, .lesson-card, .lesson-card [aria-disabled='true']:not(.member-picks *)`;
 
 /** Where the focus belongs, in order of preference. */
 const FOCUS_TARGETS = [

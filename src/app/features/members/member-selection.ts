@@ -19,6 +19,7 @@ import type { World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { runningLeader, type MembershipDraft } from './draft-plan.js';
+import { withServerPicked, type MajorityPair } from './majority-pair.js';
 
 /** The servers that the user thinks are enough to commit an entry. */
 export interface QuorumGuess {
@@ -32,7 +33,7 @@ export interface QuorumGuess {
   readonly isRunning: boolean;
 }
 
-export type MemberSelection = MembershipDraft | QuorumGuess | null;
+export type MemberSelection = MembershipDraft | QuorumGuess | MajorityPair | null;
 
 /**
  * Holds each page's selection of servers, which the stage and the panel share. The selection cannot live in the active
@@ -87,6 +88,8 @@ export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner
       chosen: withNodeToggled(selection.chosen, id),
       isChecked: false,
     });
+  } else if (selection?.kind === 'majorities') {
+    setMemberSelection(raftarium, withServerPicked(selection, id));
   } else if (selection !== null) {
     const { voters, learners } = selection.wanted;
     // A learner whose promotion is undone remains a learner.

@@ -8,7 +8,7 @@ import { useMembershipChangeWords } from './hooks.js';
 
 export function MembershipPanel() {
   const selection = useMemberSelection();
-  if (selection === null) return null;
+  if (selection === null || selection.kind === 'majorities') return null;
   return selection.kind === 'draft' ? (
     <MembershipDraftPanel draft={selection} />
   ) : (
@@ -20,7 +20,8 @@ export function MembershipPanel() {
 export function MembershipHeadline() {
   const { bet } = useMembershipChangeWords();
   const selection = useMemberSelection();
-  if (selection === null || selection.isRunning) return <CurrentEventHeadline />;
+  if (selection === null || selection.kind === 'majorities' || selection.isRunning)
+    return <CurrentEventHeadline />;
   if (selection.kind === 'draft') return <MembershipDraftHeadline draft={selection} />;
   const { index, change } = selection.question;
   return <HeadlineText title={bet.ask(index)} why={bet.about(...change)} isAnnounced />;

@@ -5,7 +5,11 @@ import {
   quizOutcome,
   findQuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
-import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/voter-change.js';
+import {
+  displayedConfiguration,
+  isSameNodeSet,
+  withoutNodes,
+} from '../../../teaching/explain/members/voter-change.js';
 import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
@@ -27,6 +31,8 @@ import {
   usePauseWhenDone,
   type QuorumOutcomeText,
 } from './panel-elements.js';
+import { createMajorityPair } from './majority-pair.js';
+import { MajorityPairQuiz } from './majority-pair-quiz.js';
 
 /** Says whether a guess is a quorum and, if not, which majority is missing. */
 function judgeGuess(
@@ -72,19 +78,25 @@ function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
 }
 
 /**
- * The quiz inside a lesson step, about the uncommitted entry at the playhead. It changes neither the tool nor the run.
+ * The quiz inside a lesson step. In a joint configuration, it is about the uncommitted entry at the playhead. Otherwise
+ * the learner picks two majorities. It changes neither the tool nor the run.
  */
 export function InlineQuorumQuiz() {
   const words = useMembershipChangeWords().bet;
   const { raftarium } = useApp();
-  const question = useDeepEqualSlice(({ moment, playing }) =>
-    playing ? null : findQuorumQuiz(moment.world),
-  );
+  const start = useDeepEqualSlice(({ moment: { world }, playing }) => {
+    if (playing) return null;
+    const question = findQuorumQuiz(world);
+    if (question !== null) return createQuorumGuess(question);
+    const [voters, newVoters] = displayedConfiguration(world).voters;
+    return voters && newVoters === undefined ? createMajorityPair(voters) : null;
+  });
   const guess = useMemberSelection();
   useEffect(() => {
-    setMemberSelection(raftarium, question && createQuorumGuess(question));
+    setMemberSelection(raftarium, start);
     return () => setMemberSelection(raftarium, null);
-  }, [question, raftarium]);
+  }, [start, raftarium]);
+  if (guess?.kind === 'majorities') return <MajorityPairQuiz pair={guess} />;
   if (guess?.kind !== 'guess') return null;
   const check = () => setMemberSelection(raftarium, withGuessChecked(guess));
   return (

@@ -1,5 +1,4 @@
 import { Suspense } from 'react';
-import type { AppState } from '../../store/state/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
@@ -11,7 +10,8 @@ import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
 import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
-import { LessonControls } from '../../features/lesson/lazy.js';
+import { FirstLessonOffer } from './newcomer-greeting.js';
+import { currentPageMode } from '../../store/modes/page-modes.js';
 
 /**
  * While the code for these kinds of headline loads, the current event's headline is not shown as a placeholder. It is
@@ -21,7 +21,6 @@ const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
   'description',
   'stop',
   'lecture-slide',
-  'lesson',
   'node-view',
 ]);
 
@@ -44,6 +43,11 @@ export function HeadlineBar() {
   const offersToWatch = useAppState(
     (state) => !state.playing && state.tool === null && isSharedEnd(state, state.moment),
   );
+  const offersLesson =
+    useAppState((state) => state.offersFirstLesson && currentPageMode(state) === null) &&
+    kind === 'run' &&
+    sender === null &&
+    !offersToWatch;
   return (
     <section
       className={`headline-bar by-${kind === 'stop' && isBroken ? 'broken' : kind}`}
@@ -53,14 +57,12 @@ export function HeadlineBar() {
         <HeadlineOfKind kind={kind} />
       </Suspense>
       <FastForwardNote />
+      {(kind === 'greeting' || offersLesson) && <FirstLessonOffer />}
       {sender !== null && <DropMessagesButton sender={sender} />}
       {offersToWatch && sender === null && <WatchFromStartButton />}
       <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
-      <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>
     </section>
   );
 }
-
-const isLesson = ({ runDescription }: AppState) => runDescription?.lesson !== undefined;

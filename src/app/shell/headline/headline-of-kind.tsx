@@ -14,7 +14,6 @@ import {
 import { PredictionHeadline } from '../../features/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/node-knowledge/lazy.js';
 import { ClickedEntryHeadline } from '../../features/causes/lazy.js';
-import { LessonHeadline } from '../../features/lesson/lazy.js';
 import { LectureSlideHeadline } from '../../features/presenter/lazy.js';
 import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
@@ -33,7 +32,8 @@ const HEADLINE_COMPONENTS = {
   stop: ScenarioHeadline,
   'lecture-slide': LectureSlideHeadline,
   members: MembershipHeadline,
-  lesson: LessonHeadline,
+  // The reading column has the step's text.
+  lesson: () => null,
   greeting: NewcomerGreeting,
   run: CurrentEventHeadline,
 };

@@ -13,15 +13,10 @@ const FIRST_LESSON: LessonName = 'one-two';
  */
 export function NewcomerGreeting() {
   const { title, why } = useHeadlineContent();
-  return (
-    <>
-      <HeadlineText title={title} why={why} />
-      <FirstLessonOffer />
-    </>
-  );
+  return <HeadlineText title={title} why={why} />;
 }
 
-function FirstLessonOffer() {
+export function FirstLessonOffer() {
   const { newToRaft, startLesson } = useWords().greeting;
   const { raftarium } = useApp();
   async function start(): Promise<void> {

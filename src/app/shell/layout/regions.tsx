@@ -1,24 +1,10 @@
-import { useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
-import {
-  activePanelToolName,
-  lessonProgressOf,
-  type AppState,
-} from '../../store/state/app-state.js';
-import { isOnDetour } from '../../store/modes/detour.js';
-import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
-import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
-import {
-  preferredDiagramForStep,
-  pageLayoutOf,
-  panelDisplayOf,
-  panelNeedsColumn,
-  showsCauses,
-} from './page-layout.js';
-import { useHasOverflowed } from './use-has-overflowed.js';
+import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -28,24 +14,13 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The grid below the top bar. */
+/** The grid below the top bar. A lesson has its own. */
 export function PageRegionGrid({ isCovered, children }: Props) {
   const isRecorded = useIsRecorded();
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const attributes = useAppState((state) => layoutAttributes(state, isRecorded), shallow);
-  const ref = useRef<HTMLElement>(null);
-  const progress = useAppState(({ tool }) => lessonProgressOf(tool) ?? null);
-  const lacksRoom = useHasOverflowed(ref, attributes['data-layout'] === 'lesson' ? progress : null);
-  const diagram = useAppState(preferredDiagramForStep);
   return (
-    <main
-      ref={ref}
-      data-only-diagram={lacksRoom ? diagram : undefined}
-      className="regions"
-      style={{ '--nodes': nodes }}
-      inert={isCovered}
-      {...attributes}
-    >
+    <main className="regions" style={{ '--nodes': nodes }} inert={isCovered} {...attributes}>
       {children}
     </main>
   );
@@ -81,13 +56,5 @@ export function layoutAttributes(
     'data-by-hand': flag(tool?.name === 'by-hand'),
     'data-many-servers': flag(hasManyServers),
     'data-spares-log-tabs': flag(isCrowded && !needsLogTabs),
-    'data-unexplained': partsHiddenByLesson(state).join(' '),
-    'data-question': questionStateOf(state),
-    'data-lesson-buttons': flag(runDescription?.lesson !== undefined && !isOnDetour(state)),
   };
-}
-
-function questionStateOf(state: AppState): 'open' | 'answered' | undefined {
-  if (state.tab !== 'story' || currentLessonStep(state)?.ask === undefined) return undefined;
-  return hasOpenLessonQuestion(state) ? 'open' : 'answered';
 }

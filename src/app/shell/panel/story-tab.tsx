@@ -3,7 +3,6 @@ import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js'
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
 import { ManualModePanel } from '../../features/faults/lazy.js';
 import { StoryList } from '../../features/story/story-list.js';
-import { LessonCard } from '../../features/lesson/lazy.js';
 import { MembershipPanel } from '../../features/members/lazy.js';
 import { PredictionPanel } from '../../features/predict/lazy.js';
 import { RunDescriptionCard } from '../../features/scenarios/lazy.js';
@@ -15,10 +14,7 @@ import { useActivePanelToolName, useAppState, useIsRecorded } from '../../ui/app
 export function storyNeedsUserInput(state: AppState): boolean {
   const { runDescription } = state;
   if (activePanelToolName(state) !== null) return true;
-  return (
-    runDescription !== null &&
-    (runDescription.lesson !== undefined || hasChallengeGoal(runDescription))
-  );
+  return runDescription !== null && hasChallengeGoal(runDescription);
 }
 
 interface Props {
@@ -29,7 +25,6 @@ interface Props {
 
 /** Shows the card of the current tool or run description, above the run's stops or events. By hand needs the whole tab. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
-  const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
@@ -39,7 +34,7 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
     <>
       <StoryCard />
       <Suspense>
-        {((!isLesson && tool !== 'by-hand') || isFilterPicked) && (
+        {(tool !== 'by-hand' || isFilterPicked) && (
           <StoryList
             filter={filter}
             follows={tool === null && (isFilterPicked || !keepsCardInView)}
@@ -59,5 +54,5 @@ function StoryCard() {
   if (tool === 'by-hand') return <ManualModePanel />;
   if (runDescription === null) return null;
   if (isRecorded) return <TraceReportPanel />;
-  return runDescription.lesson === undefined ? <RunDescriptionCard /> : <LessonCard />;
+  return runDescription.lesson === undefined && <RunDescriptionCard />;
 }

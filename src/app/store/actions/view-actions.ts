@@ -133,7 +133,7 @@ export function createViewActions(
 
     /**
      * Opens a panel tab without changing `baseTab`, so that the panel can switch back later. In presenter mode, the
-     * switch is permanent, unless the panel is needed for something like a lesson or a challenge.
+     * switch is permanent, unless the panel is needed for something like a challenge.
      */
     openTemporaryTab(tab: PanelTab): void {
       const stays = get().presenting && panelVisibilityOf(get(), false) !== 'fixed';

@@ -40,19 +40,19 @@ export function areElectionsScripted(state: AppState): boolean {
 }
 
 /**
- * Returns the parts of the page that the lesson hides because it has not explained them yet. Nothing is hidden outside
- * the Story tab, or in the lesson editor.
+ * Returns the parts of the page that the lesson hides because it has not explained them yet. Nothing is hidden once
+ * the learner has opened the panel, or in the lesson editor.
  */
 export function partsHiddenByLesson({
   runDescription,
   tool,
-  tab,
+  areControlsRequested,
   sheet,
 }: AppState): readonly PagePart[] {
   const progress = lessonProgressOf(tool);
   if (runDescription?.lesson === undefined || progress === undefined) return [];
   const parts = hiddenPagePartsAt(runDescription.lesson, progress.step);
-  return tab !== 'story' || sheet === 'make' ? [] : parts;
+  return areControlsRequested || sheet === 'make' ? [] : parts;
 }
 
 /**
@@ -66,9 +66,9 @@ export function hidesRunHeadlines(state: AppState): boolean {
     : hidden.includes('details');
 }
 
-/** Returns whether the learner follows a lesson's step, rather than another tab, another tool or a detour. */
+/** Returns whether the learner follows a lesson's step, rather than another tool or a detour. */
 export const followsLessonStep = (state: AppState): boolean =>
-  state.tool?.name === 'lesson' && state.tab === 'story' && !isOnDetour(state);
+  state.tool?.name === 'lesson' && !isOnDetour(state);
 
 /** Returns whether the step of a teacher's lesson is playing. Returns undefined outside such a lesson. */
 export const isTeachersStepPlaying = (state: AppState): boolean | undefined =>

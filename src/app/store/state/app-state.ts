@@ -365,6 +365,8 @@ export interface AppState extends RunState {
   readonly playing: boolean;
   /** True while the first-visit introduction is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;
+  /** True from the introduction until the visitor opens a lesson. */
+  readonly offersFirstLesson: boolean;
   /**
    * The last scenario stop that the playhead has reached. It cannot be derived from `moment`, since a stop can lie
    * between events.

@@ -25,6 +25,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     cellsShowCommands: true,
     playing: false,
     showsGreeting: false,
+    offersFirstLesson: false,
     lastStop: null,
     isAtStop: false,
     comparison: null,

@@ -24,12 +24,14 @@ import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 import { useVoterSetGroups } from '../../members/voter-set-groups.js';
 import { ClusterDiagram } from '../../../diagrams/stage/cluster-diagram.js';
 import { membershipDecoration, capabilityDecoration } from './node-decoration.js';
+import { MajorityPairStage } from '../../members/majority-pair-quiz.js';
 
 /** The change of voters to draw. A single server's view shows none. */
 function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | null {
   if (state.viewpoint !== null) return null;
   if (choice === null) return visibleMembershipChange(state);
   if (choice.kind === 'guess') return choice.question.change;
+  if (choice.kind === 'majorities') return null;
   const old = newestVoterSet(displayedConfiguration(state.moment.world));
   const { voters } = choice.wanted;
   return voters.length === 0 || isSameNodeSet(old, voters) ? null : [old, voters];
@@ -49,6 +51,7 @@ export function CapabilityStage() {
   const runSize = world.servers.length;
   const size = choice?.kind === 'draft' ? choice.size : runSize;
   const draftServers = useMemo(() => placeholderServersForDraft(runSize, size), [runSize, size]);
+  if (choice?.kind === 'majorities') return <MajorityPairStage pair={choice} />;
   const scene = { world, members: displayedConfiguration(world), change, choice };
   return (
     <ClusterDiagram

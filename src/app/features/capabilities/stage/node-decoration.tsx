@@ -18,7 +18,7 @@ import {
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import type { MembershipDraft } from '../../members/draft-plan.js';
-import type { MemberSelection } from '../../members/member-selection.js';
+import type { QuorumGuess } from '../../members/member-selection.js';
 import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
 import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
 import { needsNewCluster } from '../../members/draft-plan.js';
@@ -57,7 +57,7 @@ interface MembershipScene {
   readonly world: World;
   readonly members: Configuration;
   readonly change: VoterChange | null;
-  readonly choice: MemberSelection;
+  readonly choice: MembershipDraft | QuorumGuess | null;
 }
 
 /**

@@ -1,0 +1,83 @@
+import { useState, type ReactNode } from 'react';
+import { pagePartsIntroducedAt } from '../../../teaching/scenarios/hidden-page-parts.js';
+import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { PlaybackBar } from '../playback/playback-bar.js';
+import { LessonCard } from './lesson-card.js';
+import { answerByPress, type ActiveLessonStep } from './lesson-runner.js';
+import { QuestionLogsFigure } from './question-logs-figure.js';
+import { pictureOfStep, showsRun } from './step-picture.js';
+import { useActiveStep } from './use-active-step.js';
+import { useLessonWords } from './words.js';
+
+interface Props {
+  readonly isCovered: boolean;
+  /** The page's headline, which the reading column shows when it has something to add to the step. */
+  readonly headline: ReactNode;
+  /** The diagrams and the actions. */
+  readonly children: ReactNode;
+  /** The panel with its tabs, or false while it is hidden. */
+  readonly panel: ReactNode;
+}
+
+/** The page of a lesson: a reading column, and the picture that its text is about. */
+export function LessonPage({ isCovered, headline, children, panel }: Props): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const current = useActiveStep();
+  const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
+  const nodes = useAppState((state) => state.moment.world.servers.length);
+  const view = useAppState((state) => state.view);
+  const logView = useAppState((state) => state.logView);
+  const [toggledStep, setToggledStep] = useState<LessonStep | null>(null);
+  const picture = pictureOfStep(current);
+  const followsStep = current !== null && current.phase !== 'other-branch';
+  const isToggled = toggledStep === current?.step;
+  const showsTools = !followsStep || introducesTools(current) !== isToggled;
+  return (
+    <main
+      className="lesson-page"
+      style={{ '--nodes': nodes }}
+      inert={isCovered}
+      data-step-picture={picture}
+      data-view={view}
+      data-log-view={logView}
+      data-unexplained={hiddenParts}
+      data-tools={showsTools}
+      data-has-panel={panel !== false}
+      data-can-hide-panel=""
+    >
+      <LessonCard headline={headline}>
+        {followsStep && showsRun(picture) && !hiddenParts.includes('acts') && (
+          <button
+            type="button"
+            className="plain experiment"
+            aria-expanded={showsTools}
+            onClick={() => setToggledStep(isToggled ? null : current.step)}
+          >
+            {words.experiment}
+          </button>
+        )}
+      </LessonCard>
+      {picture === 'figure' && (
+        // Screen readers get the figure within the step's text.
+        <div className="step-figure" aria-hidden="true">
+          <QuestionLogsFigure
+            rows={current?.step.figure ?? []}
+            onPress={(pressed) => answerByPress(raftarium, pressed)}
+          />
+        </div>
+      )}
+      {children}
+      {panel}
+      {showsTools && <PlaybackBar hasButtons={!followsStep} />}
+    </main>
+  );
+}
+
+function introducesTools({ lesson, progress }: ActiveLessonStep): boolean {
+  const parts = pagePartsIntroducedAt(lesson, progress.step);
+  return parts.includes('acts') || parts.includes('time');
+}

@@ -1,0 +1,49 @@
+/*
+ * Finds the answer that a press in the picture stands for. Only the first answer is scored, so a press must be
+ * unambiguous: "S2" and "S2, because it was first" stand for S2, but "S2 can’t know" does not.
+ */
+import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+
+/** A pressed server, or one of its entries. */
+export interface PressedObject {
+  readonly server: string;
+  readonly index?: number;
+  readonly command?: string | undefined;
+}
+
+type PressTest = (pressed: PressedObject) => boolean;
+
+const SERVER_LIST = /^(?:only|只有)?s\d(?:(?:,|、|,?and|,?or|和|或)s\d)*(?=[,，:：]|$)(?!,s\d)/;
+const SERVER_RANGE = /^(s\d)(?:to|–|到|至)(s\d)(?=[,，:：]|$)/;
+const ENTRY_INDEX = /^(?:entry|(?:at)?index|条目|索引)(\d+)(?=[,，:：]|$)/;
+const WRITE = /^(\w+=\w+)$/;
+
+const compact = (text: string): string => text.toLowerCase().replaceAll(/\s|[.。]$/g, '');
+
+/** Returns a test for the objects that a text names, or null if the text is anything else. */
+function pressTestOf(wording: string): PressTest | null {
+  const text = compact(wording);
+  const [list] = SERVER_LIST.exec(text) ?? [];
+  if (list) return ({ server }) => list.match(/s\d/g)?.includes(compact(server)) === true;
+  const [, first, last] = SERVER_RANGE.exec(text) ?? [];
+  if (first && last) return ({ server }) => first <= compact(server) && compact(server) <= last;
+  const [, named] = ENTRY_INDEX.exec(text) ?? [];
+  if (named) return ({ index }) => index === Number(named);
+  return WRITE.test(text) ? ({ command = '' }) => compact(command) === `set${text}` : null;
+}
+
+const pressTestsOf = (text: LocalizedText): readonly PressTest[] =>
+  (typeof text === 'string' ? [text] : Object.values(text)).flatMap(
+    (wording) => pressTestOf(wording) ?? [],
+  );
+
+/** Returns the position of the only answer that names the object, or null. At least two answers must name objects. */
+export function findPressedAnswer(
+  answers: readonly LessonAnswer[],
+  pressed: PressedObject,
+): number | null {
+  const tests = answers.map(({ say }) => pressTestsOf(say)[0]);
+  if (tests.filter((test) => test !== undefined).length < 2) return null;
+  const [match = null, ...others] = tests.flatMap((test, i) => (test?.(pressed) ? i : []));
+  return others.length === 0 ? match : null;
+}

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { findPressedAnswer } from '../../../src/app/features/lesson/pressed-answer.js';
+
+it.each([
+  [['S1', 'S2', 'S3'], 1],
+  [['S1, because it was first', 'S2, because S1 is behind'], 1],
+  [['Only S2.', 'Only S3.'], 0],
+  [['S1 to S3', 'S4 and S5'], 0],
+  [['S3 to S5', 'Both', 'S1, S2, and S6'], 2],
+  [['S1', 'S2 或 S3'], 1],
+  [['Entry 1', 'Entry 3', 'Entry 30'], 1],
+  [['x = 55', 'x = 5'], 1],
+  [['S1', 'S3'], null],
+  [['S1 and S2', 'S2 and S3'], null],
+  [['S2', 'Nobody'], null],
+  [['S2 can’t know', 'S1 knows'], null],
+  [['S2, S3 and S4 all vote no', 'S1'], null],
+  [['S1', 'S20'], null],
+  [['3', '5'], null],
+])('a press on x = 5 at index 3 of S2 chooses among %j: %s', (texts, expected) => {
+  const answers = texts.map((say) => ({ say, right: false, reply: '' }));
+  expect(findPressedAnswer(answers, { server: 'S2', index: 3, command: 'SET x = 5' })).toBe(
+    expected,
+  );
+});

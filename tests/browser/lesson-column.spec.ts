@@ -1,0 +1,107 @@
+import type { Page } from '@playwright/test';
+import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { expect, test } from './support/fixtures.js';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const server = (page: Page, id: string) => page.locator(`.stage [data-node="${id}"] .disc`);
+
+async function advanceUntil(page: Page, selector: string) {
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator(selector)).toBeVisible({ timeout: 1 });
+  }).toPass({ intervals: [30] });
+}
+
+for (const [width, height, query] of [
+  [1366, 625, ''],
+  [1280, 720, '?present=yes'],
+  [820, 1100, ''],
+  [390, 664, ''],
+  [844, 340, ''],
+] as const)
+  test(`A step reads from top to bottom beside a picture that stays in place, at ${width} × ${height}`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await app.open(`/lesson/leader/${query}`);
+    const boxesOf = (selectors: string[]) =>
+      Promise.all(selectors.map((selector) => boundingBoxOf(page.locator(selector))));
+    await expect(page.locator('.answers')).toBeInViewport({ ratio: 0.99 });
+    // On a phone, the text scrolls to the feedback.
+    const fixed = ['.stage', '.forward', ...(width > 1300 ? ['.answer-list'] : [])];
+    const before = await boxesOf(fixed);
+    await page.locator('.answers button').first().click();
+    await button(page, words.lesson.skip).click();
+    await expect(page.locator('.seen')).toBeInViewport();
+    await expect(page.locator('.answer-feedback .wrong')).toBeInViewport({ ratio: 0.99 });
+    expect(await boxesOf(fixed)).toEqual(before);
+    const parts = await boxesOf([
+      '.premise',
+      '.question',
+      '.answer-list',
+      '.answer-feedback',
+      '.seen',
+    ]);
+    expect(new Set(parts.map(({ x }) => x)).size).toBe(1);
+    expect(parts).toEqual(parts.toSorted((a, b) => a.y - b.y));
+  });
+
+test('A press on a server answers, and the step can then be paused and replayed', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/leader/?speed=1/200');
+  await expect(page.locator('.answers')).toBeVisible();
+  await expect(page.locator('.lesson-controls button:not([aria-disabled="true"])')).toHaveCount(0);
+  await server(page, 'S2').click({ force: true });
+  await expect(page.locator('.answer-feedback')).toContainText(words.lesson.verdicts.right);
+  await app.pauseButton.click();
+  await app.playButton.click();
+  await button(page, words.lesson.skip).click();
+  await expect(page.locator('.node.candidate')).toHaveCount(1);
+  await button(page, words.lesson.replay).click();
+  await expect(page.locator('.node.candidate')).toHaveCount(0);
+  await expect(page.locator('.answer-feedback')).toContainText(words.lesson.verdicts.right);
+});
+
+test('Crashing a server in the picture performs the step', async ({ app, page }) => {
+  await app.open('/lesson/one-two/');
+  await server(page, 'S1').click({ force: true });
+  await page.locator('.selection-menu button').first().click();
+  await expect(page.locator('.seen')).toBeVisible();
+  await button(page, words.lesson.next).click();
+  await button(page, words.lesson.back).click();
+  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(1, 8));
+});
+
+test('The tools appear on request, and leave the question in view', async ({ app, page }) => {
+  await app.open('/lesson/five-logs/');
+  await expect(page.locator('.answers')).toBeVisible();
+  const tools = page.locator('.acts, .timeline, .details-panel').filter({ visible: true });
+  await expect(tools).toHaveCount(0);
+  await button(page, words.lesson.experiment).click();
+  await page.keyboard.press('i');
+  await expect(tools).toHaveCount(3);
+  await expect(page.locator('.answers')).toBeInViewport({ ratio: 1 });
+  await advanceUntil(page, '.step-figure');
+  await expect(tools).toHaveCount(0);
+  await expect(page.locator('.stage')).toBeHidden();
+  await expect(page.locator('.step-figure thead th').nth(1)).toHaveText('1');
+  expect((await boundingBoxOf(page.locator('.step-figure td').first())).width).toBeGreaterThan(80);
+});
+
+test('A learner picks two majorities, and is told what they share', async ({ app, page }) => {
+  await app.open('/lesson/majority/');
+  await advanceUntil(page, '.lesson-page[style*="5"]');
+  await expect(page.locator('.member-result')).toContainText(
+    words.members.majorities.pickFirst(3, 5),
+  );
+  for (const id of ['S1', 'S2', 'S4', 'S3', 'S5']) await server(page, id).click({ force: true });
+  await expect(page.locator('.member-result')).toContainText(words.members.majorities.pickSecond);
+  await page.locator('.member-picks').getByRole('button', { name: 'S4' }).press('Enter');
+  await expect(page.locator('.member-result')).toContainText(
+    words.members.majorities.shared(['S4']),
+  );
+});
