@@ -78,7 +78,8 @@ export const enHelp = {
       install:
         'InstallSnapshot: for a follower that needs entries the leader no longer has. Raft paper §7',
       numbered: 'A request with its sequence number. A retry has the same number. Raft paper §8',
-      skipped: 'Hollow: a duplicate. It is in the log, but is not executed again. Raft paper §8',
+      skipped:
+        'Hollow with a solid outline: a duplicate. It is in the log, but is not executed again. Raft paper §8',
       learner:
         'Learner, with a thin rim and no timer: it gets entries, but doesn’t count towards a majority.',
       outsider: 'Grey and dashed: a server that is not a member.',
@@ -160,7 +161,7 @@ export const enHelp = {
     },
     log: {
       title: 'Log',
-      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is dashed until this server learns that it is committed, and then turns solid. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Both also appear while a log is being repaired. Click a collapsed part of a long log to expand it.',
+      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is hollow and dashed until this server learns that it is committed, and is then filled in. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Both also appear while a log is being repaired. Click a collapsed part of a long log to expand it.',
     },
     time: {
       title: 'Timeline and Space-time',

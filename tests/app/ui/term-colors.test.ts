@@ -10,6 +10,8 @@ const TERMS = [1, 2, 3, 4, 5, 6];
 
 /** In CIELAB lightness, from 0 to 100. About 2 is just noticeable. */
 const MIN_GREY_DIFFERENCE = 10;
+const MIN_COMMITTED_DIFFERENCE = 18;
+const MAX_HOLLOW_DIFFERENCE = 8;
 const MIN_STRIPE_DIFFERENCE = 8;
 /** The distance in CIELAB. */
 const MIN_COLOR_DIFFERENCE = 15;
@@ -48,16 +50,23 @@ describe.each([
   }
 
   it.each(TERMS)('entries of term %i differ from the next term’s, also in greyscale', (term) => {
-    for (const state of ['', '-mid']) {
+    for (const state of ['', '-edge']) {
       const pair = [`t${term}${state}`, `t${(term % 6) + 1}${state}`] as const;
       expect(greyDifference(...pair)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
       expect(colorDifference(...pair)).toBeGreaterThan(MIN_COLOR_DIFFERENCE);
     }
   });
 
-  it.each(TERMS)('a stored entry of term %i differs from a committed one in greyscale', (term) => {
-    expect(greyDifference(`t${term}`, `t${term}-mid`)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
-  });
+  it.each(TERMS)(
+    'a stored entry of term %i is nearly hollow, unlike a committed one of any term',
+    (term) => {
+      expect(greyDifference(`t${term}-mid`, 'background')).toBeLessThan(MAX_HOLLOW_DIFFERENCE);
+      for (const other of TERMS)
+        expect(greyDifference(`t${term}-mid`, `t${other}`)).toBeGreaterThan(
+          MIN_COMMITTED_DIFFERENCE,
+        );
+    },
+  );
 
   it.each(TERMS)(
     'stripes on the colour of term %i show in greyscale, and keep text readable',
@@ -68,7 +77,7 @@ describe.each([
       for (const [fill, stripe, text] of [
         [`t${term}`, onSolid, `t${term}-on`],
         [`t${term}-mid`, 'stripe-on-mid', 'ink'],
-        [`t${term}-faded`, 'stripe-on-mid', 'ink-muted'],
+        [`t${term}-mid`, 'stripe-on-mid', 'ink-muted'],
       ] as const) {
         expect(greyDifference(fill, `${fill}+${stripe}`)).toBeGreaterThan(MIN_STRIPE_DIFFERENCE);
         expect(contrast(`${fill}+${stripe}`, text)).toBeGreaterThan(MIN_CONTRAST.text);
@@ -79,8 +88,8 @@ describe.each([
   it.each([0, ...TERMS])('entries of term %i are readable in every state', (term) => {
     expect(contrast(`t${term}`, `t${term}-on`)).toBeGreaterThan(MIN_CONTRAST.text);
     expect(contrast(`t${term}-mid`, 'ink')).toBeGreaterThan(MIN_CONTRAST.text);
-    expect(contrast(`t${term}-faded`, 'ink-faint')).toBeGreaterThan(MIN_CONTRAST.text);
-    expect(contrast(`t${term}-mid`, `t${term}-line`)).toBeGreaterThan(MIN_CONTRAST.line);
+    expect(contrast(`t${term}-mid`, 'ink-faint')).toBeGreaterThan(MIN_CONTRAST.text);
+    expect(contrast(`t${term}-mid`, `t${term}-edge`)).toBeGreaterThan(MIN_CONTRAST.line);
   });
 });
 
