@@ -48,7 +48,9 @@ for (const { name, presents, ...viewport } of SCREENS) {
       for (let i = 0; i < 40 && (await page.locator('.struck').count()) === 0; i++)
         await app.step();
       await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
-      await expect(app.logRow('S1').locator('.struck').first()).toContainText(lost);
+      await expect(
+        page.locator('.struck:not(.corner, .in-slot), .deleted-entries').filter({ hasText: lost }),
+      ).toBeVisible();
       await expect(app.logRow('S1')).toContainText(kept, visible);
 
       await play({ do: 'request', to: 'S2', command: `GET ${key}` }, 60);

@@ -1,7 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
-import { visibleHighlight } from '../../src/app/store/playback/visible-highlight.js';
+import {
+  visibleHighlight,
+  visibleStruckOutEntries,
+} from '../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { createConsoleApi } from '../../src/app/store/console-api.js';
@@ -18,6 +21,7 @@ interface StopPicture {
   readonly place: string;
   readonly text: string;
   readonly highlight: Highlight | null;
+  readonly hasStruckEntries: boolean;
   readonly messages: readonly Exchange[];
 }
 
@@ -38,6 +42,7 @@ beforeAll(async () => {
       const highlight = visibleHighlight(state);
       pictures.push({
         place: `${name} at ${at} ms`,
+        hasStruckEntries: visibleStruckOutEntries(state).length > 0,
         text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
         highlight,
         messages: withLostMessages(state.moment.world.exchanges, highlight?.messages ?? []).filter(
@@ -73,7 +78,7 @@ describe('A stop that is opened directly', () => {
     [
       'an overwrite',
       /S\d (deletes|overwrites)|(is|has) overwritten|are deleted/,
-      ({ highlight }) => highlight !== null && highlight.struckOutEntries.length > 0,
+      ({ hasStruckEntries }) => hasStruckEntries,
     ],
     [
       'a leader that steps down',

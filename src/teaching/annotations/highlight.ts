@@ -246,7 +246,7 @@ function messagesOf({ fact, before, after }: AnnotatedEvent): readonly MessageId
 export function struckOutEntriesAt(
   recent: RecentEvents,
   time: number,
-  explained: RecentEvents = [],
+  explained: readonly AnnotatedEvent[] = [],
 ): readonly DeletionAnnotation[] {
   const visible = recent.filter(
     (event) => ageAt(event, recent.at(-1) ?? event, time) < ANNOTATION_LIFETIME_MS.strike,

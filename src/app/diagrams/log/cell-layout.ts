@@ -134,6 +134,9 @@ export interface CellWidths {
   readonly entry: number;
 }
 
+/** Keeps rounding errors from making a cell too narrow for the text that it was measured for. */
+export const TOLERANCE_EM = 0.01;
+
 const narrowestOf = (forms: readonly CellForm[]): number =>
   min(forms, ({ widthEm }) => widthEm) ?? 0;
 

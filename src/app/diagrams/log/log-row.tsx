@@ -78,7 +78,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const em = useRootFontSizePx();
   const struck = strike
-    ? layOutStruckOutEntries(strike, log.length, { columns, isTall, em, next })
+    ? layOutStruckOutEntries(strike, log, { columns, isTall, maxLines, em, next })
     : [];
   function renderMissing({ from }: IndexRange) {
     if (from <= log.length + behind) return null;

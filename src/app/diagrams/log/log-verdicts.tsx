@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { useWords } from '../../ui/app-context.js';
@@ -41,16 +42,19 @@ export function RowVerdict({ box, ...verdict }: VerdictInRow) {
   );
 }
 
-/** Renders verdicts under the logs. `gap` is the unused height under the last row, in px. */
+/** Renders verdicts under the logs, after `children`. `gap` is the unused height under the last row, in px. */
 export function VerdictsBelowRows({
   verdicts,
   gap,
+  children,
 }: {
   readonly verdicts: readonly VerdictBelowRows[];
   readonly gap: number;
+  readonly children: ReactNode;
 }) {
   return (
     <div className="verdicts-below" style={{ top: -gap }}>
+      {children}
       {verdicts.map(({ nodes, ...verdict }) => (
         <div key={verdict.node} className={`log-verdict line below ${verdict.tone}`} role="note">
           <span>

@@ -1,15 +1,14 @@
 import { max, range } from 'd3';
 import { NO_OP_COMMAND } from '../../../core/raft/leader.js';
-import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
 import { isSameEntry, type Entry } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { isLongCommand, shortestCommand } from '../../ui/shorten-command.js';
 import {
   cellWidthForCommands,
   cellWidthsFor,
   MEASURED_ENTRIES,
+  TOLERANCE_EM,
   type CellWidths,
 } from './cell-layout.js';
 import { layOutFittedColumns } from './fitted-columns.js';
@@ -22,7 +21,7 @@ import {
 } from './log-columns.js';
 import { findImportantLogIndexes } from './log-landmarks.js';
 import type { CellHeight } from './row-layout.js';
-import { widthsWithStruckEntry } from './struck-layout.js';
+import { cellCommandOf, widthsWithStruckEntry } from './struck-layout.js';
 
 /** What the log panel shows. */
 export interface LogPanelContent {
@@ -44,9 +43,6 @@ export interface LogPanelSpace extends CellHeight {
   readonly isPicture: boolean;
 }
 
-/** Keeps rounding errors from making a cell too narrow for the text that it was measured for. */
-const TOLERANCE_EM = 0.01;
-
 /**
  * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
  * visible is long, or a deleted entry stands beside its replacement.
@@ -61,7 +57,9 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const newest = range(Math.max(0, length - MEASURED_ENTRIES) + 1, length + 1);
   const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
   const textsAt = (index: number) =>
-    [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) => textOf(one, index));
+    [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) =>
+      cellCommandOf(one, index),
+    );
   if (!indexes.some((index) => textsAt(index).some(isLongCommand))) {
     const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
     return widenReplaced(
@@ -84,20 +82,25 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     ...mentioned,
     length + 1,
   ].filter((index) => textsAt(index).length > 0);
-  const measured = new Map<number, CellWidths>();
-  function widthsAt(index: number): CellWidths {
-    const widths = measured.get(index) ?? measureColumn(content, index, space);
-    measured.set(index, widths);
-    return widths;
-  }
   // An entry that was deleted after the end of all logs needs a column too.
   const drawnLength = featured.includes(length + 1) ? length + 1 : length;
-  const columns = layOutFittedColumns(
-    { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
-    { featured, named: textsAt(named).length > 0 ? named : null, widthsAt },
-    width,
-    em,
-  );
+  function fit(isSideBySide: boolean): LogColumns {
+    const measured = new Map<number, CellWidths>();
+    function widthsAt(index: number): CellWidths {
+      const widths = measured.get(index) ?? measureColumn(content, index, space, isSideBySide);
+      measured.set(index, widths);
+      return widths;
+    }
+    return layOutFittedColumns(
+      { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
+      { featured, named: textsAt(named).length > 0 ? named : null, widthsAt },
+      width,
+      em,
+    );
+  }
+  // Deleted entries get room beside their replacements only if every live entry stays whole.
+  const widened = fit(true);
+  const columns = widened.isCrowded && strikes.length > 0 ? fit(false) : widened;
   const rivals = new Map(disputed.map((index) => [index, textsAt(index)]));
   return { ...columns, rivals, key: `${columns.key} ${JSON.stringify([...rivals])}` };
 }
@@ -136,28 +139,26 @@ const deletedAt = (strikes: readonly DeletionAnnotation[], index: number): reado
     index === strike.index ? strike.entry : (strike.following[index - strike.index - 1] ?? []),
   );
 
-/** Returns the command in an entry's cell. An entry that was specified only by its term has none. */
-const textOf = ({ command, term }: Entry, index: number): string =>
-  command === placeholderCommandFor(index, term) ? '' : shortCommand(command);
-
 function measureColumn(
   { servers, strikes }: LogPanelContent,
   index: number,
   height: CellHeight,
+  isSideBySide: boolean,
 ): CellWidths {
   const entries = storedAt(servers, index);
   const widest = widestOf(
-    entries.map((one) => cellWidthsFor(textOf(one, index), one.term, height)),
+    entries.map((one) => cellWidthsFor(cellCommandOf(one, index), one.term, height)),
   );
   // Rival entries need their terms, which decide between them. With equal values, they also need their keys.
-  const values = new Set(entries.map((one) => shortestCommand(textOf(one, index))));
+  const values = new Set(entries.map((one) => shortestCommand(cellCommandOf(one, index))));
   const stored = {
     ...widest,
     ...(entries.length > 1 && { command: widest.entry }),
     ...(values.size < entries.length && { value: widest.command }),
   };
+  if (entries.length > 0 && !isSideBySide) return widestOf([stored]);
   const withDeleted = deletedAt(strikes, index).map((entry) =>
-    widthsWithStruckEntry(stored, textOf(entry, index), entries.length > 0),
+    widthsWithStruckEntry(stored, cellCommandOf(entry, index), entries.length > 0),
   );
   return widestOf([stored, ...withDeleted]);
 }

@@ -1,10 +1,12 @@
-import type { Entry } from '../../../core/raft/node.js';
+import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import type { Entry, Log } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { shortestCommand, isLongCommand, shortenCommand } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
-import type { CellWidths } from './cell-layout.js';
+import { cellWidthsFor, TOLERANCE_EM, type CellWidths } from './cell-layout.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import type { CellHeight } from './row-layout.js';
 
 export interface PlacedStruckOutEntry {
   readonly index: number;
@@ -13,9 +15,9 @@ export interface PlacedStruckOutEntry {
   readonly box: { readonly left: number; readonly width: number };
   /**
    * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `side-by-side` with the
-   * new entry, is `hanging` under it, is a `tag` with its term before the new entry, or is only a red `corner`.
+   * new entry, or `hanging` under it. If neither fits, it leaves a red `corner` and is listed under the logs.
    */
-  readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'tag' | 'corner';
+  readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'corner';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */
   readonly taken: number;
@@ -24,10 +26,10 @@ export interface PlacedStruckOutEntry {
 }
 
 /**
- * Widths in em. `frame` is the border and padding around the text, and `gaps` is the space at a slot's sides. `cell` is
- * the narrowest cell that shows a term, and `triangle` is the nextIndex triangle, and `badge` keeps a tick at the slot's edge off the text.
+ * Widths in em. `frame` is the border and padding around the text, and `gaps` is the space at a slot's sides.
+ * `triangle` is the nextIndex triangle, and `badge` keeps a tick at the slot's edge off the text.
  */
-const ROOM_EM = { frame: 0.4, gaps: 0.5, cell: 1.6, triangle: 0.75, badge: 0.8 } as const;
+const ROOM_EM = { frame: 0.4, gaps: 0.5, triangle: 0.75, badge: 0.8 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
 
@@ -61,22 +63,33 @@ function fitLongCommand(
     : undefined;
 }
 
-interface StruckRow {
+/** Returns the command in an entry's cell. An entry that was specified only by its term has none. */
+export const cellCommandOf = ({ command, term }: Entry, index: number): string =>
+  command === placeholderCommandFor(index, term) ? '' : shortCommand(command);
+
+/** Returns the width in em that a live entry needs for all its text. */
+function liveWidthEm(log: Log, index: number, height: CellHeight): number {
+  const entry = log.has(index) ? log.at(index) : undefined;
+  // Snapshots, numbered requests and configurations show more than a command, so they keep their whole slot.
+  if (entry === undefined || entry.session || entry.configuration) return Infinity;
+  return cellWidthsFor(shortCommand(entry.command), entry.term, height).entry + TOLERANCE_EM;
+}
+
+interface StruckRow extends CellHeight {
   readonly columns: LogColumns;
-  readonly isTall: boolean;
   readonly em: number;
   /** The leader's nextIndex for this server, if it is drawn. */
   readonly next?: number | undefined;
 }
 
 /**
- * Positions the deleted entries of a row, except those in collapsed columns. `length` is the current length of the
- * server's log.
+ * Positions the deleted entries of a row, except those in collapsed columns. They only get the room that the
+ * live entries in `log` do not need.
  */
 export function layOutStruckOutEntries(
   strike: DeletionAnnotation,
-  length: number,
-  { columns, isTall, em, next }: StruckRow,
+  log: Log,
+  { columns, isTall, maxLines, em, next }: StruckRow,
 ): readonly PlacedStruckOutEntry[] {
   const entries = [strike.entry, ...strike.following];
   return columns.ranges.flatMap((column): PlacedStruckOutEntry | [] => {
@@ -86,28 +99,28 @@ export function layOutStruckOutEntries(
     const box = indexRangePixelBounds(columns, column);
     const term = `t${entry.term}`;
     const spareEmOf = (text: string): number => box.width / em - widthEmOf(text) - ROOM_EM.gaps;
-    const command = shortCommand(entry.command);
+    const command = cellCommandOf(entry, index) || term;
+    const whole = command === term ? term : `${command} ${term}`;
     const commandIn = (widthEm: number) =>
       fitLongCommand(command, widthEm, columns.rivals?.get(index));
-    const fitting = [`${command} ${term}`, commandIn(box.width / em - ROOM_EM.gaps), term].find(
+    const fitting = [whole, command, commandIn(box.width / em - ROOM_EM.gaps), term].find(
       (text) => text !== undefined && spareEmOf(text) >= 0,
     );
     const placed = { index, entry, box, text: fitting ?? `${entry.term}`, taken: 0, spared: 0 };
-    if (index > length) return { ...placed, form: 'in-slot' };
-    const halfEm = box.width / em / 2;
+    if (index > log.length) return { ...placed, form: 'in-slot' };
+    const slotEm = box.width / em;
+    const freeEm = Math.min(slotEm / 2, slotEm - liveWidthEm(log, index, { isTall, maxLines }));
     const beside =
-      [`${command} ${term}`, command].find((text) => widthEmOf(text) + ROOM_EM.badge <= halfEm) ??
-      commandIn(halfEm);
+      [whole, command].find((text) => widthEmOf(text) + ROOM_EM.badge <= freeEm) ??
+      commandIn(freeEm);
     if (beside !== undefined) {
-      const takenEm = Math.min(halfEm, widthEmOf(beside) + ROOM_EM.badge);
+      const takenEm = Math.min(freeEm, widthEmOf(beside) + ROOM_EM.badge);
       return { ...placed, form: 'side-by-side', text: beside, taken: takenEm * em };
     }
     if (isTall) {
       const sharesSlot = index === next && spareEmOf(placed.text) >= ROOM_EM.triangle;
       return { ...placed, form: 'hanging', spared: sharesSlot ? ROOM_EM.triangle * em : 0 };
     }
-    const tagEm = textWidth(term, SMALL_TEXT_EM, 'bold') + ROOM_EM.frame;
-    if (tagEm + ROOM_EM.cell > box.width / em) return { ...placed, form: 'corner' };
-    return { ...placed, form: 'tag', text: term, taken: tagEm * em };
+    return { ...placed, form: 'corner' };
   });
 }

@@ -136,10 +136,11 @@ export class HighlightFinder {
     const events = shown.playing || playhead.skipped ? [] : this.#spanAt(playhead, shown);
     const known = shallow(events, shown.span?.events) ? shown.span : null;
     const span = events.length === 0 ? null : (known ?? summarizeSpan(events));
+    const named = about ? this.#highlightAbout(about, moment) : null;
     const struckOutEntries =
-      about && 'servers' in about ? [] : struckOutEntriesAt(recent, time, events);
+      about && 'servers' in about ? [] : struckOutEntriesAt(recent, time, named?.events ?? events);
     const chooseHighlight = (): Highlight | null => {
-      if (about) return this.#highlightAbout(about, moment);
+      if (about) return named;
       if (shown.isAtStop) return highlightAt(recent, moment.world, time);
       if (shown.playing) return lastPausingHighlightAt(recent, moment.world, time);
       return span && highlightOfSpan(span, struckOutEntries);

@@ -211,6 +211,26 @@ it('At high speed, only winning tallies and struck-out entries are drawn until t
   ]);
 });
 
+it('A deleted entry is drawn only while its deletion is highlighted', () => {
+  const [during, later] = [157, 300].map((time) =>
+    scenarioAt('conflicting-tail', time).store.getState(),
+  );
+  expect(visibleStruckOutEntries(during!)).toHaveLength(1);
+  expect(visibleStruckOutEntries(later!)).toEqual([]);
+  expect(visibleStruckOutEntries({ ...later!, playing: true, speed: 1 })).toHaveLength(1);
+});
+
+it.each([
+  [160, { servers: ['S1'] }, 0],
+  [160, { event: 157 }, 1],
+  [600, { event: 157 }, 1],
+])('At %i ms, a text about %j shows %i deletions', (time, about, count) => {
+  const page = scenarioAt('conflicting-tail', time);
+  page.setTool({ name: 'by-hand', highlightTargetAt: () => about });
+  page.seekBy(1);
+  expect(visibleStruckOutEntries(page.store.getState())).toHaveLength(count);
+});
+
 it('One server’s view shows no entry that another has deleted', () => {
   const raftarium = scenarioAt('figure-8', 685);
   const struckNodes = () =>
