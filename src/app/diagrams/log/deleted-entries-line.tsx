@@ -2,6 +2,7 @@ import { groups } from 'd3';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
+import { StrikeLine } from './struck-entry.js';
 import { cellCommandOf } from './struck-layout.js';
 
 /** The most entries that are listed for one deletion. The rest are counted. */
@@ -45,6 +46,7 @@ function DeletedEntries({ index: first, entry, following }: DeletionAnnotation) 
       {entries.slice(0, MAX_LISTED).map((one) => (
         <code key={one.index} className={`log-entry ${termColorClass(one.term)}`}>
           {cellCommandOf(one, one.index) || `t${one.term}`}
+          <StrikeLine />
         </code>
       ))}
       {entries.length > MAX_LISTED && `+${entries.length - MAX_LISTED}`}

@@ -22,10 +22,17 @@ export function StruckOutEntry({ index, entry, box, form, text, taken, spared, i
     >
       <div className={`log-entry ${termColorClass(entry.term)}`}>
         <code>{text}</code>
-        <svg className={phase}>
-          <line x1="4%" y1="88%" x2="96%" y2="12%" />
-        </svg>
+        <StrikeLine className={phase} />
       </div>
     </div>
+  );
+}
+
+/** The diagonal line that crosses out its parent. */
+export function StrikeLine({ className = '' }: { readonly className?: string }) {
+  return (
+    <svg className={`strike-line ${className}`}>
+      <line x1="4%" y1="88%" x2="96%" y2="12%" />
+    </svg>
   );
 }
