@@ -175,7 +175,7 @@ function drawCount(
   const badge = group
     .append('g')
     .attr('class', 'message-count')
-    .attr('transform', `translate(${halfWidth - inset - extra},${inset - halfHeight})`);
+    .attr('transform', `translate(${halfWidth - inset + extra},${inset - halfHeight})`);
   badge
     .append('ellipse')
     .attr('rx', radius + extra)
