@@ -3,7 +3,7 @@
  * again in vain, and a server's further failed elections are repetitions.
  */
 import type { NodeId, RaftNode } from '../raft/node.js';
-import type { Fact } from '../simulation/facts.js';
+import type { Fact, FactOfKind } from '../simulation/facts.js';
 import type { World } from '../simulation/world.js';
 import { factTrait } from './fact-traits.js';
 import { findTermVotes, type VoteHistory } from './vote-history.js';
@@ -45,7 +45,9 @@ export function keepsFailing(known: Repetitions, node: RaftNode, votes: VoteHist
 const lacksMajority = (votes: VoteHistory, term: number, candidate: NodeId): boolean =>
   findTermVotes(votes, term)?.reach?.[candidate] === 'too-few';
 
-export const startsElection = (fact: Fact) =>
+export const startsElection = (
+  fact: Fact,
+): fact is FactOfKind<'election-started' | 'pre-vote-started'> =>
   fact.kind === 'election-started' || fact.kind === 'pre-vote-started';
 
 /** Returns what to remember after one more fact. It is the same object if nothing has changed. */

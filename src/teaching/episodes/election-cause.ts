@@ -4,7 +4,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { isSplitVote } from '../../core/history/split-vote.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { isOutvoted } from '../../core/raft/quorum.js';
-import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import {
   findLeader,
   findServer,
@@ -16,6 +16,7 @@ import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import { startsElection } from '../../core/history/news.js';
 
 /** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
 export type SettingCausingElections = { readonly min: number; readonly max: number } & (
@@ -134,8 +135,8 @@ export function findTieBreak(moment: Moment): ElectionCause | null {
   const { world, votes } = moment;
   const [min, max] = world.settings.electionTimeout;
   if (moment.isObserved || max - min <= world.settings.latency[1]) return null;
-  const latest = findLastFact(moment, isElectionStart)?.fact;
-  if (latest === undefined || !isElectionStart(latest) || !followsCorrectRules(moment)) return null;
+  const latest = findLastFact(moment, startsElection)?.fact;
+  if (latest === undefined || !startsElection(latest) || !followsCorrectRules(moment)) return null;
   const { node } = latest;
   const term = latest.term - 1;
   const split = votes.slice(Math.max(1, votes.length - 1)).find((one) => one.term === term);
@@ -148,7 +149,7 @@ export function findTieBreak(moment: Moment): ElectionCause | null {
   for (const { fact } of recentFacts(moment)) {
     if (isAfterSplit && ['timed-out-by-hand', 'became-leader'].includes(fact.kind)) return null;
     if (fact.kind === 'became-leader') break;
-    if (!isElectionStart(fact)) continue;
+    if (!startsElection(fact)) continue;
     isAfterSplit = fact.term > term;
     if (isAfterSplit && (fact.node !== node || fact.rule === 'transfer')) return null;
   }
@@ -162,9 +163,6 @@ function hasRivalAboutToTimeOut(world: World, candidate: NodeId): boolean {
     return rival?.status === 'up' && (rival.node.electionTimer?.deadline ?? Infinity) <= arrivesAt;
   });
 }
-
-const isElectionStart = (fact: Fact): fact is FactOfKind<'election-started' | 'pre-vote-started'> =>
-  fact.kind === 'election-started' || fact.kind === 'pre-vote-started';
 
 function connectedLeaderOf(world: World, node: NodeId): NodeId | null {
   const leader = findLeader(world)?.id;

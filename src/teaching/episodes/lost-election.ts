@@ -10,6 +10,7 @@ import { isViableElectionStart, isRefusedVote } from './latest-action.js';
 import { isAction, recentFacts } from '../explain/recent-facts.js';
 import { roundTripMs } from './leader-plan.js';
 import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
+import { startsElection } from '../../core/history/news.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
 
@@ -38,9 +39,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   const timeout = findSingleTimeout(moment);
   if (timeout === null || !followsCorrectRules(moment)) return null;
   const facts = Array.from(recentFacts(moment, timeout.event - 1), ({ fact }) => fact);
-  const starts = facts.filter(
-    (fact) => fact.kind === 'election-started' || fact.kind === 'pre-vote-started',
-  );
+  const starts = facts.filter(startsElection);
   const start = starts.at(-1);
   const node = start && findServer(world, start.node)?.node;
   if (start === undefined || node === undefined) return null;

@@ -107,7 +107,8 @@ export function collectSpaceTimeData(
     const next = run.next(branch.id, moment);
     const position = axis.positionOf(next.world.time, next.world.events);
     const range = skipped.find(([start, end]) => start <= position && position < end);
-    moment = range === undefined ? next : run.atTime(branch.id, axis.pointAt(range[1] - 1).at);
+    const skipTo = range && Math.max(next.world.time, axis.pointAt(range[1] - 1).at);
+    moment = skipTo === undefined ? next : run.atTime(branch.id, skipTo);
     const { world } = moment;
     lastEvent += world.events - next.world.events;
     if (isAtNews(moment)) for (const one of messageKeysOfEvent(world)) important.add(one);

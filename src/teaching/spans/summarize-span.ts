@@ -10,6 +10,7 @@ import { findObstacle, type Obstacle } from './obstacle.js';
 import { listSpanChanges, type SpanChange } from './span-changes.js';
 import { findServer } from '../../core/simulation/world.js';
 import type { Log } from '../../core/raft/log.js';
+import { isRefusedVote } from '../episodes/latest-action.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */
@@ -44,9 +45,7 @@ export function markedEventsOf({ events, mainEvents, changes }: SpanSummary): re
   if (end === undefined || changes.length === 0) return mainEvents;
   const refusals = events.filter(
     ({ fact, after }) =>
-      (fact.kind === 'append-refused' ||
-        fact.kind === 'vote-refused' ||
-        fact.kind === 'pre-vote-refused') &&
+      (fact.kind === 'append-refused' || isRefusedVote(fact)) &&
       hasSameEnd(findServer(after, fact.node)?.node.log, findServer(end, fact.node)?.node.log),
   );
   return [...refusals.filter((event) => !mainEvents.includes(event)), ...mainEvents];
