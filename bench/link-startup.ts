@@ -29,24 +29,40 @@ interface Shown {
  */
 export async function measureLinkStartup(
   { browser, folder }: BenchBrowser,
+  releaseFolder: string,
   rounds = 9,
 ): Promise<readonly Measurement[]> {
   const server = await serveCompressed(folder, { '/host.html': HOST_PAGE });
+  const release = await serveCompressed(releaseFolder);
   const home = urlOf(server);
   const urls = {
     home,
     built_in_lesson: `${home}lesson/majority/`,
+    released_lesson: `${urlOf(release)}lesson/majority/`,
     editor_lesson: `${home}#run=${await encodeRunLink(buildLesson())}`,
     scenario: `${home}scenario/figure-8/`,
     shared_run: `${home}#run=${await encodeRunLink(buildRunWithCommands(20))}`,
     embed: `${home}host.html`,
   };
-  const { home: homeVisits, ...links } = await visitInTurn(urls, rounds, (url, name) =>
+  const {
+    home: homeVisits,
+    released_lesson: releasedVisits,
+    ...links
+  } = await visitInTurn(urls, rounds, (url, name) =>
     waitUntilShown(browser, url, name.endsWith('lesson')),
-  ).finally(() => server.close());
+  ).finally(() => {
+    server.close();
+    release.close();
+  });
   const homeMs = medianOf(homeVisits, 'ms');
   return [
     { name: 'startup.home.shown_ms', value: homeMs, unit: 'ms' },
+    {
+      name: 'startup.built_in_lesson.per_release',
+      value: medianOf(links.built_in_lesson, 'ms') / medianOf(releasedVisits, 'ms'),
+      unit: '×',
+      atMost: 1.1,
+    },
     ...Object.entries(links).flatMap(([name, visits]) => [
       {
         name: `startup.${name}.per_home`,

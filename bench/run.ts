@@ -49,7 +49,7 @@ const groups: Readonly<
   startup: () =>
     compareWithRelease(async (bench, release) => [
       ...(await measureStartup(bench, release)),
-      ...(await measureLinkStartup(bench)),
+      ...(await measureLinkStartup(bench, release)),
     ]),
   marking: () => withBenchBrowser(measureMarking),
   strangers: () => withBenchBrowser(measureDamagedInputs),

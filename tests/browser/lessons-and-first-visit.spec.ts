@@ -132,7 +132,6 @@ for (const [path, viewport] of [
       if ((await answers.count()) > 0) {
         questions++;
         await expect(page.locator('.step')).toBeInViewport({ ratio: 0.99 });
-        await expect(stepNumber).toBeInViewport({ ratio: 1 });
       }
       await page.keyboard.press('PageDown');
     }

@@ -111,7 +111,7 @@ export const enMembershipChange = {
     first: 'Group 1',
     second: 'Group 2',
     pickFirst: (needed: number, all: number) =>
-      `Select a majority: any ${needed} of the ${all} servers.`,
+      `Select a majority of the servers: any ${needed} of ${all}.`,
     pickSecond: 'Now select a second majority.',
     avoid: (ids: Ids) => `Can you do it without ${or(ids)}?`,
     shared: (ids: Ids) => `${and(ids)} ${ids.length === 1 ? 'is' : 'are'} in both groups.`,

@@ -8,9 +8,10 @@ import { LessonControls } from './lesson-controls.js';
 import { LessonStepContent } from './lesson-step.js';
 import { LessonStepMenu } from './step-menu.js';
 import { useActiveStep } from './use-active-step.js';
-import { useFollowNewText } from './use-follow-new-text.js';
+import { followNewText } from './follow-new-text.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from './words.js';
+import { lessonIdOf } from './progress-storage.js';
 import './lesson.css';
 
 interface Props {
@@ -26,7 +27,6 @@ export function LessonCard({ headline, children }: Props): Markup {
   const current = useActiveStep();
   const { modes } = useWords();
   const localize = useLocalizer();
-  const text = useFollowNewText(current?.step);
   useLessonFocus();
   if (runDescription === null) return null;
   const title = localize(runDescription.title ?? '') || modes.lesson;
@@ -34,7 +34,12 @@ export function LessonCard({ headline, children }: Props): Markup {
   return (
     <section className="lesson-card" aria-label={title} tabIndex={-1}>
       {narration === false && <h1 className="in-words">{title}</h1>}
-      <div className="lesson-text" ref={text}>
+      {/* The key makes each step start at its top, and be announced in full. */}
+      <div
+        className="lesson-text"
+        key={`${lessonIdOf(runDescription)} ${current?.progress.step}`}
+        ref={followNewText}
+      >
         <div className="stack">
           <div className="lesson-head">
             {current !== null && (
@@ -48,9 +53,7 @@ export function LessonCard({ headline, children }: Props): Markup {
               {narration}
             </>
           ) : (
-            // Each step is announced in full, even if it repeats an answer of the previous step.
             <LessonStepContent
-              key={current.progress.step}
               current={current}
               runDescription={runDescription}
               narration={narration}
