@@ -36,7 +36,7 @@ test('The "startup" benchmark detects that the animation has started', async ({ 
 });
 
 test('Each kind of link is shown after at most 20 files', async ({ bench }) => {
-  const figures = await measureLinkStartup(bench, 1);
+  const figures = await measureLinkStartup(bench, bench.folder, 1);
   expectFinite(figures);
   const fileCounts = figures.filter(({ name }) => name.endsWith('.files'));
   expect(fileCounts).toHaveLength(5);

@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
-import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
@@ -36,7 +36,10 @@ export function PictureContent({
 }) {
   const mainView = useAppState((state) => (state.view === 'cluster' ? 'stage' : 'space-time'));
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
-  const pageShowsLogs = useAppState((state) => !partsHiddenByLesson(state).includes('log'));
+  const pageShowsLogs = useAppState(
+    (state) =>
+      !partsHiddenByLesson(state).includes('log') || currentLessonStep(state)?.figure !== undefined,
+  );
   const isOnPage = (view: PictureView) => (view === 'log' ? pageShowsLogs : view === mainView);
   const shows = (view: PictureView) =>
     pictureView === view || (pictureView === 'all' && isOnPage(view));
