@@ -135,6 +135,66 @@ test('A clicker advances to a lecture’s next item, and the lecture menu jumps 
   await expect(page.locator('.step-number')).toHaveText(words.lesson.step(1, 8));
 });
 
+test('A class shows pasted logs, and returns from detours, also after a reload', async ({
+  app,
+  page,
+}) => {
+  test.slow();
+  const { plan, ownItem } = words.presenter;
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
+  const className = page.locator('.lecture-name');
+  const hiddenAnswers = page.locator('[data-answer="hidden"]');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/?play=no');
+  await click(words.page.sheets.lessons);
+  await click(words.page.sheets.class);
+  for (const [link, refusal] of [
+    ['1 1 2', ownItem.notALink],
+    ['?lesson=mine.json', ownItem.remote],
+    [`#logs=1/1/1&${','.repeat(30_000)}`, ownItem.noTitle],
+  ] as const) {
+    await page.getByLabel(ownItem.link).fill(link);
+    await click(ownItem.add);
+    await expect(page.locator('.class-plan [role="alert"]')).toHaveText(refusal);
+  }
+  await page.getByRole('textbox', { name: ownItem.title }).fill('Who leads?');
+  await page.getByLabel(ownItem.hideAnswers).uncheck();
+  await click(ownItem.add);
+  await expect(page.getByText(ownItem.tooLong)).toBeVisible();
+  await page.getByLabel(ownItem.hideAnswers).check();
+  await page.getByLabel(ownItem.link).fill('https://raftarium.example/#logs=1,1,2/1,1/1,1,2');
+  await click(ownItem.add);
+  await page.getByLabel(plan.what).selectOption('scenario/figure-8');
+  await click(plan.add);
+  await click(plan.start);
+  await expect(className).toContainText('1/2 Who leads?');
+  await expect(hiddenAnswers).toHaveCount(3);
+  await page.keyboard.press('PageDown');
+  for (const detour of ['Show how', 'Continue from here']) {
+    await page.getByRole('button', { name: detour }).first().click();
+    await expect(hiddenAnswers).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+    await click(words.page.top.exit);
+    await expect(hiddenAnswers).toHaveCount(2);
+  }
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(className).toContainText('2/2', { timeout: 200 });
+  }).toPass({ intervals: [30] });
+
+  await page.keyboard.press('End');
+  const time = await app.time();
+  await page.evaluate(() => {
+    window.location.hash = '#scenario=split-vote';
+  });
+  await expect(className).toBeHidden();
+  await expect(page).toHaveURL(/&at=2$/);
+  await page.reload();
+  await click(words.page.top.exit);
+  await expect(className).toContainText('2/2');
+  expect(await app.time()).toBe(time);
+});
+
 /** The headline about S2's entry of x = 1. */
 const unawareHeadline = formatPhrase(
   enClickedEntry,

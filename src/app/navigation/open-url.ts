@@ -20,7 +20,11 @@ import {
   writeSavedBrowserTab,
   type SavedBrowserTab,
 } from '../store/runs/saved-browser-tab.js';
-import { restoreFreePlayRuns, restoreSavedBrowserTab } from './restore-browser-tab.js';
+import {
+  restoreFreePlayRuns,
+  restoreLectureItem,
+  restoreSavedBrowserTab,
+} from './restore-browser-tab.js';
 import { loadRecordings, loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import {
@@ -71,6 +75,14 @@ async function openRunFromUrlOrTab(
   // Keep any errors about the URL visible after the previous run is restored.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
+  const { hash } = window.location;
+  const isLecture = hash.startsWith(PLAYLIST_HASH_PREFIX);
+  const resumeLecture = async () => (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
+  const isOnDetour = isLecture && (await restoreLectureItem(raftarium, savedTab));
+  if (isOnDetour) {
+    await resumeLecture();
+    raftarium.toggleSheet(null);
+  }
   const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
   raftarium.showProblems(problems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
@@ -78,9 +90,7 @@ async function openRunFromUrlOrTab(
     (await loadRecordings()).showRecordingDescription(raftarium, recording);
   // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
-  const { hash } = window.location;
-  if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
-    (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
+  if (isOpen && isLecture && !isOnDetour) await resumeLecture();
   const coversRun = [
     COMPARISON_HASH_PREFIX,
     LOGS_HASH_PREFIX,

@@ -60,6 +60,18 @@ export async function restoreFreePlayRuns(
   return hasOwnRun;
 }
 
+/** Reopens the lecture item that the tab's last run had suspended. Returns whether there was one. */
+export async function restoreLectureItem(
+  raftarium: Raftarium,
+  tab: SavedBrowserTab,
+): Promise<boolean> {
+  if (!(await reopen(raftarium, parseStoredFile(tab.ownRuns?.lectureItem), false))) return false;
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription?.lesson !== undefined)
+    (await loadLesson()).resumeLesson(raftarium, runDescription);
+  return true;
+}
+
 /**
  * Reopens the tab's last run, and resumes playback if it was playing. Call `restoreFreePlayRuns` first, and pass its result
  * as `hasOwnRun`. Returns whether the run is open.

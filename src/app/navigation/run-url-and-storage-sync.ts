@@ -36,7 +36,11 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
     void openRunFromUrl(raftarium, url)
       .then(() => removeLinkFromAddress(raftarium, url.hash))
       .finally(() => {
-        if (!isEmbedded()) offerLiveClusterFromHash(raftarium, url.hash);
+        if (isEmbedded()) return;
+        offerLiveClusterFromHash(raftarium, url.hash);
+        // A link that is entered during a lecture is a detour, so a reload must still find the lecture.
+        const state = raftarium.store.getState();
+        if (state.presenting && state.lecture !== null) replaceHash(state.lecture.hash);
       });
   };
   window.addEventListener('hashchange', ({ newURL }) => {

@@ -14,6 +14,7 @@ import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
 import { serializeDetour } from './stored-detour.js';
+import { suspendedLectureItem } from '../store/modes/lecture-item.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
@@ -63,7 +64,9 @@ function ownRunsToStore(open: SuspendedRun): StoredFreePlayRuns {
   const isWorthKeeping = ({ position, branches }: SuspendedRun): boolean =>
     position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
   const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
+  const lectureItem = fileOf(suspendedLectureItem(open.state));
   return {
+    ...(lectureItem !== null && { lectureItem }),
     covered: isFreePlay(open.state) ? null : fileOf(own),
     replaced: fileOf(earlierOwnRuns(own).findLast(isWorthKeeping)),
     undone: fileOf(undone.map(({ after }) => freePlayRunOf(after)).find(isWorthKeeping)),

@@ -3,6 +3,7 @@ import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
+import { isOnLectureDetour } from '../store/modes/lecture-item.js';
 
 /** The modes that Escape exits in presenter mode. Some clickers send Escape, and it must never end the lecture. */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
@@ -20,7 +21,8 @@ const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;
-  const mayExit = !state.presenting || BRIEF_MODES.has(currentPageMode(state));
+  const mayExit =
+    !state.presenting || BRIEF_MODES.has(currentPageMode(state)) || isOnLectureDetour(state);
   // In presenter mode, keep the panel open if something is selected. Escape then only closes the selection's menu.
   const keepsPanel = state.presenting && state.selection !== null;
   if (

@@ -4,6 +4,7 @@ import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
+import { isOnLectureDetour } from '../store/modes/lecture-item.js';
 
 /** In these modes, nothing is open over the run. */
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'content', 'presenting']);
@@ -17,7 +18,7 @@ export function canExitPageMode(state: AppState): boolean {
   const content = state.embeddedContent;
   if (content === null) return mode === 'presenting' ? !isEmbedded() : mode !== null;
   if (mode === 'sheet' || mode === 'comparison') return state[mode] !== content[mode];
-  return !OUTER_MODES.has(mode) || hasLeftEmbeddedContent(state);
+  return !OUTER_MODES.has(mode) || isOnLectureDetour(state) || hasLeftEmbeddedContent(state);
 }
 
 /** Returns whether another run has taken the place of a frame's content, as after "Next lesson". */

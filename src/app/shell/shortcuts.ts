@@ -14,6 +14,7 @@ import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';
 import { loadFaults } from '../features/faults/lazy.js';
 import { loadPredict } from '../features/predict/lazy.js';
+import { showsPlannedLogs } from '../store/modes/lecture-item.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
@@ -30,6 +31,13 @@ export function shortcutActionFor(
   const { selection, preferences, presenting, view, liveSource, lecture } = state;
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
+  if (
+    shiftKey &&
+    (presenting || state.sheet === null) &&
+    lecture !== null &&
+    /^Page(Down|Up)$/.test(key)
+  )
+    return () => lecture.openItem(lecture.at + (key === 'PageDown' ? 1 : -1));
   if (isRunPausedBySheet(state) && !KEYS_IN_SHEETS.has(lowerKey)) {
     if (state.sheet === 'logs') return logAnswerActionFor(raftarium, key);
     // In presenter mode, let the key through, because a clicker's next step closes the sheet.
@@ -44,8 +52,6 @@ export function shortcutActionFor(
   if (shiftKey && /^Arrow(Right|Left)$/.test(key))
     return () =>
       raftarium.seekBy(key === 'ArrowRight' ? SHIFT_ARROW_STEP_MS : -SHIFT_ARROW_STEP_MS);
-  if (shiftKey && lecture !== null && /^Page(Down|Up)$/.test(key))
-    return () => lecture.openItem(lecture.at + (key === 'PageDown' ? 1 : -1));
   const playback = playbackActionForKey(playerOf(raftarium), key, presenting);
   if (playback !== null) return playback;
   switch (lowerKey) {
@@ -133,7 +139,10 @@ function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | n
   const { presenting, logSheet } = raftarium.store.getState();
   if (!presenting && logSheet?.hidden.length === 0) return null;
   const step = (direction: 1 | -1) => {
-    if (!pageThroughAnswers(direction)) raftarium.stepLogAnswers(direction);
+    if (pageThroughAnswers(direction)) return;
+    const state = raftarium.store.getState();
+    if (showsPlannedLogs(state)) state.lecture?.stepToItem(direction);
+    else raftarium.stepLogAnswers(direction);
   };
   const player = { step, toggle: () => step(1), toStart() {}, toEnd() {} };
   return playbackActionForKey(player, key, presenting);

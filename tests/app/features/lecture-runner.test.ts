@@ -26,6 +26,9 @@ import {
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { lessonProgressOf } from '../../../src/app/store/state/app-state.js';
 import { IS_FULL_SIZE } from '../../support/sample.js';
+import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
+import { encodeRunLink } from '../../../src/formats/run-link.js';
 
 const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 
@@ -55,6 +58,11 @@ async function openAtLessonStep(): Promise<Raftarium> {
 function visibleState({ store }: Raftarium) {
   const { tool, tab, branch } = store.getState();
   return { tool: tool?.name, progress: lessonProgressOf(tool), tab, branch: branch.id };
+}
+
+function placeInLecture(raftarium: Raftarium) {
+  const { presenting, sheet, comparison, lastStop } = raftarium.store.getState();
+  return [currentItem(raftarium), visibleState(raftarium), presenting, sheet, comparison, lastStop];
 }
 
 const TOOLS = Object.entries({
@@ -243,7 +251,7 @@ describe('A lecture', () => {
     const reloaded = newPage();
     reloaded.setPresenting(true);
     const address = new URL(replaceState.mock.lastCall?.[2] ?? '', 'https://raftarium.example/');
-    resumeLectureFromHash(reloaded, address.hash);
+    await resumeLectureFromHash(reloaded, address.hash);
     // With the options of its link.
     expect(address.search).toBe('?lang=zh');
     expect(reloaded.store.getState().lecture?.at).toBe(1);
@@ -264,6 +272,76 @@ describe('A lecture', () => {
       { kind: 'unknown', path: '"scenario/split-voet"', nearest: 'scenario/split-vote' },
     ]);
     expect(currentItem(raftarium)).toEqual([0, 'leader']);
+  });
+
+  describe.each(['scenario/figure-8', 'lesson/leader', 'comparison/pre-vote', 'logs/T/1~2f1~2f1'])(
+    'at %s',
+    (item) => {
+      it.each(
+        Object.entries({
+          'a scenario': (raftarium: Raftarium) => openScenario(raftarium, 'split-vote'),
+          'a new cluster': (raftarium: Raftarium) => {
+            raftarium.toggleSheet(null);
+            raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
+            raftarium.dispatch({ do: 'kill', node: 'S2' });
+          },
+        }),
+      )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
+        const raftarium = newPage();
+        const ownRun = raftarium.run();
+        await openLectureFromHash(
+          raftarium,
+          `#class=scenario/replication,${item},scenario/replication&at=2`,
+        );
+        if (raftarium.store.getState().runDescription !== null)
+          for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
+        raftarium.pause();
+        const before = placeInLecture(raftarium);
+        open(raftarium);
+        const detour = raftarium.run();
+        for (const direction of [-1, 1] as const)
+          for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
+        expect(raftarium.run() === detour).toBe(true);
+        raftarium.exit();
+        expect(placeInLecture(raftarium)).toEqual(before);
+        raftarium.exitAll();
+        expect(raftarium.run() === ownRun).toBe(true);
+      });
+    },
+  );
+
+  it('keeps any characters in the title and link of a pasted item', () => {
+    const items = [
+      { kind: 'logs', title: '谁, a/b & 100% ~2c', text: '1,2/1&names=a%2Cb' },
+    ] as const;
+    expect(parsePlaylistHash(formatPlaylistHash({ items, at: 0 })).items).toEqual(items);
+  });
+
+  it('plays a pasted run to its end, and passes a damaged item with a message', async () => {
+    const author = newPage();
+    for (let i = 0; i < 5; i++) author.stepOver(1);
+    const { events } = author.playhead().moment.world;
+    author.seekEvent(0);
+    const text = await encodeRunLink(toRunDocument(author));
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`);
+    for (let i = 0; i < 5; i++) raftarium.stepByStop(1);
+    expect(raftarium.playhead().moment.world.events).toBe(events);
+    raftarium.stepByStop(1);
+    await vi.waitFor(() =>
+      expect(raftarium.store.getState().problems).toEqual([{ kind: 'damaged' }]),
+    );
+    raftarium.stepByStop(1);
+    expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+  });
+
+  it('plays a pasted lesson from its first step, and then opens the next item', async () => {
+    const text = await encodeRunLink(toRunDocument(await openAtLessonStep()));
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote`);
+    expect(visibleState(raftarium).progress?.step).toBe(0);
+    await stepToAdjacentItem(raftarium, 1);
+    expect(currentItem(raftarium)).toEqual([1, 'split-vote']);
   });
 
   it('does not open when its link has no items', async () => {

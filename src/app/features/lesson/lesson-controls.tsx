@@ -21,6 +21,7 @@ import {
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
+import { isOnLectureDetour } from '../../store/modes/lecture-item.js';
 
 /** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
 export function LessonControls({
@@ -155,7 +156,8 @@ function NextLessonButton({ runDescription }: { readonly runDescription: RunDesc
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
   if (isCustomLesson && lecture === null) return null;
   function openNext(): void {
-    if (lecture !== null) lecture.stepToItem(1);
+    if (isOnLectureDetour(raftarium.store.getState())) raftarium.returnToLectureItem();
+    else if (lecture !== null) lecture.stepToItem(1);
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }

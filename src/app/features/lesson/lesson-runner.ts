@@ -39,6 +39,7 @@ import { customLessonOf, saveLessonAnswer, saveCurrentStep } from './progress-st
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 import { findPressedAnswer, type PressedObject } from './pressed-answer.js';
+import { isLectureItem } from '../../store/modes/lecture-item.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
@@ -96,6 +97,7 @@ export function openLessonStep(
     raftarium.showProblems(problems);
     if (problems.length > 0) return;
     path = raftarium.branch().id;
+    if (progress !== undefined && isLectureItem({ modeStack })) raftarium.markAsLectureItem();
     // If an author is previewing the lesson, Exit must still return to the editor after another run opens.
     const trial = progress && findMode(modeStack, 'demonstration');
     if (trial !== undefined) raftarium.showDemonstration(trial.returnTo, trial.leftSheet);

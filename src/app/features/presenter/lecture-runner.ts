@@ -1,15 +1,12 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
 import { isNextEventPast, type RunPoint } from '../../../core/history/run-point.js';
-import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../store/playback/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
-import { countLessonSteps } from '../lesson/step-lookup.js';
-import { loadLessonFile } from '../lesson/syllabus.js';
-import { openLessonStep } from '../lesson/lesson-runner.js';
-import { openScenario } from '../scenarios/open-scenario.js';
+import { readLinkedItem, type LinkedContent } from './linked-item.js';
+import { openPlaylistItem } from './open-playlist-item.js';
 import {
   formatPlaylistHash,
   ALL_PLAYLIST_ITEMS,
@@ -18,6 +15,13 @@ import {
   type PlaylistItem,
 } from './playlist.js';
 import { replaceHash } from '../../store/util/browser-address.js';
+import { isLectureItem, showsPlannedLogs } from '../../store/modes/lecture-item.js';
+
+/** A lecture's items, and the index and content of the current one. */
+interface LecturePosition extends LinkedContent {
+  readonly items: readonly PlaylistItem[];
+  readonly at: number;
+}
 
 /** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
 export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
@@ -27,58 +31,71 @@ export async function openLectureFromHash(raftarium: Raftarium, hash: string): P
     await openItem(raftarium, items, at, 1);
   }
   const names = ALL_PLAYLIST_ITEMS.map(playlistItemName);
-  raftarium.showProblems(
-    unknown.map((name) => ({
-      kind: 'unknown',
-      path: formatUntrustedName(name),
-      nearest: findSimilarName(name, names),
-    })),
-  );
+  if (unknown.length > 0)
+    raftarium.showProblems(
+      unknown.map((name) => ({
+        kind: 'unknown',
+        path: formatUntrustedName(name),
+        nearest: findSimilarName(name, names),
+      })),
+    );
   return items.length > 0;
 }
 
 /** Continues a lecture whose current item is already open, as after a reload. */
-export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void {
+export async function resumeLectureFromHash(raftarium: Raftarium, hash: string): Promise<void> {
   const { items, at } = parsePlaylistHash(hash);
   const item = items[at];
   if (item === undefined) return;
-  // An open comparison is not saved with the run, so open it again.
-  if ('comparison' in item) raftarium.setComparison(item.comparison);
-  setLecturePosition(raftarium, items, at);
+  enterItem(raftarium, { items, at, ...('kind' in item && (await readLinkedItem(item))) });
+}
+
+/** Makes the open run the current item, and shows the item's logs or comparison over it. */
+function enterItem(raftarium: Raftarium, position: LecturePosition): void {
+  raftarium.markAsLectureItem();
+  setLecturePosition(raftarium, position);
+  raftarium.returnToLectureItem();
 }
 
 function setLecturePosition(
   raftarium: Raftarium,
-  items: readonly PlaylistItem[],
-  at: number,
+  position: LecturePosition,
   /**
    * The app state when the lecture's closing slide appeared. The slide stays until the playhead or the lesson step
    * changes.
    */
   closedAt?: AppState,
 ): void {
+  const { items, at, logSheet = null } = position;
+  const item = items[at];
   const isClosed = ({ moment, tool, lastStop }: AppState) =>
     moment === closedAt?.moment && tool === closedAt.tool && lastStop === closedAt.lastStop;
   raftarium.startLecture({
     items: items.map(playlistItemName),
     at,
+    hash: formatPlaylistHash(position),
+    logSheet,
+    comparison: item !== undefined && 'comparison' in item ? item.comparison : null,
     openItem: (to) => void openItem(raftarium, items, to, 1),
     stepToItem(direction) {
       const state = raftarium.store.getState();
-      const to = at + direction;
-      const leavesClosingSlide = direction === -1 && isClosed(state);
-      if (isComparison(items[at]))
-        leaveComparison(raftarium, items, at, leavesClosingSlide ? at : to);
-      else if (leavesClosingSlide) showSummary(raftarium, items, at);
-      else if (!isAtScenarioBoundary(raftarium, direction)) return false;
+      if (!isLectureItem(state)) return false;
+      if (isClosed(state) && state.sheet === null && state.comparison === null) {
+        if (direction === -1) showSummary(raftarium, position);
+      } else if (logSheet !== null && !showsPlannedLogs(state)) raftarium.returnToLectureItem();
+      else if (hasAnswerToStep(state, direction)) raftarium.stepLogAnswers(direction);
+      else if (!isAtItemBoundary(raftarium, position, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
-        showSummary(raftarium, items, at);
-      else if (to === items.length) setLecturePosition(raftarium, items, at, state);
-      else void openItem(raftarium, items, to, direction);
+        showSummary(raftarium, position);
+      else if (at + direction === items.length) {
+        raftarium.setComparison(null);
+        setLecturePosition(raftarium, position, state);
+      } else void openItem(raftarium, items, at + direction, direction);
       return true;
     },
     slideAt(state) {
-      if (!state.presenting || state.playing || isOnDetour(state)) return null;
+      if (!state.presenting || state.playing || isOnDetour(state) || !isLectureItem(state))
+        return null;
       if (isClosed(state)) return 'end';
       if (state.runDescription?.name == null) return null;
       const stop = currentStop(state);
@@ -88,32 +105,22 @@ function setLecturePosition(
   });
 }
 
-const isComparison = (item: PlaylistItem | undefined): boolean =>
-  item !== undefined && 'comparison' in item;
-
-/** Opens another item, or the closing slide after the last one. */
-function leaveComparison(
-  raftarium: Raftarium,
-  items: readonly PlaylistItem[],
-  at: number,
-  to: number,
-): void {
-  if (to < items.length) {
-    void openItem(raftarium, items, to, to < at ? -1 : 1);
-    return;
-  }
-  raftarium.setComparison(null);
-  setLecturePosition(raftarium, items, at, raftarium.store.getState());
+/** Returns whether a step reveals an answer about the item's logs, or hides one that the plan had hidden. */
+function hasAnswerToStep({ lecture, logSheet }: AppState, direction: 1 | -1): boolean {
+  if (lecture?.logSheet == null || logSheet === null) return false;
+  const { length } = logSheet.hidden;
+  return direction === 1 ? length > 0 : length < lecture.logSheet.hidden.length;
 }
 
 /**
- * Goes to a scenario's last stop, which summarizes the scenario. A lesson stays where it is, because it has its own
- * conclusion.
+ * Goes to a scenario's last stop, which summarizes the scenario, or reveals all answers about logs. A lesson stays where
+ * it is, because it has its own conclusion.
  */
-function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
+function showSummary(raftarium: Raftarium, position: LecturePosition): void {
   const end = raftarium.store.getState().runDescription?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
-  setLecturePosition(raftarium, items, at);
+  enterItem(raftarium, position);
+  if (position.logSheet !== undefined) raftarium.showLogSheet({ ...position.logSheet, hidden: [] });
 }
 
 /** Opens a lecture item at its start. If the lecturer is stepping backwards, the item opens at its last step. */
@@ -125,33 +132,38 @@ async function openItem(
 ): Promise<void> {
   const item = items[at];
   if (item === undefined) return;
-  raftarium.setComparison('comparison' in item ? item.comparison : null);
-  if ('lesson' in item) {
-    const runDescription = await loadLessonFile(LESSON_LOADERS[item.lesson]);
-    const last =
-      runDescription.lesson === undefined ? 0 : countLessonSteps(runDescription.lesson) - 1;
-    openLessonStep(raftarium, runDescription, direction === 1 ? 0 : last);
-  } else if ('scenario' in item) {
-    openScenario(raftarium, item.scenario);
-    raftarium.selectTab('story');
-  }
-  const opensAtEnd = direction === -1 && !isComparison(item);
-  if (opensAtEnd) showSummary(raftarium, items, at);
-  else setLecturePosition(raftarium, items, at);
-  replaceHash(formatPlaylistHash({ items, at }));
+  await openPlaylistItem(raftarium, item, direction, (content) => {
+    const position = { ...content, items, at };
+    if (direction === -1) showSummary(raftarium, position);
+    else enterItem(raftarium, position);
+    replaceHash(formatPlaylistHash(position));
+    // The sheet stays open between two items with logs, and would keep its scroll position.
+    if (content.logSheet !== undefined)
+      document.querySelector('.sheet')?.scrollTo({ top: 0, behavior: 'instant' });
+  });
 }
 
 /**
- * Returns whether a step would leave the current scenario, either backwards from the first event or forwards past the
+ * Returns whether a step would leave the current item's run, either backwards from the first event or forwards past the
  * last significant event. It is always true for a lesson, because a lesson checks its own boundaries.
  */
-function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
+function isAtItemBoundary(
+  raftarium: Raftarium,
+  { document }: LecturePosition,
+  direction: 1 | -1,
+): boolean {
   const { runDescription } = raftarium.store.getState();
-  if (runDescription === null || runDescription.lesson !== undefined) return true;
-  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEnd(raftarium)];
+  if (runDescription?.lesson !== undefined) return true;
+  const [run, { id }] = [raftarium.run(), raftarium.branch()];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
-  while (!isNextEventPast(end, moment.world, run.nextAt(id, moment))) {
+  // A run without stops ends where it had played to when its link was made.
+  const savedEvents = document?.run.branches[document.view.branch]?.events ?? 0;
+  const hasEnded = (): boolean =>
+    runDescription?.outline === undefined
+      ? moment.world.events >= savedEvents
+      : isNextEventPast(scenarioEnd(raftarium), moment.world, run.nextAt(id, moment));
+  while (!hasEnded()) {
     const before = moment.world;
     moment = run.peek(id, moment);
     if (isSignificantEvent(before, moment)) return false;

@@ -22,6 +22,7 @@ import {
   playlistItemName,
   type PlaylistItem,
 } from './playlist.js';
+import { AddLinkForm } from './add-link-form.js';
 import { loadDraftPlaylist, saveDraftPlaylist } from './playlist-storage.js';
 import { openLectureFromHash } from './lecture-runner.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
@@ -38,7 +39,7 @@ const PLAYLIST_DRAFT: DraftKey<readonly string[]> = {
 
 const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_PLAYLIST_ITEMS.map(playlistItemName));
 
-/** Puts lessons, scenarios and comparisons into an order, for a link that opens them one after the other. */
+/** Puts lessons, scenarios, comparisons and links into an order, for a link that opens them one after the other. */
 export function LecturePlaylistEditor() {
   return (
     <Suspense>
@@ -68,6 +69,7 @@ function Editor() {
     saveDraftPlaylist(next);
     setCopied(false);
   }
+  const addItem = (name: string) => updateNames([...names, name]);
   const moveItem = (from: number, to: number) => {
     const rest = names.toSpliced(from, 1);
     updateNames(rest.toSpliced(to, 0, names[from] as string));
@@ -123,7 +125,8 @@ function Editor() {
           );
         })}
       </ol>
-      <AddItemField titleFor={titleFor} onAdd={(name) => updateNames([...names, name])} />
+      <AddItemField titleFor={titleFor} onAdd={addItem} />
+      <AddLinkForm usedLength={link.length} onAdd={addItem} />
       {items.length > 0 && (
         <footer className="stack">
           <CopyableTextField

@@ -4,6 +4,7 @@ import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { findPlaylistItem } from './playlist.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
+import { isOnLectureDetour } from '../../store/modes/lecture-item.js';
 import './playlist-view.css';
 
 /** The titles of the current lecture's items, in order. */
@@ -63,9 +64,10 @@ export function LectureMenu() {
   );
 }
 
-/** The title of the next item, or a note that the lecture is over. */
+/** The title of the next item, or a note that the lecture is over. After a detour, the current item is next. */
 export function NextPlaylistItemTitle() {
   const { end } = useLocalizedCatalog(presenterWords);
   const position = useAppState((state) => state.lecture?.at ?? 0);
-  return <>{usePlaylistTitles()[position + 1] ?? end}</>;
+  const isOnDetour = useAppState(isOnLectureDetour);
+  return <>{usePlaylistTitles()[isOnDetour ? position : position + 1] ?? end}</>;
 }

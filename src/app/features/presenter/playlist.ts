@@ -8,7 +8,21 @@ import {
 import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { PLAYLIST_HASH_PREFIX } from '../../urls/page-urls.js';
 
+/** The length of a class's link up to which the editor accepts pasted links. */
+export const MAX_PLAYLIST_LENGTH = 64_000;
+
+export const MAX_TITLE_LENGTH = 80;
+
+/** The lecturer's own example. A teacher's lesson is linked as a run. */
+export interface LinkedItem {
+  readonly kind: 'run' | 'logs';
+  readonly title: string;
+  /** The text after `#run=` or `#logs=` in the example's link. */
+  readonly text: string;
+}
+
 export type PlaylistItem =
+  | LinkedItem
   | { readonly lesson: LessonName }
   | { readonly scenario: ScenarioName }
   | { readonly comparison: CapabilityName };
@@ -24,8 +38,20 @@ export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' 
   return `${PLAYLIST_HASH_PREFIX}${items.map(playlistItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
 }
 
+/** Percent-encodes with `~` in place of `%`, because a class's link is decoded as a whole before it is split. */
+const escapePart = (text: string): string =>
+  text.replaceAll(/[^\w-]+/g, (characters) =>
+    Array.from(
+      new TextEncoder().encode(characters),
+      (byte) => `~${byte.toString(16).padStart(2, '0')}`,
+    ).join(''),
+  );
+
+const unescapePart = (text: string): string => decodeIfEncoded(text.replaceAll('~', '%'));
+
 /** Returns an item's name as used in URLs, such as `scenario/figure-8`. */
 export function playlistItemName(item: PlaylistItem): string {
+  if ('kind' in item) return [item.kind, item.title, item.text].map(escapePart).join('/');
   if ('comparison' in item) return `comparison/${item.comparison}`;
   return 'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
 }
@@ -36,8 +62,12 @@ export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
   ...CAPABILITY_NAMES.map((comparison) => ({ comparison })),
 ];
 
-export const findPlaylistItem = (name: string): PlaylistItem | undefined =>
-  ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name);
+export function findPlaylistItem(name: string): PlaylistItem | undefined {
+  const [kind, title, text] = name.split('/').map(unescapePart);
+  if ((kind === 'run' || kind === 'logs') && title && text)
+    return { kind, title: title.slice(0, MAX_TITLE_LENGTH), text };
+  return ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name);
+}
 
 export function parsePlaylistHash(hash: string): LecturePlaylist {
   const [names = '', ...options] = decodeIfEncoded(hash.slice(PLAYLIST_HASH_PREFIX.length)).split(

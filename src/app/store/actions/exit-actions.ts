@@ -5,6 +5,7 @@ import type { createCommandActions } from './command-actions.js';
 import { currentPageMode, type PageMode } from '../modes/page-modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
+import { isLectureItem, isOnLectureDetour } from '../modes/lecture-item.js';
 
 type Actions = ViewActions &
   BranchActions &
@@ -24,13 +25,19 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     demonstration: () => actions.returnFromDemonstration(),
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
-    content: () => actions.returnToFreePlay(),
+    content: () =>
+      isOnLectureDetour(get()) ? actions.returnToLectureItem() : actions.returnToFreePlay(),
   };
 
   /** Leaves the innermost mode. Does nothing in free play. */
   function exit(): void {
     const mode = currentPageMode(get());
-    if (mode !== null) leave[mode]();
+    if (mode === null) return;
+    const closesItem = mode === 'comparison' && get().comparison === get().lecture?.comparison;
+    leave[mode]();
+    // Sheets and comparisons replace each other, so a lecture's logs or comparison must be shown again.
+    if (!closesItem && currentPageMode(get()) === 'presenting' && isLectureItem(get()))
+      actions.returnToLectureItem();
   }
 
   return {

@@ -6,18 +6,18 @@ import type { Playhead } from '../state/playhead.js';
 import type { SuspendedRun, SheetToReopen, RunPosition, StackedMode } from '../state/app-state.js';
 import {
   freePlayRunOf,
-  runToReturnTo,
   captureRun,
   simulatedPosition,
   resumeRun,
 } from '../playback/suspended-run.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
-import { findMode, withMode, withoutModes } from '../modes/mode-stack.js';
+import { findMode, runToReturnTo, withMode, withoutModes } from '../modes/mode-stack.js';
 import type { LiveClusterSource } from '../state/live-cluster-source.js';
 import { isPredicting } from '../modes/page-modes.js';
 import { clusterSetupOf } from '../state/setup-of.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
+import { isInLecture, isLectureItem, suspendedLectureItem } from '../modes/lecture-item.js';
 
 /** The view in which scenarios, lessons and counterexamples open, because their text refers to it. */
 const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
@@ -70,22 +70,24 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
 
   /**
    * Returns the mode stack for a run that suspends the user's own. Such runs replace each other instead of nesting, so
-   * Exit always returns to free play.
+   * Exit returns to free play, or to the current item of a lecture.
    */
-  const modesOverOwnRun = (): readonly StackedMode[] => [
-    { mode: 'content', returnTo: freePlayRunOf(captureRun(controller)) },
-  ];
+  function modesOverOwnRun(): readonly StackedMode[] {
+    const open = captureRun(controller);
+    const item = isLectureItem(open.state) ? open : suspendedLectureItem(open.state);
+    return [{ mode: 'content', returnTo: item ?? freePlayRunOf(open) }];
+  }
 
   /**
    * Replaces the open run, as one undoable action. `isOwn` says whether the new run becomes the user's free-play run.
-   * By default, it does if the replaced run was the free-play run.
+   * By default, it does if the replaced run was the free-play run. During a lecture, it never does.
    */
   function replaceRun(place: RunPlace, isOwn = runToReturnTo(get()) === null): void {
     const { tool } = get();
     recorder.asOneAction('replace-run', () => {
       recorder.noteEdit();
       show(place, {
-        modeStack: isOwn ? [] : modesOverOwnRun(),
+        modeStack: isOwn && !isInLecture(get()) ? [] : modesOverOwnRun(),
         ...(isPredicting(tool) && { tool }),
       });
     });
@@ -172,6 +174,25 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     returnToFreePlay(): void {
       set({ lecture: null, beforePresenting: null });
       resume(freePlayRunOf(captureRun(controller)));
+    },
+
+    /** Makes the open run the lecture's item, in place of any item that it has suspended. */
+    markAsLectureItem(): void {
+      const returnTo = runToReturnTo(get()) && freePlayRunOf(captureRun(controller));
+      const item: StackedMode = { mode: 'content', returnTo, isLectureItem: true };
+      set(withDetourStart({ modeStack: [item] }, detourStartOf(get())));
+    },
+
+    /** Returns to the lecture's item where it was left, paused. */
+    returnToLectureItem(): void {
+      const item = suspendedLectureItem(get());
+      if (item !== null) resume({ ...item, state: { ...item.state, playing: false } });
+      const { lecture, logSheet } = get();
+      if (lecture === null) return;
+      const { comparison, logSheet: planned } = lecture;
+      set({ comparison, sheet: planned && 'logs' });
+      // Answers that were revealed stay so, unless the sheet has shown other logs since.
+      if (planned !== null && planned.question !== logSheet?.question) set({ logSheet: planned });
     },
 
     /** Leaves a counterexample and reopens the Break it sheet. Any lecture stays open. */

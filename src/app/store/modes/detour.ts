@@ -2,6 +2,7 @@ import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js'
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
 import type { DetourStart, AppState } from '../state/app-state.js';
+import { isOnLectureDetour } from './lecture-item.js';
 
 /**
  * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the
@@ -42,11 +43,12 @@ export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boole
   return start !== null && start.branch !== state.branch.id;
 }
 
-/** True where every command starts a detour: in scenarios, lessons, and any presented run except free play. */
+/** True where every command starts a detour: in scenarios, lessons, and any presented run that is not improvised. */
 export function isScriptedRun(state: AppState): boolean {
   const { presenting, runDescription, liveSource } = state;
   const hasScript = runDescription !== null && !hasChallengeGoal(runDescription);
-  return liveSource === null && !isFreePlay(state) && (presenting || hasScript);
+  const isImprovised = isFreePlay(state) || (runDescription === null && isOnLectureDetour(state));
+  return liveSource === null && !isImprovised && (presenting || hasScript);
 }
 
 /** Returns whether stepping back to event number `events` leaves the detour of a scripted run. */

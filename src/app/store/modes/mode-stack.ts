@@ -1,4 +1,4 @@
-import type { AppState, StackedMode } from '../state/app-state.js';
+import type { AppState, StackedMode, SuspendedRun } from '../state/app-state.js';
 
 type ModeStack = AppState['modeStack'];
 type ModeName = StackedMode['mode'];
@@ -23,6 +23,11 @@ export const withMode = (stack: ModeStack, entry: StackedMode): ModeStack => [
 /** True for the user's own run, also in presenter mode. */
 export const isFreePlay = ({ modeStack }: Pick<AppState, 'modeStack'>): boolean =>
   modeStack.length === 0;
+
+/** Returns the run that was suspended to open this one, or null if this is the user's own run. */
+export const runToReturnTo = ({ modeStack }: Pick<AppState, 'modeStack'>): SuspendedRun | null =>
+  modeStack.filter((entry) => entry.mode !== 'detour').find(({ returnTo }) => returnTo !== null)
+    ?.returnTo ?? null;
 
 /** The learner's question whose answer the run shows. */
 export const questionAnsweredByRun = ({ modeStack }: AppState): AppState['openQuestion'] =>

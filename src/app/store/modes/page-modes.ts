@@ -2,6 +2,7 @@ import { byHandToolOf, type AppState, type StackedMode } from '../state/app-stat
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
 import { isSameScenarioOrLesson } from './same-content.js';
+import { isLectureItem, showsPlannedLogs } from './lecture-item.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;
@@ -12,7 +13,7 @@ const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean 
  * active while their field in `AppState` is set.
  */
 const IS_ACTIVE = {
-  sheet: ({ sheet }) => sheet !== null,
+  sheet: (state) => state.sheet !== null && !showsPlannedLogs(state),
   comparison: ({ comparison }) => comparison !== null,
   viewpoint: ({ viewpoint }) => viewpoint !== null,
   tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
@@ -44,7 +45,8 @@ export const currentPageMode = (state: AppState): PageMode | null =>
 function wasRunOpenedWhilePresenting(state: AppState): boolean {
   const { beforePresenting: before, runDescription, liveSource, lecture } = state;
   if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
-  if (!IS_ACTIVE.content(state) || lecture !== null) return false;
+  if (!IS_ACTIVE.content(state)) return false;
+  if (lecture !== null) return !isLectureItem(state);
   return before === null || !isSameScenarioOrLesson(runDescription, before.runDescription);
 }
 

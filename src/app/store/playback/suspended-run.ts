@@ -1,11 +1,10 @@
 import {
   lessonToolOf,
-  type AppState,
   type SuspendedRun,
   type RunPosition,
   type Tool,
 } from '../state/app-state.js';
-import { findMode, isFreePlay } from '../modes/mode-stack.js';
+import { findMode, isFreePlay, runToReturnTo } from '../modes/mode-stack.js';
 import type { PlayheadController } from './playhead-controller.js';
 import { pickRunState } from '../state/run-state.js';
 
@@ -41,11 +40,6 @@ export function captureRun(controller: PlayheadController): SuspendedRun {
     }
   );
 }
-
-/** Returns the run that was suspended to open this one, or null if this is the user's own run. */
-export const runToReturnTo = ({ modeStack }: Pick<AppState, 'modeStack'>): SuspendedRun | null =>
-  modeStack.filter((entry) => entry.mode !== 'detour').find(({ returnTo }) => returnTo !== null)
-    ?.returnTo ?? null;
 
 /** Returns the user's own run from the bottom of the stack of suspended runs, without any run description. */
 export function freePlayRunOf(suspended: SuspendedRun): SuspendedRun {

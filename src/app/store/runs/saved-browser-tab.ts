@@ -25,6 +25,8 @@ export interface StoredFreePlayRuns {
   readonly replaced: string | null;
   /** The run to which Redo returns. */
   readonly undone: string | null;
+  /** The item to which Exit returns first, if the open run is a detour from a lecture. */
+  readonly lectureItem?: string;
 }
 
 /** The run that a tab keeps across a reload. */

@@ -176,6 +176,12 @@ export interface Lecture {
   readonly items: readonly string[];
   /** The index of the current item. */
   readonly at: number;
+  /** The URL hash of the lecture at its current item. */
+  readonly hash: string;
+  /** The current item's logs as they were planned, or null for any other kind of item. */
+  readonly logSheet: LogSheet | null;
+  /** The current item's comparison, or null for any other kind of item. */
+  readonly comparison: CapabilityName | null;
   /**
    * Opens the next or previous lecture item if a step in this direction would leave the current item. Returns whether
    * the step was handled.
@@ -233,8 +239,13 @@ export type StackedMode =
   /**
    * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
    * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
+   * For a run that was opened during a lecture, `returnTo` is the lecture's item.
    */
-  | { readonly mode: 'content'; readonly returnTo: SuspendedRun | null }
+  | {
+      readonly mode: 'content';
+      readonly returnTo: SuspendedRun | null;
+      readonly isLectureItem?: true;
+    }
   /** The run shows the effect of changed rules. */
   | { readonly mode: 'counterexample'; readonly returnTo: SuspendedRun }
   /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */

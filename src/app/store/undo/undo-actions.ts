@@ -1,5 +1,6 @@
 import type { SuspendedRun, UndoHistory } from '../state/app-state.js';
-import { runToReturnTo, captureRun, resumeRun } from '../playback/suspended-run.js';
+import { captureRun, resumeRun } from '../playback/suspended-run.js';
+import { runToReturnTo } from '../modes/mode-stack.js';
 import { detourStartOf, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { EMPTY_UNDO_HISTORY, withoutUndoHistory } from '../state/undo-history.js';
