@@ -330,6 +330,7 @@ export const enQuestions = {
     comparison: 'With and without',
     lesson: 'Lesson',
     bug: 'Known bug',
+    diagram: 'Diagram',
     definition: 'Definition',
   },
 };

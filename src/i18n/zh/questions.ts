@@ -283,6 +283,7 @@ export const zhQuestions: QuestionWords = {
     comparison: '开关对比',
     lesson: '课程',
     bug: '已知的 bug',
+    diagram: '图示',
     definition: '定义',
   },
 };

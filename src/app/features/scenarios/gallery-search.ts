@@ -13,6 +13,7 @@ const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
   scenario: 1,
   comparison: 1,
   lesson: 1,
+  diagram: 1,
   definition: 0.8,
   stop: 0.5,
   bug: 0.5,

@@ -12,6 +12,7 @@ import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
 import { loadLesson } from '../lesson/lazy.js';
+import { SHOWS_ROLES_DRAFT_KEY } from '../roles/shows-roles.js';
 import { openBundledRecording } from './open-recording.js';
 import { openScenario } from './open-scenario.js';
 
@@ -22,6 +23,7 @@ export type SearchDestination =
   | { readonly lesson: LessonName }
   | { readonly comparison: CapabilityName }
   | { readonly recording: BuiltInTraceName }
+  | { readonly diagram: 'roles' }
   | { readonly bug: BugName };
 
 function openStop(raftarium: Raftarium, place: ScenarioStopRef): void {
@@ -54,6 +56,10 @@ export async function openSearchDestination(
     await (await loadLesson()).openLessonByName(raftarium, place.lesson);
   } else if ('comparison' in place) {
     raftarium.setComparison(place.comparison);
+  } else if ('diagram' in place) {
+    raftarium.drafts.write(SHOWS_ROLES_DRAFT_KEY, true);
+    raftarium.selectTab('votes');
+    raftarium.setPanelExpanded(true);
   } else {
     raftarium.toggleSheet(null);
     if ('bug' in place) (await loadBugLab()).openBugRepro(raftarium, place.bug);

@@ -3,6 +3,7 @@ import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { glossaryWords } from '../../../i18n/catalogs/glossary.js';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
+import { roleWords } from '../../../i18n/catalogs/roles.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import { loadedWords, type Language } from '../../../i18n/languages.js';
@@ -25,7 +26,15 @@ import type { SearchDestination } from './open-search-destination.js';
 
 /** Something that the search can find. */
 export interface SearchEntry {
-  readonly kind: 'question' | 'scenario' | 'stop' | 'comparison' | 'lesson' | 'bug' | 'definition';
+  readonly kind:
+    | 'question'
+    | 'scenario'
+    | 'stop'
+    | 'comparison'
+    | 'lesson'
+    | 'bug'
+    | 'diagram'
+    | 'definition';
   /**
    * The key that groups results, such as `question/paxos`. A scenario, its stops and its comparison all have the same
    * key. Only the best match of each group is shown.
@@ -47,6 +56,7 @@ export const searchEntriesOf = (lessons: readonly RunDescription[]): readonly Se
   ...comparisonEntries(),
   ...lessonEntries(lessons),
   ...bugEntries(),
+  roleDiagramEntry(),
   ...definitionEntries(),
 ];
 
@@ -103,6 +113,18 @@ function recordingEntry(): SearchEntry {
     textsIn(language) {
       const { title, about } = scenarioWords[language].recorded.descriptions[recording];
       return { title, text: about };
+    },
+  };
+}
+
+function roleDiagramEntry(): SearchEntry {
+  return {
+    kind: 'diagram',
+    runDescription: 'diagram/roles',
+    place: { diagram: 'roles' },
+    textsIn(language) {
+      const { title, about, keywords } = roleWords[language];
+      return { title, text: about, keywords };
     },
   };
 }

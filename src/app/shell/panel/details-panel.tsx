@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Suspense, useId } from 'react';
-import { VoteTable } from '../../diagrams/log/vote-table.js';
+import { RolesSwitch } from '../../features/roles/roles-switch.js';
 import { StoryFilterMenu } from '../../features/story/story-filter-menu.js';
 import { PredictionModeSwitch } from '../../features/predict/prediction-mode-switch.js';
 import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
@@ -10,6 +10,7 @@ import { InspectTab } from './inspect-tab.js';
 import { PanelButton } from './panel-button.js';
 import { StoryTab } from './story-tab.js';
 import { useStoryFilter } from './use-story-filter.js';
+import { VotesTab } from './votes-tab.js';
 
 const TABS = ['story', 'inspect', 'votes', 'rules'] as const;
 
@@ -41,6 +42,11 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
               <PredictionModeSwitch />
             </div>
           )}
+          {tab === 'votes' && (
+            <div className="story-controls">
+              <RolesSwitch />
+            </div>
+          )}
         </div>
         <section
           // The key resets the scroll position when the tab changes.
@@ -54,7 +60,7 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
           <Suspense>
             {tab === 'story' && <StoryTab filter={filter} isFilterPicked={isPicked} />}
             {tab === 'inspect' && <InspectTab />}
-            {tab === 'votes' && <VoteTable />}
+            {tab === 'votes' && <VotesTab />}
             {tab === 'rules' && <PseudocodePanel />}
           </Suspense>
         </section>
