@@ -80,7 +80,10 @@ type LetterAndFields = readonly [letter: string, fields: Readonly<Record<string,
 
 /** A letter for each kind of command, and its fields; the rarely used ones come last. */
 export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndFields>> = {
-  request: ['r', { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs }],
+  request: [
+    'r',
+    { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs, foreign: asIs },
+  ],
   stream: ['R', { every: asIs, to: nodeCodec }],
   kill: ['k', { node: nodeCodec, loses: asIs }],
   restart: ['u', { node: nodeCodec }],
@@ -179,7 +182,7 @@ function convertDeltas(
   return converted;
 }
 
-const entryCodec = objectCodec({ term: asIs, command: asIs });
+const entryCodec = objectCodec({ term: asIs, command: asIs, foreign: asIs });
 const diskCodec = objectCodec({
   currentTerm: asIs,
   votedFor: nodeCodec,

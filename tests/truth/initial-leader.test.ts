@@ -95,7 +95,9 @@ describe('A run that starts with a leader', () => {
         );
         expect(world).toMatchObject({ exchanges: [], settings: { heartbeatInterval: 70 } });
         const document = toRunDocument(page);
-        expect(scenarioToJson(document)).toMatchObject({ raftarium: 5 });
+        expect(scenarioToJson(document)).toMatchObject({
+          raftarium: question.logs.flat().length > 0 ? 9 : 5,
+        });
         const read = await decodeRunLink((await encodeRunLink(document))!);
         expect(read.ok && createWorld(read.value.run.origin)).toEqual(page.run().at(0, 0).world);
       }),

@@ -1,6 +1,10 @@
 import type { LogSheet } from '../store/state/log-sheet.js';
 import { LOGS_HASH_PREFIX } from './page-urls.js';
 
+/** Separators within a command are escaped twice, because the parameter is decoded before it is split. */
+const encodeCommand = (command: string): string =>
+  encodeURIComponent(command.replaceAll(/[%,/]/g, (sign) => encodeURIComponent(sign)));
+
 /**
  * Encodes a question about logs as a URL hash, such as `#logs=1,1,2/1,1/-&terms=3&leader=1&crashed=2&hide=elect,safe`.
  * Servers are counted from 1.
@@ -14,6 +18,9 @@ export function formatLogSheetHash({ question, hidden }: LogSheet): string {
     names: names.map((name) => encodeURIComponent(name)),
     differ: differentCommands
       ? [differentCommands.index, ...differentCommands.servers.map((server) => server + 1)]
+      : [],
+    commands: question.commands
+      ? [question.commands.map((log) => log.map(encodeCommand).join(',')).join('/')]
       : [],
     hide: hidden,
   }).flatMap(([name, values]) => (values.length === 0 ? [] : `&${name}=${values.join(',')}`));

@@ -1,7 +1,7 @@
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
-import type { Origin } from '../simulation/world.js';
+import type { InitialDisk, Origin } from '../simulation/world.js';
 import {
   commandsAndViewValidatorFor,
   checkEventLimit,
@@ -35,6 +35,8 @@ import {
   type Validator,
 } from './json-validators.js';
 import type { BranchData, RunData } from './run.js';
+import { isForeignCommand } from '../kv/command.js';
+import type { Entry } from '../raft/node.js';
 
 export type { SavedPlaybackPosition };
 
@@ -79,7 +81,7 @@ export function toRunFileJson(
     { edits: {}, cluster: {}, agenda: [], branches: [{}], view: {} },
     {
       edits,
-      cluster,
+      cluster: { ...cluster, ...(cluster.disks && { disks: cluster.disks.map(diskToJson) }) },
       agenda: agenda.map(flattenTimedCommand),
       branches,
       view: withoutDefaults(RUN_FILE_DEFAULTS.view, { ...view, time }),
@@ -87,6 +89,11 @@ export function toRunFileJson(
   );
   return { raftarium: version, seed, ...rest };
 }
+
+const entryToJson = (entry: Entry) =>
+  isForeignCommand(entry.command) ? { ...entry, foreign: true } : entry;
+
+const diskToJson = (disk: InitialDisk) => ({ ...disk, log: disk.log.map(entryToJson) });
 
 const flattenTimedCommand = ({ at, command }: TimedCommand) => ({ at, ...command });
 

@@ -3,6 +3,7 @@ import { isEditableLineName, validateEditedLine } from '../edits/validate-line.j
 import {
   MAX_KV_COMMAND_LENGTH,
   MAX_TYPED_COMMAND_LENGTH,
+  isForeignCommand,
   parseKvCommand,
   toBackwardCompatibleKvText,
   type KvCommand,
@@ -98,6 +99,24 @@ const commandTextValidator: Validator<string> = (value, path, ctx) => {
   return toBackwardCompatibleKvText(value as string);
 };
 
+const foreignCommandValidator = objectValidator({
+  command: boundedStringValidator(MAX_TYPED_COMMAND_LENGTH, 'command'),
+  foreign: booleanValidator,
+});
+
+/** Validates the `command` of a request or an entry. Without `foreign`, it must be a key-value command. */
+const commandFieldsValidator: Validator<{ command: string; foreign?: true }> = (
+  value,
+  path,
+  ctx,
+) => {
+  if (isJsonObject(value) && ownField(value, 'foreign') === true) {
+    const { command } = foreignCommandValidator(value, path, ctx);
+    if (isForeignCommand(command)) return { command, foreign: true };
+  }
+  return objectValidator({ command: commandTextValidator })(value, path, ctx);
+};
+
 const timeValidator = integerRangeValidator(0, RUN_FILE_LIMITS.time);
 const eventNumberValidator = integerRangeValidator(0, RUN_FILE_LIMITS.events);
 
@@ -184,10 +203,14 @@ function highestBareTermIn(disk: unknown): number {
 }
 
 const entryTermValidator = integerRangeValidator(1, RUN_FILE_LIMITS.term);
-const entryValidator = objectValidator<Entry>({
-  term: entryTermValidator,
-  command: commandTextValidator,
-});
+const entryFieldsValidator = mergeValidators(
+  objectValidator({ term: entryTermValidator }),
+  commandFieldsValidator,
+);
+const entryValidator: Validator<Entry> = (value, path, ctx) => {
+  const { term, command } = entryFieldsValidator(value, path, ctx);
+  return { term, command };
+};
 
 const entryOrTermValidator: Validator<Entry | number> = (value, path, ctx) =>
   typeof value === 'number'
@@ -288,10 +311,10 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
   const exchange = integerRangeValidator(0, RUN_FILE_LIMITS.exchange);
   const commands: CommandValidators = {
     request: mergeValidators(
-      objectValidator({
-        to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
-        command: commandTextValidator,
-      }),
+      mergeValidators(
+        objectValidator({ to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader) }),
+        commandFieldsValidator,
+      ),
       mergeValidators(
         optionalFieldsValidator({ read: enumValidator(READ_MODES, 'way-to-read') }),
         clientSequenceValidator,

@@ -5,7 +5,7 @@ import {
   fileVersionOfVariables,
   type EditableLineName,
 } from '../edits/editable-lines.js';
-import { parseKvCommand } from '../kv/command.js';
+import { isForeignCommand, parseKvCommand } from '../kv/command.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import {
   isForcedTimer,
@@ -21,7 +21,7 @@ import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
 /** A run that uses no newer feature is saved with the first version, so that the first release can open it. */
 export const FIRST_RUN_FILE_VERSION = 1;
-export const RUN_FILE_VERSION = 8;
+export const RUN_FILE_VERSION = 9;
 
 interface RunVersion {
   readonly version: number;
@@ -63,6 +63,7 @@ const RUN_VERSIONS: readonly RunVersion[] = [
       return { ...run, origin };
     },
   },
+  { version: 9, isNeededBy: hasForeignCommands },
 ];
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
@@ -123,6 +124,14 @@ const clusterNeedsVersion2 = ({
   capabilities = [],
   members,
 }: Pick<Origin, 'capabilities' | 'members'>) => capabilities.length > 0 || members !== undefined;
+
+function hasForeignCommands(run: RunData): boolean {
+  const entries = run.origin.disks?.flatMap(({ log }) => log) ?? [];
+  const requests = timedCommandsOf(run).flatMap(({ command }) =>
+    command.do === 'request' && command.foreign ? [command] : [],
+  );
+  return [...entries, ...requests].some(({ command }) => isForeignCommand(command));
+}
 
 function isAddCommand({ command }: { readonly command: string }): boolean {
   const parsed = parseKvCommand(command);

@@ -44,6 +44,9 @@ export function parseKvCommand(text: string): KvParseResult {
   return parseStrictly(isAssignment ? `SET ${normalized}` : normalized);
 }
 
+/** True for a command of another state machine, such as `jmp`. The key-value store ignores it. */
+export const isForeignCommand = (text: string): boolean => !parseKvCommand(text).ok;
+
 /** Returns a command as typed, or in its canonical form if the first releases could not parse the typed text. */
 export function toBackwardCompatibleKvText(text: string): string {
   const parsed = parseKvCommand(text);

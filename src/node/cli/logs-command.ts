@@ -34,6 +34,7 @@ import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import type { CliOutput } from './output.js';
 import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
+import { placeholderCommandFor } from '../../core/history/placeholder-command.js';
 
 /* `raftarium logs "1 1 2 | 1 1 | 1 3"`: can these logs occur, who can be elected, and which entries are safe? */
 
@@ -96,7 +97,16 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
     safe: answer.entries.flatMap(({ index, term, safety }) =>
       safety === 'safe' ? { index, term } : [],
     ),
-    run: scenarioToJson(scenarioFromRounds(logDemoScenarioWords, question, answer.rounds)),
+    // Programs that read this run expect only key-value commands.
+    run: scenarioToJson(
+      scenarioFromRounds(
+        logDemoScenarioWords,
+        question,
+        answer.rounds,
+        undefined,
+        placeholderCommandFor,
+      ),
+    ),
   };
 }
 

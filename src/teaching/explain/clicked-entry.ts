@@ -17,6 +17,7 @@ import {
 import { findLeftoverEntries } from './leftover-entries.js';
 import { nodesReachableFrom } from '../../core/simulation/reachable-nodes.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
+import { shownCommandOf } from '../../core/history/placeholder-command.js';
 
 export interface EntryOnServer {
   readonly node: NodeId;
@@ -83,7 +84,7 @@ export function explainClickedEntry(
   const common = {
     node: id,
     index,
-    command: entry.command,
+    command: shownCommandOf(entry, index),
     isCommitted: isEntryCommitted(state, index, entry),
     risk: findEntryRisk(state, index, entry),
   };

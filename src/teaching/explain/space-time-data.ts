@@ -16,6 +16,7 @@ import {
 } from './message-flights.js';
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
+import { shownCommandOf } from '../../core/history/placeholder-command.js';
 
 /** The reason why an election timer was set. */
 export type TimerResetCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
@@ -250,7 +251,15 @@ function storedEntries(before: World, after: World): readonly SpaceTimeNodeEvent
     for (let index = log.length; log.has(index); index--) {
       if (old.has(index) && isSameEntry(old.at(index), log.at(index))) break;
       const { term, command } = log.at(index);
-      stored.unshift({ at, event, node, kind: 'store', index, term, command });
+      stored.unshift({
+        at,
+        event,
+        node,
+        kind: 'store',
+        index,
+        term,
+        command: shownCommandOf({ term, command }, index),
+      });
     }
     return stored;
   });

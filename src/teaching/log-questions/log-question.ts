@@ -13,6 +13,7 @@ export const LOG_QUESTION_LIMITS = {
   maxEntries: 20,
   maxTerm: 99,
   maxNameLength: 20,
+  maxCommandLength: 40,
 };
 
 export interface LogQuestion {
@@ -28,7 +29,9 @@ export interface LogQuestion {
   readonly crashed?: readonly number[];
   /** The user's names for the servers, unless those are S1, S2 and so on. */
   readonly names?: readonly string[];
-  /** The answers need nothing else about commands, so a question does not keep them. */
+  /** The typed command of each entry of each log. An empty or missing text means that none was typed. */
+  readonly commands?: readonly (readonly string[])[];
+  /** All that the answers need to know about commands. A link can state it without giving `commands`. */
   readonly differentCommands?: DifferentCommands;
 }
 

@@ -11,6 +11,7 @@ import {
   OUTLINE_LIMITS,
 } from './merge-events.js';
 import { storyEventOf, type StoryEntries, type StoryEvent } from '../scenarios/story-items.js';
+import { isUnnamedEntry } from '../../core/history/placeholder-command.js';
 
 type Feed = PersistentList<TimedFact>;
 
@@ -145,6 +146,7 @@ function entriesOf(
     if (fact.kind === 'became-leader') break;
     if (fact.kind !== 'entry-stored' || fact.rule !== 'leaders-2') continue;
     if (term !== undefined && fact.term !== term) break;
+    if ([from, to].includes(fact.index) && isUnnamedEntry(fact, fact.index)) break;
     if (fact.index === to) last = fact.command;
     if (fact.index === from)
       return last === undefined ? { from, to } : { from, to, commands: [fact.command, last] };

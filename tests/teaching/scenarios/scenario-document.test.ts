@@ -211,7 +211,7 @@ describe('Validating a scenario', () => {
 
   it('reports a single problem when the value is not a run, or has a later version', () => {
     expect(problemsIn({ expect: 7 })).toEqual([{ kind: 'not-a-run' }]);
-    expect(problemsIn({ raftarium: 9, expect: 7 })).toEqual([{ kind: 'newer', version: 9 }]);
+    expect(problemsIn({ raftarium: 99, expect: 7 })).toEqual([{ kind: 'newer', version: 99 }]);
   });
 
   it('yields a run or a problem for any JSON', () => {

@@ -1,7 +1,12 @@
-import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { isUnnamedEntry } from '../../../core/history/placeholder-command.js';
 import { commandAtIndexPhrase, entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
-import { commandInSentence } from '../../../i18n/short-command-formats.js';
+
+/** A sentence omits the verb of a write. It need not know the term, but a placeholder ends with it. */
+const entryWrittenAs = (text: string) => ({
+  command: text.includes(' = ') ? `SET ${text}` : text,
+  term: Number(text.split(' ').at(-1)),
+});
 
 /**
  * Makes a phrase name a log entry the way the entry's cell does: by index if the cell shows no command. This applies to
@@ -19,8 +24,7 @@ export function withEntryNamedAsInLogCell(
   const template = table.texts[item.text] ?? '';
   if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
     return item;
-  const bareTerm = placeholderCommandFor(index, Number(command.split(' ').at(-1)));
-  const isFromClient = command !== commandInSentence(bareTerm);
+  const isFromClient = !isUnnamedEntry(entryWrittenAs(command), index);
   if (isFromClient && showsCommands) return item;
   if (isFromClient && keepsCommand)
     return { ...item, values: { ...values, command: commandAtIndexPhrase(command, index) } };

@@ -11,6 +11,7 @@ import {
 import { configurationOf } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { createIsSkippedDuplicate } from './skipped-duplicate-entries.js';
+import { shownCommandOf } from '../../../core/history/placeholder-command.js';
 
 /** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface EntryAppearance {
@@ -32,7 +33,9 @@ export function createEntryAppearanceLookup(
   const { node } = server;
   const isSkipped = createIsSkippedDuplicate(server, moment);
   return (index) => {
-    const { command, session, configuration } = node.log.at(index);
+    const entry = node.log.at(index);
+    const { session, configuration } = entry;
+    const command = shownCommandOf(entry, index);
     const text = shortCommand(command);
     const isPlainWords = /^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok;
     if (isPlainWords) {

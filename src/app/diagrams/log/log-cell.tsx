@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { isUnnamedEntry, shownCommandOf } from '../../../core/history/placeholder-command.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
@@ -49,13 +49,13 @@ export function LogCell({ node, entry, index, state, room, rivals, appearance }:
   const words = useWords();
   const { raftarium } = useApp();
   const { loadCauses } = useDiagramLayers();
-  const text = appearance?.text ?? shortCommand(entry.command);
+  const command = shownCommandOf(entry, index);
+  const text = appearance?.text ?? shortCommand(command);
   const { className, lines } = layOutCell(text, entry.term, room, rivals);
-  // An entry that was specified only by its term has a placeholder command.
-  const isBareTerm = entry.command === placeholderCommandFor(index, entry.term);
+  const isBareTerm = isUnnamedEntry(entry, index);
   const label = words.log.cell(
     index,
-    appearance?.description ?? entry.command,
+    appearance?.description ?? command,
     entry.term,
     words.log.states[state],
   );

@@ -1,6 +1,7 @@
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
+import { shownCommandOf } from '../../../core/history/placeholder-command.js';
 
 interface Props extends PlacedStruckOutEntry {
   /** True while this deletion is being animated. It is false during later animations in the same row. */
@@ -11,7 +12,7 @@ interface Props extends PlacedStruckOutEntry {
 export function StruckOutEntry({ index, entry, box, form, text, taken, spared, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
-  const label = words.cell(index, entry.command, entry.term, words.deleted);
+  const label = words.cell(index, shownCommandOf(entry, index), entry.term, words.deleted);
   return (
     <div
       className={`struck ${form} ${phase}`}

@@ -1,4 +1,4 @@
-import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { isUnnamedEntry } from '../../../core/history/placeholder-command.js';
 import type { Entry, Log } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
@@ -64,8 +64,8 @@ function fitLongCommand(
 }
 
 /** Returns the command in an entry's cell. An entry that was specified only by its term has none. */
-export const cellCommandOf = ({ command, term }: Entry, index: number): string =>
-  command === placeholderCommandFor(index, term) ? '' : shortCommand(command);
+export const cellCommandOf = (entry: Entry, index: number): string =>
+  isUnnamedEntry(entry, index) ? '' : shortCommand(entry.command);
 
 /** Returns the width in em that a live entry needs for all its text. */
 function liveWidthEm(log: Log, index: number, height: CellHeight): number {

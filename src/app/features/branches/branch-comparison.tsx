@@ -13,6 +13,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
+import { shownCommandOf } from '../../../core/history/placeholder-command.js';
 import './branch-comparison.css';
 
 type CompareWords = BranchesWords['compare'];
@@ -109,6 +110,8 @@ function comparisonRows(
 export function formatLog(log: Log, compareWords: CompareWords): string {
   if (log.length === 0) return compareWords.empty;
   const from = Math.max(log.start, log.length - MAX_ENTRIES_SHOWN) + 1;
-  const shown = log.slice(from).map(({ term, command }) => `${shortCommand(command)} t${term}`);
+  const shown = log
+    .slice(from)
+    .map((entry, i) => `${shortCommand(shownCommandOf(entry, from + i))} t${entry.term}`);
   return `${from > 1 ? '… ' : ''}${shown.join(', ')}`.trimEnd();
 }

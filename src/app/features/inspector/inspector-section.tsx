@@ -2,6 +2,7 @@ import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import type { KvState } from '../../../core/kv/machine.js';
 import { useUnrecordedFields } from '../../ui/app-context.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
+import { useShownValues } from '../../ui/use-shown-values.js';
 
 export function InspectorSection({
   title,
@@ -42,9 +43,10 @@ export function InspectorField({
 }
 
 export function KeyValueList({ machine }: { readonly machine: KvState }) {
+  const values = useShownValues(machine);
   return (
     <dl translate="no" className="machine">
-      {Object.entries(machine.toRecord()).map(([key, value]) => (
+      {values.map(([key, value]) => (
         <div className="spread" key={key}>
           <dt>{key}</dt>
           <dd>{value}</dd>

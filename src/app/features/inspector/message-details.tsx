@@ -14,6 +14,7 @@ import { useMessageInspectorWords } from './use-exchange-status.js';
 import { ReceiverRuleChecklist, SenderReplyHandling } from './receiver-rule-checklist.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { shownRequestOf } from './shown-request.js';
 
 /** One HTTP exchange in full: its JSON, status and times, the receiver's rules, and what happens next. */
 export function MessageDetails({ progress }: ProgressProps): Markup {
@@ -98,7 +99,7 @@ function RequestSection({ progress }: ProgressProps) {
         <code>POST {exchange.path}</code>{' '}
         <span className="note">{formatRequestTimes(exchange, words)}</span>
       </h3>
-      <BodyJson body={exchange.request} />
+      <BodyJson body={shownRequestOf(exchange)} />
       {changes.length > 0 && <p className="note">{words.differs(changes)}</p>}
     </section>
   );

@@ -9,6 +9,7 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useHighlightOnHoverProps, type PointedName } from '../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
+import { shownRequestOf } from './shown-request.js';
 
 interface Props {
   readonly progress: ExchangeStatus;
@@ -27,7 +28,7 @@ export function MessageFields({
   isBrief = false,
 }: Props): Markup {
   const body: Readonly<Record<string, unknown>> = {
-    ...(isReply ? exchange.reply?.body : exchange.request),
+    ...(isReply ? exchange.reply?.body : shownRequestOf(exchange)),
   };
   const checkOf = (name: string): boolean | undefined => {
     if (!isBrief) return (isReply ? heard : received)?.checks[name];

@@ -7,9 +7,14 @@ import type {
 import { parseLogs } from '../../../teaching/log-questions/reader/parse-logs.js';
 import {
   areSameEntry,
+  commonPrefixLength,
   logOf,
   userEnteredServerName,
 } from '../../../teaching/log-questions/term-logs.js';
+import {
+  findCommandConflict,
+  typedCommandAt,
+} from '../../../teaching/log-questions/typed-commands.js';
 
 /**
  * Each click on an entry increments the entry's term. The term wraps around to 1 after this value, or later if other
@@ -17,13 +22,36 @@ import {
  */
 const HIGHEST_DIGIT = 9;
 
-export const withServerLog = (question: LogQuestion, server: number, log: TermLog): LogQuestion => {
+/** Keeps the commands of the entries before and after those that an edit has added or removed. */
+function commandsAfterEdit(question: LogQuestion, server: number, log: TermLog): readonly string[] {
+  const old = logOf(question.logs, server);
+  const commands = old.map((_, i) => typedCommandAt(question, { server, index: i + 1 }));
+  if (log.length === old.length) return commands;
+  const before = commonPrefixLength(old, log);
+  const after = commonPrefixLength(old.slice(before).toReversed(), log.slice(before).toReversed());
+  const added = log.slice(before + after).map(() => '');
+  return commands.toSpliced(before, old.length - before - after, ...added);
+}
+
+export const withServerLog = (
+  question: LogQuestion,
+  server: number,
+  log: TermLog,
+  commands = commandsAfterEdit(question, server, log),
+): LogQuestion => {
   const logs = question.logs.with(server, log);
   const { differentCommands } = question;
-  const stillDiffer = differentCommands !== undefined && areSameEntry(logs, differentCommands);
+  // If the commands are known, `questionOf` compares them again.
+  const stillDiffer =
+    question.commands === undefined &&
+    differentCommands !== undefined &&
+    areSameEntry(logs, differentCommands);
   return questionOf({
     ...question,
     logs,
+    commands: logs.map((_, other) =>
+      other === server ? commands : (question.commands?.[other] ?? []),
+    ),
     differentCommands: stillDiffer ? differentCommands : undefined,
   });
 };
@@ -60,7 +88,12 @@ export function withPastedText(
   const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
   if (!isSingleLog) return parsed;
   return {
-    question: withServerLog(question, server, logOf(parsed.question.logs, 0)),
+    question: withServerLog(
+      question,
+      server,
+      logOf(parsed.question.logs, 0),
+      parsed.question.commands?.[0] ?? [],
+    ),
     notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),
   };
 }
@@ -76,6 +109,7 @@ export function withoutServer(question: LogQuestion, server: number): LogQuestio
     leader: leader === undefined || leader === server ? undefined : renumber(leader),
     crashed: crashed.filter((other) => other !== server).map(renumber),
     names: names?.toSpliced(server, 1),
+    commands: question.commands?.toSpliced(server, 1),
     differentCommands:
       differentCommands?.servers.includes(server) === false
         ? { ...differentCommands, servers: differentCommands.servers.map(renumber) }
@@ -89,24 +123,31 @@ interface QuestionFields {
   readonly leader?: number | undefined;
   readonly crashed?: readonly number[];
   readonly names?: readonly string[] | undefined;
+  readonly commands?: LogQuestion['commands'] | undefined;
   readonly differentCommands?: LogQuestion['differentCommands'] | undefined;
 }
 
-/** Builds a `LogQuestion` without undefined or empty fields. */
+/** Builds a `LogQuestion` without undefined or empty fields, and notes any conflict between its commands. */
 export function questionOf({
   logs,
   currentTerms,
   leader,
   crashed = [],
   names,
-  differentCommands,
+  commands: typed = [],
+  differentCommands: stated,
 }: QuestionFields): LogQuestion {
+  const commands = logs.map((log, server) => log.map((_, i) => typed[server]?.[i] ?? ''));
+  const hasCommands = commands.flat().some(Boolean);
+  const differentCommands =
+    stated ?? (hasCommands ? findCommandConflict({ logs, commands }) : undefined);
   return {
     logs,
     ...(currentTerms !== undefined && { currentTerms }),
     ...(leader !== undefined && { leader }),
     ...(crashed.length > 0 && { crashed }),
     ...(names !== undefined && { names }),
+    ...(hasCommands && { commands }),
     ...(differentCommands !== undefined && { differentCommands }),
   };
 }

@@ -131,6 +131,7 @@ export function LogField({
       <input
         ref={input}
         aria-label={words.logOf(userEnteredServerName(question, server))}
+        title={question.commands?.[server]?.join(', ')}
         autoCapitalize="off"
         spellCheck={false}
         enterKeyHint="next"

@@ -8,9 +8,10 @@ import {
 import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useLogSheetWords } from './words.js';
+import { typedCommandAt } from '../../../teaching/log-questions/typed-commands.js';
 import './log-rows.css';
 
-const MIN_COLUMNS = 8;
+const MIN_COLUMNS = { terms: 8, commands: 5 };
 
 /**
  * Returns the CSS class for a log entry: a class for its safety, or `at-fault` if the entry makes the logs impossible.
@@ -32,7 +33,10 @@ export function LogRows({
 }) {
   const words = useLogSheetWords();
   const { logs } = question;
-  const columns = Math.max(MIN_COLUMNS, ...logs.map((log) => log.length + 1));
+  const columns = Math.max(
+    MIN_COLUMNS[question.commands ? 'commands' : 'terms'],
+    ...logs.map((log) => log.length + 1),
+  );
   return (
     <div className="term-logs" style={{ '--columns': columns }}>
       <div className="term-log-indexes caption" aria-hidden="true">
@@ -70,8 +74,12 @@ export function TermCells({
   readonly onPress?: (cell: LogCell) => void;
 }) {
   return logOf(question.logs, server)
-    .map((term, i) => ({ term, index: i + 1 }))
-    .map(({ term, index }) => (
+    .map((term, i) => ({
+      term,
+      index: i + 1,
+      command: typedCommandAt(question, { server, index: i + 1 }),
+    }))
+    .map(({ term, index, command }) => (
       <span
         key={index}
         className={`term-cell log-entry ${termColorClass(term)} ${markCell?.({ server, index }) ?? ''}`}
@@ -79,6 +87,11 @@ export function TermCells({
         onClick={() => onPress?.({ server, index })}
       >
         {term}
+        {command !== '' && (
+          <code className="truncated" translate="no" title={command}>
+            {command}
+          </code>
+        )}
       </span>
     ));
 }

@@ -19,6 +19,7 @@ import {
   validatorWithDefault,
 } from '../../../core/history/json-validators.js';
 import { numbersToCurrentTerms, questionOf } from './edit-question.js';
+import { tidyCommand } from '../../../teaching/log-questions/typed-commands.js';
 
 export interface LogsDraft {
   /** The question, encoded as a URL hash. */
@@ -96,6 +97,9 @@ function addressProblemOf({ kind, name = 'logs', count = 0 }: LogInputProblem): 
 const numbersIn = (text: string | null) =>
   text === null || text === '-' ? [] : text.split(',').map(Number);
 
+const decodeCommand = (text: string): string =>
+  tidyCommand(text.replaceAll(/%2[5CF]/g, (sign) => decodeURIComponent(sign)));
+
 /** The inverse of `formatLogSheetHash`. The question can be damaged or beyond the limits. */
 export function parseLogSheetHash(hash: string): LogSheet {
   const params = new URLSearchParams(hash.slice(1));
@@ -107,6 +111,10 @@ export function parseLogSheetHash(hash: string): LogSheet {
     leader: serversIn('leader')[0],
     crashed: [...new Set(serversIn('crashed'))],
     names: params.get('names')?.split(','),
+    commands: params
+      .get('commands')
+      ?.split('/')
+      .map((log) => log.split(',').map(decodeCommand)),
     differentCommands:
       index === undefined ? undefined : { index, servers: serversIn('differ').slice(1) },
   });

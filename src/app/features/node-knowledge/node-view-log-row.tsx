@@ -12,6 +12,7 @@ import { RowHeading } from '../../diagrams/log/log-row.js';
 import type { LogRowProps } from '../../diagrams/log/log-row-props.js';
 import { MatchAndNextIndexMarkers } from '../../diagrams/log/row-markers.js';
 import { describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
+import { shownCommandOf } from '../../../core/history/placeholder-command.js';
 import './node-view.css';
 
 interface Props extends LogRowProps {
@@ -97,7 +98,11 @@ function UnknownEntries({
     );
   }
   const { command, term } = node.log.at(from);
-  const { className, lines } = layOutCell(shortCommand(command), term, room);
+  const { className, lines } = layOutCell(
+    shortCommand(shownCommandOf({ command, term }, from)),
+    term,
+    room,
+  );
   return (
     <span className={`cell stored pale ${className}`} aria-hidden="true">
       <CellText lines={lines} term={term} />

@@ -6,6 +6,7 @@ import {
   type ReplicatedState,
 } from '../../../core/server/state-machine-state.js';
 import { useLocalizedCatalog } from '../../ui/app-context.js';
+import { useShownValues } from '../../ui/use-shown-values.js';
 
 /** The most keys that are listed for a state machine. The same limit applies to its clients. */
 const MAX_ITEMS = 40;
@@ -21,7 +22,7 @@ export function StateMachineContents({
   readonly state: ReplicatedState;
 }) {
   const words = useLocalizedCatalog(stateMachineWords);
-  const values = Object.entries(machine.toRecord()).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const values = useShownValues(machine).toSorted(([a], [b]) => (a < b ? -1 : 1));
   const clients = Object.entries(sessions.toRecord());
   const omitted = Math.max(0, values.length - MAX_ITEMS) + Math.max(0, clients.length - MAX_ITEMS);
   return (

@@ -11,6 +11,7 @@ import {
   type TermLog,
 } from '../log-question.js';
 import { TERM_SEQUENCE_REGEX, LogParseError, type Row } from './log-rows.js';
+import { looseCommand } from '../typed-commands.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
 /** Parses a term written as `2`, `t2` or a spreadsheet's `2.0`. Returns NaN for anything else. */
@@ -171,11 +172,6 @@ function withCommands(rows: readonly Row[], logs: readonly TermLog[]): readonly 
 
 const normalizeCommand = (written: string): string =>
   written.replaceAll(' ', '').replace(/<-|:?=/, '←');
-const looseCommand = (command: string): string =>
-  command
-    .toLowerCase()
-    .replace(/^(?:set|put|write)(?=.)/, '')
-    .replaceAll(/[^\p{L}\d+-]/gu, '');
 
 /**
  * Finds the first two entries with the same index and term but different commands. Throws if the difference may be only

@@ -34,6 +34,7 @@ import { LogParseError, type Line, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
+import { tidyCommand } from '../typed-commands.js';
 
 const { minServers } = LOG_QUESTION_LIMITS;
 const MAX_TEXT_LENGTH = 4000;
@@ -172,6 +173,7 @@ function readQuestion(
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);
   if (entries === null) throw new LogParseError('pairs', logRows[0] ?? { line: 1, text: '' });
   const logs = entries.logs.map(({ terms }) => terms);
+  const commands = entries.logs.map((log) => log.commands.map((one) => tidyCommand(one)));
   const differentCommands = findDifferentCommands(entries.logs);
   const { names, notes: nameNotes } = readNames(logRows);
   const table = { logs: logRows, names, settings: rows.setting };
@@ -194,7 +196,12 @@ function readQuestion(
   const distinctNotes = new Map(notes.map((note) => [JSON.stringify(note), note])).values();
   return {
     question: inUsualOrder(
-      { logs, ...readSettings(table), ...(differentCommands && { differentCommands }) },
+      {
+        logs,
+        ...readSettings(table),
+        ...(commands.flat().some(Boolean) && { commands }),
+        ...(differentCommands && { differentCommands }),
+      },
       names,
     ),
     notes: [...distinctNotes],
@@ -212,7 +219,7 @@ function mayHideEmptyLog(logs: readonly Row[], emptyRows: readonly Row[]): boole
  * keep their order.
  */
 function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuestion {
-  const { logs, currentTerms, leader, crashed, differentCommands } = question;
+  const { logs, currentTerms, leader, crashed, commands, differentCommands } = question;
   const order = names.map((_, server) => names.indexOf(serverName(server)));
   if (order.includes(-1)) return { ...question, names };
   // Keep positions beyond the given logs unchanged. They refer to empty logs that are added later as padding.
@@ -222,6 +229,7 @@ function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuest
   return {
     ...question,
     logs: sorted(logs),
+    ...(commands && { commands: sorted(commands) }),
     ...(typeof currentTerms === 'object' && { currentTerms: sorted(currentTerms) }),
     ...(leader !== undefined && { leader: placeOf(leader) }),
     ...(crashed && { crashed: crashed.map(placeOf) }),

@@ -1,4 +1,4 @@
-import { placeholderCommandFor } from '../../../core/history/placeholder-command.js';
+import { isForeignCommand } from '../../../core/kv/command.js';
 import { SCRIPT_TIMINGS } from '../../../core/history/script-timing.js';
 import type { RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -13,6 +13,7 @@ import {
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
+import { typedCommandSource, type CommandSource } from '../typed-commands.js';
 
 const SETTINGS = SCRIPT_TIMINGS.forcedElections.settings;
 
@@ -46,8 +47,10 @@ export class LeaderRoundSimulator {
   readonly script: ScriptRecorder;
   readonly #question: LogQuestion;
   readonly #servers: readonly number[];
+  readonly #commandFor: CommandSource;
 
-  constructor(question: LogQuestion) {
+  constructor(question: LogQuestion, commandFor = typedCommandSource(question)) {
+    this.#commandFor = commandFor;
     this.#question = question;
     this.#servers = serversOf(question.logs);
     this.script = new ScriptRecorder({
@@ -145,8 +148,13 @@ export class LeaderRoundSimulator {
     for (let length = start; length <= start + appended; length++) {
       if (length > start) {
         this.#connect([leader, ...this.#servers.filter((one) => (sentUpTo[one] ?? 0) >= length)]);
-        const command = placeholderCommandFor(length, term);
-        this.script.do({ do: 'request', to: serverName(leader), command });
+        const command = this.#commandFor(length, term);
+        this.script.do({
+          do: 'request',
+          to: serverName(leader),
+          command,
+          ...(isForeignCommand(command) && { foreign: true }),
+        });
       }
       overwrites.push(...this.#catchUp(round, length));
       this.script.wait(length > start ? LATENCY + 10 : LATENCY);

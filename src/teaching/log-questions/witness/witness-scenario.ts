@@ -15,6 +15,7 @@ import {
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
+import type { CommandSource } from '../typed-commands.js';
 import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
 import { findLastReplication } from '../../../core/history/commit-history.js';
 import { createFirstMoment, nextMoment } from '../../../core/history/moment.js';
@@ -87,6 +88,7 @@ export function scenarioFromRounds(
   question: LogQuestion,
   rounds: readonly LeaderRound[],
   future?: LogDemoGoalAndRounds,
+  commandFor?: CommandSource,
 ): ScenarioDocument {
   const write = (text: (words: LogDemoWordsWithRoundText) => string) =>
     Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
@@ -118,7 +120,7 @@ export function scenarioFromRounds(
       ...highlightTargetOf(lostEntry, logs),
     }));
 
-  const player = new LeaderRoundSimulator(question);
+  const player = new LeaderRoundSimulator(question, commandFor);
   const past = player.playPast(rounds);
   const reachedAt = player.pause();
   const describeLogs = (words: LogDemoWordsWithRoundText) => words.logs(rounds.length);

@@ -97,12 +97,19 @@ function meaningOf({ logs, leader, nameOf, firstIndex }: Paste) {
   return { question: { logs, leader, ...(names[0] !== 'S1' && { names }) }, notes };
 }
 
+function parseWithoutCommands(text: string) {
+  const parsed = parseLogs(text);
+  return 'problem' in parsed
+    ? parsed
+    : { ...parsed, question: { ...parsed.question, commands: undefined } };
+}
+
 const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: sampleSize(1000) };
 
 it('parses logs correctly in every style', () => {
   fc.assert(
     fc.property(pastes, (paste) => {
-      expect(parseLogs(linesOf(paste).join(paste.lineBreak))).toEqual(meaningOf(paste));
+      expect(parseWithoutCommands(linesOf(paste).join(paste.lineBreak))).toEqual(meaningOf(paste));
     }),
     settings,
   );
@@ -122,7 +129,7 @@ it('parses logs with stray lines and characters correctly, or rejects them', () 
       const lines = linesOf(paste);
       for (const [at, end] of ends) lines[at % lines.length] += end;
       for (const [at, line] of strays) lines.splice(at, 0, line);
-      const parsed = parseLogs(lines.join(paste.lineBreak));
+      const parsed = parseWithoutCommands(lines.join(paste.lineBreak));
       expect(parsed).toEqual('problem' in parsed ? parsed : meaningOf(paste));
     }),
     settings,
