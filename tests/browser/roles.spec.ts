@@ -6,7 +6,7 @@ import { expect, test } from './support/fixtures.js';
 test('The search opens the diagram of roles, which follows an election', async ({ app, page }) => {
   await app.openPaused();
   const sheet = await app.openScenarioList();
-  const result = sheet.getByRole('button', { name: enRoles.title });
+  const result = sheet.getByRole('button').filter({ hasText: enRoles.about });
   for (const query of ['Figure 4', 'states', 'roles']) {
     await sheet.getByRole('searchbox').fill(query);
     await expect(result).toBeInViewport();
