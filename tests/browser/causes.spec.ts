@@ -260,6 +260,7 @@ test.describe('Causes', () => {
     await commitFirstEntry(app);
     await app.advanceUntilQuiet();
     await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
+    await app.headlineRegion.getByRole('button', { name: words.causes.stored }).click();
     await expect(causeSteps(app).first()).toContainText(
       factPattern('commits', { node: leader, to: 1 }),
     );
@@ -291,6 +292,7 @@ test.describe('Causes', () => {
     await expect(app.entries(leader).first()).toBeFocused();
     expect(await app.time()).toBe(before);
     await page.keyboard.press('Enter');
+    await app.headlineRegion.getByRole('button', { name: words.causes.stored }).press('Enter');
     await expect(causeSteps(app).first()).toContainText(factPattern('commits', { to: 1 }));
   });
 
@@ -417,10 +419,11 @@ test.describe('The cluster as one node knows it', () => {
 test.describe('On a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('tapping an entry shows its causes below the logs', async ({ app }) => {
+  test('the causes of a tapped entry open below the logs', async ({ app }) => {
     await app.openPaused();
     await app.advance(900);
     await app.entries('S1').first().tap();
+    await app.headlineRegion.getByRole('button', { name: words.causes.stored }).tap();
     await expect(causeSteps(app).first()).toBeInViewport();
     await expect(app.log).toBeVisible();
     await app.panel.getByRole('button', { name: words.causes.close }).tap();

@@ -55,7 +55,7 @@ test('Add server offers the capability that it needs, and Exit cancels without c
   await app.advance(400);
   const before = await page.evaluate('JSON.stringify(raftarium.world())');
   await app.openMore();
-  await app.action('addServer').click();
+  await (await app.openMore()).locator('.add-server').click();
   await expect(app.headlineRegion).toContainText(draft.needs(['joint-consensus']));
   await expect(app.nodes()).toHaveCount(4);
   const asVoter = app.panel.getByRole('button', { name: 'S4', exact: true });
@@ -69,7 +69,7 @@ test('Add server offers the capability that it needs, and Exit cancels without c
   expect(await page.evaluate('JSON.stringify(raftarium.world())')).toBe(before);
 
   await app.openMore();
-  await app.action('addServer').click();
+  await (await app.openMore()).locator('.add-server').click();
   await press(app, draft.restart);
   await expect(setCounts(app)).toContainText([/S1 S2 S3 · \d of 3/, /S1 S2 S3 S4 · \d of 4/]);
   await app.advance(600);

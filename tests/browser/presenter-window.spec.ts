@@ -28,6 +28,7 @@ test('The lecturer elects a leader by hand, and the class sees no list', async (
 test('The lecturer’s window adds a server', async ({ app, page }) => {
   await app.advance(400);
   const laptop = await openLecturersWindow(app);
+  await laptop.locator('.acts > .more').click();
   await button(laptop, words.page.actions.names.addServer).click();
   await expect(laptop.getByRole('checkbox').first()).toBeVisible();
   await button(laptop, words.members.draft.restart).click();

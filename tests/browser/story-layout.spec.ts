@@ -76,7 +76,10 @@ for (const [place, address, width, height] of [
     if (width > 1000)
       steps.push(
         () => app.partition('S1'),
-        () => app.action('heal').click(),
+        async () => {
+          if (!(await app.action('heal').isVisible())) await app.openMore();
+          await app.action('heal').click();
+        },
       );
     for (const step of steps) {
       await step();
@@ -159,15 +162,6 @@ for (const locale of ['en', 'zh-CN']) {
 
 test.describe('On a phone', () => {
   test.use({ hasTouch: true, isMobile: true });
-
-  test('Heal takes the place of Restart while no server is down', async ({ app, page }) => {
-    await page.setViewportSize({ width: 390, height: 664 });
-    await app.openPaused();
-    await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S3']] })");
-    await app.actions.getByRole('button', { name: actions.names.heal }).tap();
-    await expect(app.actions.getByRole('button', { name: actions.names.restart })).toBeVisible();
-    expect(await page.evaluate('raftarium.world().cuts')).toEqual([]);
-  });
 
   test('a wrong answer stays in view when the rest of the step does not fit', async ({
     app,

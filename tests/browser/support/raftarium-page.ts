@@ -446,6 +446,7 @@ export class RaftariumPage {
 
   /** Cuts these servers off from the others. */
   async partition(...ids: readonly string[]): Promise<void> {
+    if (!(await this.action('partition').isVisible())) await this.openMore();
     await this.action('partition').click();
     const start = this.headlineRegion.getByRole('button', {
       name: enFaultControls.partition.start,

@@ -7,11 +7,15 @@ const WRAPPED_REM = 1.3;
  */
 const LINE_SHARE = 0.98;
 
-/** Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. */
+/**
+ * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
+ * still higher than its region's usual height, it is marked as dense.
+ */
 export function fitHeadline(container: HTMLElement): void {
   const headline = container.querySelector('h1');
   if (headline === null) return;
-  headline.style.fontSize = '';
+  container.toggleAttribute('data-dense', false);
+  headline.style.removeProperty('--title-size');
   headline.style.whiteSpace = 'nowrap';
   const scale = headline.clientWidth / headline.scrollWidth;
   if (scale < 1) {
@@ -19,7 +23,13 @@ export function fitHeadline(container: HTMLElement): void {
       getComputedStyle(container).getPropertyValue('--headline-size'),
     );
     const size = largest * scale * LINE_SHARE;
-    headline.style.fontSize = `${size < MIN_ONE_LINE_REM ? Math.min(largest, WRAPPED_REM) : size}rem`;
+    const fitted = size < MIN_ONE_LINE_REM ? Math.min(largest, WRAPPED_REM) : size;
+    headline.style.setProperty('--title-size', `${fitted}rem`);
   }
   headline.style.whiteSpace = '';
+  const { minHeight } = getComputedStyle(container.parentElement ?? container);
+  container.toggleAttribute(
+    'data-dense',
+    container.offsetHeight > Number.parseFloat(minHeight) - 1,
+  );
 }

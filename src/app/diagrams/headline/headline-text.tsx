@@ -5,6 +5,9 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 
+/** The last word of a text, together with its number or value. In Chinese, it is the last two characters. */
+const LAST_WORD = /(?:\p{sc=Han}{1,2}|[^\s\p{sc=Han}]{1,16})(?: = \S{1,8}| \d{1,8})?\p{P}{0,3}$/u;
+
 /** Renders a headline and its reason without truncating them. A long text wraps, and takes room from the cluster. */
 export function HeadlineText({
   title,
@@ -44,6 +47,7 @@ export function HeadlineText({
       mutationObserver.disconnect();
     };
   }, [container]);
+  const [lastWord = ''] = LAST_WORD.exec(why) ?? [];
   return (
     <div className="headline" ref={container}>
       {/* Screen readers get only the label, because they would read each styled name as a separate piece. */}
@@ -53,8 +57,10 @@ export function HeadlineText({
         </span>
       </h1>
       <p className={why === '' ? 'without-reason' : undefined}>
-        {withNonBreakingPhrases(why)} {cite !== undefined && <span className="cite">{cite}</span>}{' '}
-        {children}
+        {withNonBreakingPhrases(why.slice(0, why.length - lastWord.length))}
+        <span className="headline-ending">
+          {lastWord} {cite !== undefined && <span className="cite">{cite}</span>} {children}
+        </span>
       </p>
     </div>
   );

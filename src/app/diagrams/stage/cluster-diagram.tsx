@@ -68,7 +68,10 @@ export function ClusterDiagram({
     [ids, draftServers, size, em, tabs],
   );
   const highlight = useHighlight();
-  const causalChain = useCausalChain();
+  const chain = useCausalChain();
+  const isListed = useAppState(({ tab }) => tab === 'inspect');
+  // The way of a clicked entry is drawn only once the user has asked how it got there.
+  const causalChain = chain?.entry === undefined || isListed ? chain : null;
   const nodeView = useNodePerspective();
   const tool = useAppState((state) => state.tool?.name);
   const planned = useAppState((state) => plannedPartitionGroupsOf(state.tool));

@@ -5,7 +5,7 @@ import { ClientRequestForm } from './client-request-form.js';
 import { useClientRequestDraft } from '../client/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
 import { isSameAction } from './action.js';
-import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
+import { PartitionOrHealButton } from './partition-and-add-buttons.js';
 import {
   crashLeaderAction,
   lastCrashedServer,
@@ -37,7 +37,6 @@ export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: 
         {lastCrashed === null ? words.names.restart : words.restart(lastCrashed)}
       </CommandButton>
       <PartitionOrHealButton className={emphasis('heal')} />
-      <AddServerButton className="" />
       <MenuButton
         className="more"
         label={words.more}

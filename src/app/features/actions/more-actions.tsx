@@ -33,7 +33,7 @@ export function MoreActions({ draft, close, children }: Props) {
       </div>
       {!isLive && (
         <>
-          <hr className="add-server" />
+          <hr />
           <div>
             <RequestStreamPicker />
             <RandomFaultPicker />

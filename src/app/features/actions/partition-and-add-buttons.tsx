@@ -8,12 +8,12 @@ import { ActionButton } from './action-button.js';
 import { isSameAction, disableIfUnsupportedLive } from './action.js';
 import { partitionOrHealAction } from './action-bar-actions.js';
 
-/** These buttons are in the bar if it has room for them, and otherwise under More. */
 interface Props {
   readonly className: string;
   readonly onDone?: () => void;
 }
 
+/** This button is in the bar if there is room, and otherwise under More. */
 export function PartitionOrHealButton({ className, onDone }: Props) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
@@ -27,11 +27,7 @@ export function PartitionOrHealButton({ className, onDone }: Props) {
     onDone?.();
   }
   return (
-    <ActionButton
-      className={`partition ${name === 'heal' ? 'heals' : ''} ${className}`}
-      impossible={impossible}
-      onPress={press}
-    >
+    <ActionButton className={`partition ${className}`} impossible={impossible} onPress={press}>
       {names[name]}
     </ActionButton>
   );

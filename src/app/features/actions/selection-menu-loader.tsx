@@ -59,8 +59,15 @@ function actionableSelection(state: AppState): DiagramSelection | null {
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =
     selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
+  // A class needs the whole picture beside the message's fields, and By hand has its own buttons.
+  const isInspected =
+    selection?.kind === 'message' &&
+    state.tab === 'inspect' &&
+    (state.presenting || tool?.name === 'by-hand');
   const haveLeft =
     selection?.kind === 'clients' &&
     !visibleClients(state).some(({ node }) => node === selection.node);
-  return isChoosing || hasArrived || haveLeft || viewpoint !== null ? null : selection;
+  return isChoosing || hasArrived || isInspected || haveLeft || viewpoint !== null
+    ? null
+    : selection;
 }

@@ -22,18 +22,13 @@ export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['k
   );
 }
 
-/**
- * Highlights the events that put an entry into a node's log, and opens the explanation. The headline says whether
- * the entry is committed.
- */
+/** Makes the headline say whether an entry is committed. Its button lists the events that put the entry there. */
 export function explainEntry(raftarium: Raftarium, node: NodeId, index: number): void {
   raftarium.pause();
   const { moment } = raftarium.playhead();
   raftarium.highlightCauses(
     buildEntryCausalChain(raftarium.runSource(), raftarium.branch().id, moment, node, index),
   );
-
-  raftarium.openTemporaryTab('inspect');
 }
 
 /**

@@ -3,12 +3,13 @@ import type { Raftarium } from '../../store/store.js';
 import { openScenario } from './open-scenario.js';
 
 /**
- * Opens a scenario that the current scenario links to. If the target is the lecture's next or previous item, the
- * lecture moves to that item. Otherwise, the lecture keeps its position, so that no items are skipped.
+ * Opens a scenario that the current scenario links to. If the target is the lecture's current, next or previous
+ * item, the lecture moves to that item. Otherwise, the lecture keeps its position, so that no items are skipped.
  */
 export function openRelatedScenario(raftarium: Raftarium, name: ScenarioName): void {
   const { lecture, presenting } = raftarium.store.getState();
-  const neighbours = presenting && lecture !== null ? [lecture.at + 1, lecture.at - 1] : [];
+  const neighbours =
+    presenting && lecture !== null ? [lecture.at + 1, lecture.at - 1, lecture.at] : [];
   const position = neighbours.find((i) => lecture?.items[i] === `scenario/${name}`);
   if (position === undefined) openScenario(raftarium, name);
   else lecture?.openItem(position);

@@ -33,7 +33,7 @@ export function HeadlineBar() {
   const kind = useAppState(chooseHeadlineKind);
   const followsScenario =
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
-    ['description', 'stop', 'run'].includes(kind);
+    ['description', 'stop', 'entry', 'run'].includes(kind);
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();

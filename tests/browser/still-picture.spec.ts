@@ -1,0 +1,79 @@
+import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { hideDrawings } from './support/cut-off-parts.js';
+import { expect, test } from './support/fixtures.js';
+
+test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+
+for (const language of ['en', 'zh'])
+  test(`On a projector, the diagrams keep their place through every scenario, in ${language}`, async ({
+    app,
+    page,
+  }) => {
+    test.slow();
+    await app.open(`/?present=yes&lang=${language}`);
+    await hideDrawings(page);
+    const { width, height } = await boundingBoxOf(page.locator('.headline'));
+    expect([width > 0.9 * 1280, height < 720 / 4]).toEqual([true, true]);
+    for (const name of SCENARIO_NAMES.filter((one) => !isBuiltInChallenge(one))) {
+      await page.evaluate(`location.hash = 'scenario=${name}'`);
+      await page.waitForFunction(() => document.querySelector('.by-description .scenario-buttons'));
+      const places = await page.evaluate(async () => {
+        const seen = new Set<string>();
+        for (;;) {
+          await new Promise(requestAnimationFrame);
+          const boxes = [...document.querySelectorAll('.main-view, .log-rows')].map((part) =>
+            part.getBoundingClientRect(),
+          );
+          seen.add(boxes.map((box) => [box.y, box.width, box.height].map(Math.round)).join(' '));
+          if (document.querySelector('.scenario-buttons .lucide-rotate-ccw')) return [...seen];
+          // The second press skips the way to the stop.
+          for (const key of ['PageDown', 'PageDown'])
+            document.dispatchEvent(new KeyboardEvent('keydown', { key }));
+        }
+      });
+      expect.soft(places, name).toHaveLength(1);
+    }
+  });
+
+test('A click on an entry changes the headline, and Restart stays Restart', async ({
+  app,
+  page,
+}) => {
+  await app.open('/scenario/figure-8/?present=yes');
+  const cell = app.logRow('S1').locator('.cell').first();
+  const place = await boundingBoxOf(cell);
+  await cell.click();
+  await expect(page.locator('.by-entry').getByRole('heading')).toBeVisible();
+  expect(await boundingBoxOf(cell)).toEqual(place);
+  await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S2' })");
+  const restart = await boundingBoxOf(app.action('restart'));
+  await app.action('restart').click();
+  expect(await boundingBoxOf(app.action('restart'))).toEqual(restart);
+});
+
+const startElectionOf = (nodes: number) =>
+  `raftarium.dispatch({ do: 'cluster', nodes: ${nodes}, preset: 'figure-2' }); raftarium.dispatch({ do: 'time-out', node: 'S1' })`;
+
+test('By hand shows nine timers, and inspects a message without a menu', async ({ app, page }) => {
+  await app.open('/?present=yes');
+  await page.evaluate(startElectionOf(9));
+  await page.keyboard.press('h');
+  await expect(page.locator('.timer-buttons button').last()).toBeInViewport({ ratio: 1 });
+  await page.getByTitle(words.faults.hand.inspect).first().click();
+  await expect(page.getByRole('tabpanel')).toContainText('lastLogIndex');
+  await expect(app.selectionMenu()).toHaveCount(0);
+});
+
+test.describe('On a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  for (const nodes of [3, 5, 9])
+    test(`By hand opens with a whole message of ${nodes} servers`, async ({ app, page }) => {
+      await app.openPaused();
+      await page.evaluate(startElectionOf(nodes));
+      await page.keyboard.press('h');
+      await expect(page.locator('.manual-mode-panel li').first()).toBeInViewport({ ratio: 1 });
+    });
+});
