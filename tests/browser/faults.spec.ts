@@ -134,7 +134,7 @@ test('The action buttons keep their positions, and an unavailable action explain
     buttons.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
   await app.openEmptyRun();
   const atStart = await places();
-  expect(atStart).toHaveLength(6);
+  expect(atStart).toHaveLength(5);
   await app.action('restart').press('Enter');
   await expect(app.actions.getByRole('alert')).toHaveText(reasons.nobodyDown);
   const { leader, followers } = await app.stepUntilLeader();

@@ -6,7 +6,7 @@ import { boundingBoxOf } from './support/bounding-box.js';
 import { findCutOffParts } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
 
-const { actions, headline, tabs } = words.page;
+const { headline, tabs } = words.page;
 
 /** The smallest phones, upright and on their side. */
 const EXTREME_SIZES = [

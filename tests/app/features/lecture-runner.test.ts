@@ -317,17 +317,20 @@ describe('A lecture', () => {
     expect(parsePlaylistHash(formatPlaylistHash({ items, at: 0 })).items).toEqual(items);
   });
 
-  it('plays a pasted run to its end, and passes a damaged item with a message', async () => {
+  it('plays a pasted run from its title to its outcome, and passes a damaged item with a message', async () => {
     const author = newPage();
-    for (let i = 0; i < 5; i++) author.stepOver(1);
+    for (let i = 0; i < 2; i++) author.stepOver(1);
     const { events } = author.playhead().moment.world;
     author.seekEvent(0);
     const text = await encodeRunLink(toRunDocument(author));
     const raftarium = newPage();
     await openLectureFromHash(raftarium, `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`);
-    for (let i = 0; i < 5; i++) raftarium.stepByStop(1);
-    expect(raftarium.playhead().moment.world.events).toBe(events);
-    raftarium.stepByStop(1);
+    const state = raftarium.store.getState();
+    expect(state.lecture?.slideAt(state)).toBe('own-title');
+    while (!state.lecture?.stepToItem(1)) raftarium.stepEvent();
+    const { world } = raftarium.playhead().moment;
+    expect(world.events).toBeGreaterThan(events);
+    expect(world.servers.some(({ node }) => node.leadership)).toBe(true);
     await vi.waitFor(() =>
       expect(raftarium.store.getState().problems).toEqual([{ kind: 'damaged' }]),
     );

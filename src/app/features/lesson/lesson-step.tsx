@@ -71,7 +71,9 @@ export function LessonStepContent({
       {isInDoubt && (
         <InheritedAnswersPrompt runDescription={runDescription} onResolved={rerender} />
       )}
-      {isDone && <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt} />}
+      {isDone && (
+        <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !presenting} />
+      )}
       {isTestOver && !isInDoubt && (
         <Suspense>
           <WrongAnswersReview runDescription={runDescription} />

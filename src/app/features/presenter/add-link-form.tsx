@@ -30,7 +30,7 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
   const localize = useLocalizer();
   const [link = '', setLink] = usePersistedDraft(LINK_DRAFT);
   const [title = '', setTitle] = usePersistedDraft(TITLE_DRAFT);
-  const [hidesAnswers, setHidesAnswers] = useState(true);
+  const [hidesAnswers, setHidesAnswers] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
   const pasted = linkedItemOf(link, title);
 

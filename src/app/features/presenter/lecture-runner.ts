@@ -16,6 +16,7 @@ import {
 } from './playlist.js';
 import { replaceHash } from '../../store/util/browser-address.js';
 import { isLectureItem, showsPlannedLogs } from '../../store/modes/lecture-item.js';
+import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
 
 /** A lecture's items, and the index and content of the current one. */
 interface LecturePosition extends LinkedContent {
@@ -97,6 +98,8 @@ function setLecturePosition(
       if (!state.presenting || state.playing || isOnDetour(state) || !isLectureItem(state))
         return null;
       if (isClosed(state)) return 'end';
+      const isAsLinked = state.moment.world.events === position.document?.view.events;
+      if (isAsLinked && state.runDescription?.outline === undefined) return 'own-title';
       if (state.runDescription?.name == null) return null;
       const stop = currentStop(state);
       if (stop !== null) return stop.place === 'start' ? 'title' : null;
@@ -157,18 +160,22 @@ function isAtItemBoundary(
   const [run, { id }] = [raftarium.run(), raftarium.branch()];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
-  // A run without stops ends where it had played to when its link was made.
-  const savedEvents = document?.run.branches[document.view.branch]?.events ?? 0;
-  const hasEnded = (): boolean =>
-    runDescription?.outline === undefined
-      ? moment.world.events >= savedEvents
-      : isNextEventPast(scenarioEnd(raftarium), moment.world, run.nextAt(id, moment));
-  while (!hasEnded()) {
+  const end = runDescription?.outline ? scenarioEnd(raftarium) : pastedRunEnd(raftarium, document);
+  while (!isNextEventPast(end, moment.world, run.nextAt(id, moment))) {
     const before = moment.world;
     moment = run.peek(id, moment);
     if (isSignificantEvent(before, moment)) return false;
   }
   return true;
+}
+
+/** A run without stops plays past the end of its link until the cluster settles, so that it shows an outcome. */
+function pastedRunEnd(raftarium: Raftarium, document: LinkedContent['document']): RunPoint {
+  const events = document?.run.branches[document.view.branch]?.events;
+  if (events === undefined) return { at: 0 };
+  const [run, { id, tip }] = [raftarium.run(), raftarium.branch()];
+  const saved = run.at(id, Math.min(events, tip.world.events));
+  return { at: findClusterSettleTime(run, id, saved, saved.world.time) };
 }
 
 /** The point by which the current scenario has shown everything. */

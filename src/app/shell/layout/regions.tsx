@@ -5,6 +5,8 @@ import { activePanelToolName, type AppState } from '../../store/state/app-state.
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
+import { SHOWS_ROLES_DRAFT_KEY } from '../../features/roles/shows-roles.js';
+import { usePersistedDraft } from '../../ui/use-draft.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -19,8 +21,15 @@ export function PageRegionGrid({ isCovered, children }: Props) {
   const isRecorded = useIsRecorded();
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const attributes = useAppState((state) => layoutAttributes(state, isRecorded), shallow);
+  const [showsRoles = false] = usePersistedDraft(SHOWS_ROLES_DRAFT_KEY);
   return (
-    <main className="regions" style={{ '--nodes': nodes }} inert={isCovered} {...attributes}>
+    <main
+      data-shows-roles={flag(showsRoles && attributes['data-tab'] === 'votes')}
+      className="regions"
+      style={{ '--nodes': nodes }}
+      inert={isCovered}
+      {...attributes}
+    >
       {children}
     </main>
   );
