@@ -179,7 +179,7 @@ test.describe('On a phone in landscape', () => {
   for (const [name, address, opener, parts] of [
     ['☰', '/?play=no', '.to-menu', '.menu button'],
     ['Values', '/?play=no', '.log-view [role="tab"]:last-child', '.values-view :is(li, button)'],
-    ['a lesson’s steps', '/lesson/majority/', '.step-track [aria-current]', '.step-track button'],
+    ['a lesson’s steps', '/lesson/majority/', '.step-number', '.step-list button'],
   ] as const)
     test(`no part of ${name} is clipped`, async ({ app, page }) => {
       await app.open(address);

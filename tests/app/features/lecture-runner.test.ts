@@ -336,6 +336,10 @@ describe('A lecture', () => {
     );
     raftarium.stepByStop(1);
     expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+    await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
+    raftarium.stepByStop(-1);
+    await vi.waitFor(() => expect(raftarium.store.getState().lecture?.at).toBe(0));
+    expect(raftarium.playhead().moment.world.events).toBeGreaterThanOrEqual(world.events);
   });
 
   it('plays a pasted lesson from its first step, and then opens the next item', async () => {

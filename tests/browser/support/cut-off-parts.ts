@@ -13,7 +13,7 @@ const FREE_PLAY: readonly SimulationCommand[] = [
 
 /** Each part, and the region that must show all of it. */
 const PARTS = [
-  ['.headline > *, .headline-actions > button', '.page > main'],
+  ['.headline > *, .headline-actions > button', '.lesson-text > .stack, .page > main'],
   ['.headline > *', '.headline-bar'],
   ['.log-row', '.log-rows'],
   ['.log-verdict.beside p', '.log-rows'],

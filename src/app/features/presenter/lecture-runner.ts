@@ -116,12 +116,15 @@ function hasAnswerToStep({ lecture, logSheet }: AppState, direction: 1 | -1): bo
 }
 
 /**
- * Goes to a scenario's last stop, which summarizes the scenario, or reveals all answers about logs. A lesson stays where
+ * Goes to a scenario's last stop or a pasted run's outcome, or reveals all answers about logs. A lesson stays where
  * it is, because it has its own conclusion.
  */
 function showSummary(raftarium: Raftarium, position: LecturePosition): void {
-  const end = raftarium.store.getState().runDescription?.outline?.stops.at(-1);
+  const { outline, lesson } = raftarium.store.getState().runDescription ?? {};
+  const end = outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
+  else if (position.document !== undefined && lesson === undefined)
+    raftarium.seekBy(pastedRunEnd(raftarium, position.document).at - raftarium.playhead().time);
   enterItem(raftarium, position);
   if (position.logSheet !== undefined) raftarium.showLogSheet({ ...position.logSheet, hidden: [] });
 }
