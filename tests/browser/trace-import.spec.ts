@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { words } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expect, test } from './support/fixtures.js';
@@ -85,4 +85,18 @@ test('A dropped trace shows its first wrong step, and what should have happened'
   await app.exitButton.click();
   await expect(app.headline).toContainText(deletes);
   await expect(first).toHaveAttribute('aria-current', 'step');
+});
+
+test('An excerpt of a server’s log claims no majority or status', async ({ app, page }) => {
+  await openReadyForFiles(app);
+  const text =
+    '10:00:00 aa became candidate at term 5\n10:00:00.1 aa received MsgVoteResp from bb at term 9';
+  await dropOrPaste(page, 'drop', [['etcd.log', text]]);
+  await expect(app.panel).toContainText(words.judge.excerpt);
+  await page.keyboard.press('ArrowRight');
+  await expect(app.headline).toContainText(factPattern('logged-candidate'));
+  await expect(page.locator('.node.unreachable')).toContainText(words.page.stage.unlogged);
+  await expect(page.getByText(/\d of \d/)).toHaveCount(0);
+  await page.keyboard.press('ArrowRight');
+  await expect(app.headline).toContainText(factPattern('logged-gets-vote'));
 });

@@ -462,6 +462,7 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     entries: variant === 'again' ? 2 : 0,
     how: variant,
   })),
+  logged: [{ node: 'S2', peer: 'S1', act: 'rejects', term: 3 }],
   'node-out-of-reach': [{ node: 'S2' }],
   'fault-used': [null, 'S3'].map((peer) => ({ node: 'S2', fault: 'cut', peer })),
   'command-refused': (Object.keys(REFUSALS) as CommandRefusalReason[]).map((reason) => ({

@@ -115,6 +115,10 @@ export function useUnrecordedFields(): ReadonlySet<string> {
   });
 }
 
+/** True if the servers are known only from their log files, which may omit any vote, winner or server. */
+export const useIsServerLog = (): boolean =>
+  useAppState(({ moment }) => moment.world.servers.some(({ unrecorded }) => unrecorded));
+
 const NO_FIELDS: ReadonlySet<string> = new Set();
 const FIELDS_THAT_CANNOT_BE_INFERRED: ReadonlySet<string> = new Set(['promises', 'lastApplied']);
 

@@ -1,5 +1,5 @@
 import type { Words } from '../../i18n/en/words.js';
-import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../core/server/raft-server.js';
+import { isFieldKnown, roleOrStatusOf, type RaftServer } from '../../core/server/raft-server.js';
 import type { Stripes } from './stripes.js';
 
 const TERM_COLOR_COUNT = 6;
@@ -36,9 +36,9 @@ export function nodeAriaLabel(
   server: RaftServer,
   words: Words,
   details = '',
-  role = words.roles[roleOrStatusOf(server)],
+  role = roleNameOf(server, words),
 ): string {
-  const term = wasNeverReached(server) ? null : server.node.currentTerm;
+  const term = isFieldKnown(server, 'currentTerm') ? server.node.currentTerm : null;
   const suffix = server.status === 'paused' ? words.stage.frozen : details;
   return words.stage.nodeLabel(server.id, role, term, suffix);
 }
@@ -49,3 +49,9 @@ export { formatMs } from '../../i18n/format-ms.js';
 export function capitalizeName(name: string): string {
   return /^[a-z]+[A-Z]/.test(name) ? name : name.charAt(0).toUpperCase() + name.slice(1);
 }
+
+/** Names a server's role or status, unless its log file does not record it. */
+export const roleNameOf = (server: RaftServer, { roles, stage }: Words): string =>
+  server.status !== 'down' && server.unrecorded?.includes('role')
+    ? stage.unknownRole
+    : roles[roleOrStatusOf(server)];

@@ -101,6 +101,20 @@ export type ExplainableField =
 
 type Kind = Fact['kind'];
 
+const STORY_BY_LOGGED_ACT: Partial<Record<FactOfKind<'logged'>['act'], StoryEventKind>> = {
+  follower: 'other',
+  follows: 'other',
+  grants: 'other',
+  rejects: 'other',
+  ignores: 'other',
+  'sees-term': 'other',
+  starts: 'other',
+  stops: 'other',
+  candidate: 'election',
+  leader: 'elected',
+  'loses-quorum': 'step-down',
+};
+
 /** A row of the traits table. Each trait except `does` can be a function of the fact. */
 type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
   readonly [T in Exclude<keyof FactTraits, 'does'>]: FactTraits[T] | ((fact: F) => FactTraits[T]);
@@ -558,6 +572,12 @@ const TRAITS = {
   'call-failed': { ...fault, story: null, episode: null, priority: 0, does: ['reacts', 'recurs'] },
 
   // Real processes
+  logged: {
+    ...election,
+    priority: 7,
+    story: ({ act }) => STORY_BY_LOGGED_ACT[act] ?? null,
+    episode: null,
+  },
   'node-seen': {
     ...majorFault,
     story: ({ how }) => STORY_BY_CONTACT[how],

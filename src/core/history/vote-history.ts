@@ -1,7 +1,7 @@
 import { hasFixedMembers, type NodeId } from '../raft/node.js';
 import { hasQuorum, voterSetsOf, type VoterSets } from '../raft/quorum.js';
 import { PersistentList } from '../util/persistent-list.js';
-import type { Fact } from '../simulation/facts.js';
+import type { Fact, FactOfKind } from '../simulation/facts.js';
 import { findServer, initialLeaderOf, type World } from '../simulation/world.js';
 import { hasVotedFor } from '../simulation/initial-leader.js';
 import {
@@ -115,8 +115,34 @@ function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): Vot
       return fact.reason === 'election-over'
         ? markVoteArrived(votes, fact.requestTerm, fact, at)
         : votes;
+    case 'logged':
+      return addLoggedVote(votes, fact, at);
     case 'became-leader':
       return updateTermVotes(votes, fact.term, (term) => ({ ...term, leader: fact.node }));
+    default:
+      return votes;
+  }
+}
+
+function addLoggedVote(votes: VoteHistory, fact: FactOfKind<'logged'>, at: number): VoteHistory {
+  const { node, act, term } = fact;
+  if (term === undefined) return votes;
+  const peer = fact.peer ?? node;
+  const add = (voter: NodeId, candidate: NodeId, state: Ballot['state']) =>
+    addBallot(votes, term, { voter, candidate, state, at });
+  switch (act) {
+    case 'candidate':
+    case 'gets-vote':
+      return add(peer, node, 'counted');
+    case 'gets-rejection':
+      return add(peer, node, 'refused');
+    case 'grants':
+      return add(node, peer, 'granted');
+    case 'rejects':
+      return add(node, peer, 'refused');
+    case 'leader':
+    case 'follows':
+      return updateTermVotes(votes, term, (known) => ({ ...known, leader: peer }));
     default:
       return votes;
   }

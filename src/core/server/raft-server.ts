@@ -49,6 +49,8 @@ export interface RaftServer extends ReplicatedState {
   readonly waiting: readonly WaitingClient[];
   /** The message of the error that crashed the process; null if there was none. */
   readonly panic: string | null;
+  /** Set if the server is known only from log files. The values of the listed fields are then meaningless. */
+  readonly unrecorded?: readonly ('role' | 'currentTerm' | 'votedFor')[];
 }
 
 /** A process's role, which it keeps while it is paused, or the reason why it has none. */
@@ -71,6 +73,9 @@ export function mayBeUp(server: RaftServer | undefined): boolean {
 export function wasNeverReached({ status, node }: RaftServer): boolean {
   return status === 'unreachable' && node.currentTerm === 0;
 }
+
+export const isFieldKnown = (server: RaftServer, field: 'currentTerm' | 'votedFor'): boolean =>
+  !wasNeverReached(server) && !server.unrecorded?.includes(field);
 
 /** Body of a reply to `POST /request`: 200 with the result, or 503 with the reason. */
 export type ClientReply =

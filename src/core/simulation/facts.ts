@@ -1,3 +1,4 @@
+import type { LoggedFact } from './logged-fact.js';
 import type { DeviationFact } from './deviation-fact.js';
 import type { LineEdits } from '../edits/editable-lines.js';
 import type { BugName } from '../edits/bugs.js';
@@ -202,6 +203,7 @@ export type WorldFact =
       readonly answer: ClientReply | { readonly failure: ExchangeFailure };
     }
   // Observations of real processes
+  | LoggedFact
   | {
       readonly kind: 'node-seen';
       readonly node: NodeId;

@@ -79,7 +79,10 @@ export function* judgeTraceWithProgress(
         ? []
         : findMatchingBugs(mostSevere, failedChecker, recordedFields),
     gaps: findCoverageGaps(recordedFields),
-    comparedSteps: checkers.reduce((sum, { comparedSteps }) => sum + comparedSteps.length, 0),
+    comparedSteps: checkers.reduce(
+      (sum, one) => sum + one.comparedSteps.length + one.checkedLines,
+      0,
+    ),
     noDisk,
     hasEmptyRestart: checkers.some((checker) => checker.hasEmptyRestart),
   };

@@ -49,6 +49,8 @@ export class TraceStepChecker {
   hasEmptyRestart = false;
   /** Comparable steps, with the state known before each. */
   readonly comparedSteps: TraceStepWithPriorState[] = [];
+  /** The number of lines from servers' log files that were checked, each without the line before it. */
+  checkedLines = 0;
   readonly #options: TraceStepCheckerOptions;
   readonly #servers: readonly NodeId[];
   readonly #known = new Map<NodeId, KnownTraceNodeState>();
@@ -83,7 +85,8 @@ export class TraceStepChecker {
   ): Generator<void, TraceStepChecker> {
     const checker = new TraceStepChecker(recording, options);
     for (const step of recording.steps) {
-      checker.#checkStep(step);
+      if (step.logged) checker.#checkLoggedStep(step);
+      else checker.#checkStep(step);
       yield;
     }
     checker.#finish(recording.steps);
@@ -129,6 +132,29 @@ export class TraceStepChecker {
   /** Broken properties, each at its first occurrence. */
   get violations(): readonly TraceViolation[] {
     return this.#safety.violations;
+  }
+
+  /**
+   * Checks only what no missing line could explain: two leaders or votes in a term, a vote for a log that is behind, and
+   * a term that is lost in a restart.
+   */
+  #checkLoggedStep(step: TraceStep): void {
+    const { node, event, reply } = step;
+    const { isJudgeable, recordedFields } = this.#options;
+    if (isJudgeable) this.checkedLines++;
+    this.#acknowledged.recordReply(step);
+    const earlier = this.#stepsSinceStart.get(node) ?? [];
+    // Without times, the parts of an excerpt can be in any order.
+    const isInOrder = recordedFields.has('time') && step.at > (earlier.at(-1)?.at ?? 0);
+    if (event === 'start' && isInOrder) this.#checkRestart(step, earlier);
+    earlier.push(step);
+    this.#stepsSinceStart.set(node, event === 'start' ? [step] : earlier);
+    const known = initialKnownState(step, this.#peersOf(node));
+    if (event === 'request' && reply !== null) {
+      const { divergences } = buildStepComparison({ before: known, step }, recordedFields);
+      this.#report(step, divergences.find(({ kind }) => kind === 'vote-given') ?? null);
+    }
+    this.#remember(known);
   }
 
   #checkStep(step: TraceStep): void {

@@ -14,7 +14,9 @@ export function groupStepsWithSends(steps: readonly TraceStep[]): readonly StepW
   for (const step of steps) {
     const open = latestGroups.get(step.node);
     const msSinceStep = step.at - (open?.at(-1)?.at ?? -Infinity);
-    if (step.event === 'send' && msSinceStep < SAME_STEP_WITHIN_MS) {
+    // In a server's log file, the line that caused a message may be missing.
+    const mayBelong = !step.logged || step.state.currentTerm === open?.[0].state.currentTerm;
+    if (step.event === 'send' && mayBelong && msSinceStep < SAME_STEP_WITHIN_MS) {
       open?.push(step);
       continue;
     }

@@ -32,7 +32,13 @@ import {
   type WorldEvent,
   type World,
 } from '../../core/simulation/world.js';
-import { isHeartbeatSend, type SingleClusterTrace, type TraceStep } from '../traces/trace.js';
+import {
+  isHeartbeatSend,
+  isServerLog,
+  type SingleClusterTrace,
+  type TraceStep,
+} from '../traces/trace.js';
+import { loggedServer, unloggedServer } from './logged-servers.js';
 import { replayRecordedStep } from './replay-step.js';
 import { matchTraceRpcs, assignTraceRpcIds } from './match-trace-rpcs.js';
 import { groupStepsWithSends, type StepWithSends } from './group-steps.js';
@@ -49,8 +55,9 @@ export function* prepareTraceReplay(
 ): Generator<number, TraceMomentBuilder> {
   const { steps } = recording;
   const calls = yield* scaleProgress(matchTraceRpcs(steps), 0, 0.5);
-  const firstStep = findFirstStep(steps);
-  const origin = firstStep?.at ?? 0;
+  // The run of a server's log file begins just before its first line, so that every line can be visited.
+  const firstStep = isServerLog(steps) ? undefined : findFirstStep(steps);
+  const origin = firstStep?.at ?? (steps[0]?.at ?? 0) - 1;
   // Keeps hundredths of a ms.
   const toRunTime = (at: number) => Math.round((at - origin) * 100) / 100;
   const delivery = new TraceDeliveryResolver(steps, calls, toRunTime);
@@ -98,15 +105,34 @@ export class TraceMomentBuilder {
     this.#analysis = analysis;
     const { firstStep, events, settings } = analysis;
     this.#skippedEvents = firstStep === undefined ? 0 : (events.positions.get(firstStep) ?? 0) + 1;
-    this.first = this.#initialMoment({
-      ...createWorld({ seed: 0, settings, capabilities: detectTraceCapabilities(steps) }),
-      servers: servers.map((id) => neverReachedServer(id, this.#peersOf(id))),
-    });
+    this.first = isServerLog(steps)
+      ? this.#momentBeforeLog()
+      : this.#initialMoment({
+          ...createWorld({ seed: 0, settings, capabilities: detectTraceCapabilities(steps) }),
+          servers: servers.map((id) => neverReachedServer(id, this.#peersOf(id))),
+        });
   }
 
   /** The time of the last event, in ms. */
   get end(): number {
     return this.#analysis.events.all.at(-1)?.at ?? 0;
+  }
+
+  #momentBeforeLog(): Moment {
+    const servers = this.#servers.map((id) => unloggedServer(id, this.#peersOf(id)));
+    const begins: Fact = {
+      kind: 'logged',
+      act: 'begins',
+      node: this.#servers[0] ?? '',
+      peer: null,
+    };
+    const event: WorldEvent = { kind: 'start', facts: [begins] };
+    const world = {
+      ...createWorld({ seed: 0, settings: this.#analysis.settings }),
+      servers,
+      event,
+    };
+    return { ...firstMomentOfWorld(world), safety: EMPTY_SAFETY_CHECKER_STATE, isObserved: true };
   }
 
   /** Builds the first moment by applying all events recorded before the run begins. */
@@ -171,7 +197,12 @@ export class TraceMomentBuilder {
     last: TraceStep | undefined,
     facts: Fact[],
   ): RaftServer {
-    const { node: id, event } = step;
+    const { node: id, event, peer, logged } = step;
+    if (logged) {
+      // The requests that follow a line are part of its event.
+      if (facts.length === 0) facts.push({ kind: 'logged', node: id, peer, ...logged });
+      return loggedServer(server, step);
+    }
     if (event === 'send') facts.push(...snapshotSentFacts(server.node, step));
     // Keep the server unchanged if the step only sends a message and records no new state.
     if (event === 'send' && step.state === last?.state) return server;

@@ -18,7 +18,9 @@ export function toSimulatedMoment(
   after: Moment | null = null,
 ): Moment {
   const { safety, world } = moment;
-  const servers = world.servers.map((server, i) => toSimulatedServer(server, i, world, at));
+  const servers = world.servers.map(({ unrecorded: _unrecorded, ...server }, i) =>
+    toSimulatedServer(server, i, world, at),
+  );
   const exchanges = [...unrecordedExchange(world, after), ...world.exchanges].toSorted(
     (a, b) => exchangeDueAt(a) - exchangeDueAt(b),
   );

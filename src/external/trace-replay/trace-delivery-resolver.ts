@@ -39,7 +39,9 @@ export class TraceDeliveryResolver {
     this.#medianLatencyMs = medianOfSorted(sampleLatencies(calls)) ?? 1;
     this.#end = toRunTime(steps.at(-1)?.at ?? 0);
     let recordsLateVotes = false;
-    for (const { event, node, request, state } of steps) {
+    for (const { event, node, request, state, logged } of steps) {
+      // A line that is missing from a server's log file does not show that a message was lost.
+      if (logged) continue;
       if (event === 'request' || event === 'reply') this.#recorders[event].add(node);
       const isVote = event === 'reply' && request?.path === '/request_vote';
       if (isVote && this.#wonElections.has(`${node} ${request.body.term}`)) recordsLateVotes = true;

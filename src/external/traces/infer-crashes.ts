@@ -23,7 +23,10 @@ export function withInferredCrashes(steps: readonly TraceStep[]): readonly Trace
       const { incarnation, state } = before;
       const { place, at } = failedContact;
       const crash = { place, at, node, incarnation, state, event: 'stop', ...NO_MESSAGE } as const;
-      crashes.set(failedContact, crash);
+      crashes.set(
+        failedContact,
+        step.logged ? { ...crash, logged: { act: 'falls-silent' } } : crash,
+      );
     }
     last.set(node, step);
     firstUnreachable.delete(node);

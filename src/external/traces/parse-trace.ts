@@ -81,7 +81,7 @@ export function* parseTraceWithProgress(
   for (const [i, { name, text }] of files.entries()) {
     const fileBuilders: TraceBuilder[] = [];
     const outputs = splitOutputByProgram(text);
-    for (const [j, { lines, places }] of outputs.entries()) {
+    for (const [j, { lines, places, originals = lines }] of outputs.entries()) {
       let format: TraceFormat | undefined;
       for (const batch of detectionBatches(lines)) {
         format = detectFormat(batch);
@@ -93,7 +93,7 @@ export function* parseTraceWithProgress(
       const id = builders.length + fileBuilders.length + 1;
       const builder = new TraceBuilder(id, place, recordedFields);
       let done = 0;
-      for (const _ of format.read(lines, builder, options)) {
+      for (const _ of format.read(lines, builder, options, originals)) {
         yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
       }
       sources.add(format.name);

@@ -63,8 +63,15 @@ const MAX_UNKNOWN_ENTRIES = 1_000_000;
 /** Replaces the end of a log, filling any gap with placeholders. The log stays the same object if nothing changed. */
 export function replaceLogSuffix(
   { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: TraceNodeState,
-  { from: recordedFrom, entries, isWhole = false, bySnapshot = false }: LogSuffixReplacement,
+  {
+    from: recordedFrom,
+    entries,
+    isWhole = false,
+    bySnapshot = false,
+    isEndOnly,
+  }: LogSuffixReplacement,
 ): LogState {
+  if (isEndOnly) return logEndingWith(recordedFrom, entries);
   const from = isWhole ? before.start + 1 : recordedFrom;
   const known = bySnapshot ? before.truncate(commitIndex) : before;
   const gap = Math.max(0, from - 1 - known.length);
@@ -81,4 +88,16 @@ export function replaceLogSuffix(
     log: withEntriesFrom(filled, from + covered, entries.slice(covered)),
     unknownUpTo: Math.max(Math.min(unknownUpTo, from - 1), newUnknownUpTo),
   };
+}
+
+/** A log of which only the end is known. A snapshot stands for the rest, so a large index costs no memory. */
+function logEndingWith(from: number, entries: readonly Entry[]): LogState {
+  const rest = {
+    lastIncludedIndex: from - 1,
+    lastIncludedTerm: UNKNOWN_LOG_ENTRY.term,
+    lastConfig: null,
+    data: UNKNOWN_SNAPSHOT_DATA,
+  };
+  const log = Log.of(entries, from > 1 ? rest : null);
+  return { log, unknownUpTo: log.length };
 }

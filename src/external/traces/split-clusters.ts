@@ -139,8 +139,9 @@ function isBlankStart({ event, state, repeatsBoot }: TraceStep): boolean {
 /** All servers that act or are mentioned, sorted by name. */
 export function serverIdsInSteps(steps: readonly TraceStep[]): readonly NodeId[] {
   const names = new Set<NodeId>();
-  for (const { node, peer, event, state } of steps) {
+  for (const { node, peer, event, state, logged } of steps) {
     names.add(node);
+    if (logged && state.votedFor) names.add(state.votedFor);
     for (const voter of state.voters?.flat() ?? []) names.add(voter);
     for (const learner of state.learners ?? []) names.add(learner);
     // Leave out the sender of a command, because it may be a client.

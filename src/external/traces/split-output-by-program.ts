@@ -5,6 +5,8 @@ import type { TraceFileLocation } from './trace.js';
 export interface ProgramOutput {
   /** The trimmed lines. Lines of other programs are empty, so that line numbers stay correct. */
   readonly lines: readonly string[];
+  /** All lines of the file, if prefixes were removed from `lines`. */
+  readonly originals?: readonly string[];
   /** Each line's location in the file, if it differs from its position in `lines`. */
   readonly places?: readonly Omit<TraceFileLocation, 'file'>[];
 }
@@ -45,7 +47,7 @@ export function splitOutputByProgram(text: string): readonly ProgramOutput[] {
     while (programLines.length < i) programLines.push('');
     programLines.push(unwrapped.text.replace(CONTAINER_TIMESTAMP, ''));
   }
-  return [...programs.values()].map(toProgramOutput);
+  return [...programs.values()].map((own) => ({ ...toProgramOutput(own), originals: lines }));
 }
 
 const stripEscapes = (text: string) =>
@@ -84,6 +86,10 @@ const COLLECTORS: readonly Unwrap[] = [
   stripPrefix(/^(?:\S+ +){1,5}?(?<program>[\w.-]+ [\w.@/-]+)\[\d+\]: /),
   stripPrefix(/^[A-Z][a-z]{2} [ \d]\d [\d:.]+ (?<program>[\w.-]+ [\w.@/-]+): /),
   stripPrefix(CONTAINER_TIMESTAMP),
+  // A log search or stern: a host or pod, before a line with a time and a level.
+  stripPrefix(
+    /^(?<program>[a-z][\w.-]*(?: [a-z][\w.-]*)?):? +(?=\d{4}[-/]\d\d[-/]\d\d[T ]\S+ +\[[A-Z]+\])/,
+  ),
   // t.Log in a test in Go
   stripPrefix(/^\s*\w+\.go:\d+: (?=\{)/),
   // Docker's own files, and journalctl -o json

@@ -17,7 +17,7 @@ import {
 export type { LogSuffixReplacement };
 
 /** The content of a line without its location. The state contains only the values in the line. */
-export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event'> {
+export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'logged'> {
   readonly at?: number | undefined;
   readonly peer?: TraceStep['peer'];
   readonly request?: TraceStep['request'];
@@ -103,7 +103,8 @@ export class TraceBuilder {
     // Forget the known state after an unreadable line, which may have changed it.
     const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
     const { boot, incarnationCount, incarnation } = record;
-    const hasStopped = event === 'stop';
+    // In a server's log file, the line about the next start may be missing.
+    const hasStopped = event === 'stop' && parsed.logged === undefined;
     this.#servers.set(node, { boot, incarnationCount, incarnation, state, hasStopped, line });
     if (isComplete(parsed)) this.recordedFields.add(event);
     if (parsed.at !== undefined) this.recordedFields.add('time');
@@ -119,6 +120,7 @@ export class TraceBuilder {
       reply: parsed.reply ?? null,
       command: parsed.command ?? null,
       state,
+      ...(parsed.logged && { logged: parsed.logged }),
       ...(repeatsBoot && { repeatsBoot }),
       ...(parsed.hasPanicked === true && { hasPanicked: true }),
       ...(parsed.countsFromZero === true && { countsFromZero: true }),

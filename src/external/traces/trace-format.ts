@@ -10,6 +10,8 @@ export interface TraceFormat {
     lines: readonly string[],
     builder: TraceBuilder,
     options: TraceParseOptions,
+    /** The same lines with their collector's prefixes. */
+    originals: readonly string[],
   ) => Generator<void, void>;
 }
 

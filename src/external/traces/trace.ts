@@ -1,3 +1,4 @@
+import type { LoggedAct } from '../../core/simulation/logged-fact.js';
 import type { VoterSets } from '../../core/raft/configuration.js';
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import type { Entry, LogIndexByNode, Log, NodeId, Role } from '../../core/raft/node.js';
@@ -113,6 +114,8 @@ export interface TraceStep {
   readonly repeatsBoot?: true;
   /** True if the file counts entries from 0. All indexes here are then one higher than in the file. */
   readonly countsFromZero?: true;
+  /** Set for a line of a real server's log file, before which any number of lines may be missing. */
+  readonly logged?: LoggedAct;
   readonly state: TraceNodeState;
 }
 
@@ -189,3 +192,6 @@ export interface Trace {
 
 /** The number of steps that the judge gets to see. */
 export const countKeptSteps = ({ lines, skipped }: Trace): number => lines - skipped.length;
+
+/** True if the steps come from the log files of real servers. */
+export const isServerLog = (steps: readonly TraceStep[]): boolean => steps[0]?.logged !== undefined;

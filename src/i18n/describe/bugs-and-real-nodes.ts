@@ -1,6 +1,7 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import { deviationPhrases } from './deviations.js';
+import { loggedPhrases } from './server-logs.js';
 
 /** Phrases about nodes with edited rules, nodes with bugs, and real nodes. */
 export const bugAndRealNodePhrases = {
@@ -21,6 +22,7 @@ export const bugAndRealNodePhrases = {
       ? [phrase('bug-in-all', values)]
       : [phrase('bug-in', { ...values, node: fact.node })];
   },
+  logged: loggedPhrases,
   'node-seen': (fact: FactOfKind<'node-seen'>) => {
     const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
     const values = { ...fact, log };

@@ -60,6 +60,7 @@ export interface TraceFindingWords {
   /** Names the places at which a new cluster is assumed to begin. */
   readonly splits: (places: readonly string[]) => string;
   /** Suggests a likely cause when a recording has unreadable lines and nothing in it can be checked. */
+  readonly excerpt: string;
   readonly overwritten: string;
   readonly noDisk: string;
   readonly suggestNoDisk: string;
@@ -337,6 +338,8 @@ export const enTraceFindings: TraceFindingWords = {
       : `Not checked: ${lines.toLocaleString('en')} steps that servers recorded after they had stopped, starting with ${first}.`,
   splits: (places) =>
     `Several servers start afresh at ${list(places)}, so a new cluster is assumed to begin there. Servers that lose their state in a restart would look the same. To check the recording as one cluster, run the judge command with --no-split.`,
+  excerpt:
+    'Not checked: whether each step follows from the one before, because lines may be missing from a server’s log file.',
   overwritten:
     'If several processes wrote this file, they may have overwritten each other’s lines. Give each process its own file.',
   suggestNoDisk: 'If your servers are not meant to have a disk, add --no-disk.',

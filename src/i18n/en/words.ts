@@ -116,6 +116,9 @@ export const en = {
     nothingKept: 'nothing on disk',
     lastSeen: 'as last seen',
     leadsByReport: 'as others report',
+    unknownRole: 'Role unknown',
+    unlogged: 'not recorded',
+    unloggedOutcome: 'no winner recorded',
     neverSeen: 'never connected',
     nobody: 'none',
     /** Labels that replace a server's countdown during a highlight. A crash has none, because the role says “Down”. */
@@ -196,7 +199,7 @@ export const en = {
     howToGoOn: 'Press Play to watch the run, or go through it step by step.',
   },
 
-  duration: (ms: number) => (ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`),
+  duration: (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`),
 
   headline: {
     quiet: {
@@ -205,6 +208,7 @@ export const en = {
       elections: (candidates: string, count: number) =>
         `${candidates} started ${count === 1 ? 'one more election' : `${count} more elections`} without winning.`,
       preVotes: (nodes: string) => `${nodes} kept asking for pre-votes.`,
+      unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
     rivals: (able: string | null) =>

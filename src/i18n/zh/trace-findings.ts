@@ -266,6 +266,7 @@ export const zhTraceFindings: TraceFindingWords = {
     `未检查：服务器停止之后才记录的 ${lines.toLocaleString('en')} 步。第一处：${first}。`,
   splits: (places) =>
     `多台服务器从头开始运行（${places.join('、')}），因此假定从那里开始是一个新集群。服务器重启时丢失了状态，看起来也是这样。要把整份记录当作一个集群检查，请在运行 judge 命令时加上 --no-split。`,
+  excerpt: '未检查：每一步是否由上一步得出，因为服务器的日志文件可能缺少一些行。',
   overwritten: '如果有多个进程写入这个文件，它们可能覆盖了彼此的内容。请让每个进程写入各自的文件。',
   suggestNoDisk: '如果你的服务器本来就不使用磁盘，请加上 --no-disk。',
   noDisk: '未检查：宕机后保留了什么，以及服务器丢失状态之后的安全性。没有磁盘，Raft 无法保证这些。',

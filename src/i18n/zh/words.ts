@@ -113,6 +113,9 @@ export const zh: Words = {
     nothingKept: '磁盘上什么都没有',
     lastSeen: '最后一次看到的状态',
     leadsByReport: '据其他服务器所知',
+    unknownRole: '角色未知',
+    unlogged: '没有记录',
+    unloggedOutcome: '没有当选记录',
     neverSeen: '从未连上',
     nobody: '无',
     events: {
@@ -186,7 +189,7 @@ export const zh: Words = {
     howToGoOn: '请点击播放观看，也可以单步查看。',
   },
 
-  duration: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
+  duration: (ms) => (ms < 1000 ? `${Math.round(ms)} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
 
   headline: {
     quiet: {
@@ -194,6 +197,7 @@ export const zh: Words = {
       heartbeats: (leaders) => `${leaders} 一直在发送心跳。`,
       elections: (candidates, count) => `${candidates} 又发起了 ${count} 次选举，但没有当选。`,
       preVotes: (nodes) => `${nodes} 一直在请求预投票。`,
+      unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
     rivals: (able) => `${able === null ? '没有领导者' : `只有 ${able} `}能提交新的写入。`,

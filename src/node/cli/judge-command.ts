@@ -19,7 +19,12 @@ import {
 } from '../../external/judge/judge-trace.js';
 import { parseTrace, type TraceInputFile } from '../../external/traces/parse-trace.js';
 import { splitLocationsOf } from '../../external/traces/split-clusters.js';
-import { countKeptSteps, type TraceFileLocation, type Trace } from '../../external/traces/trace.js';
+import {
+  countKeptSteps,
+  isServerLog,
+  type TraceFileLocation,
+  type Trace,
+} from '../../external/traces/trace.js';
 import { listRecordingsInFolder, readInputFile } from './read-input-file.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
@@ -212,6 +217,7 @@ function formatReport(
   const [firstSkipped] = skipped;
   if (firstSkipped !== undefined)
     lines.push(words.skipped(skipped.length, formatLocation(firstSkipped)));
+  if (trace.recordings.some((one) => isServerLog(one.steps))) lines.push(words.excerpt);
   if (noDisk) lines.push(words.noDisk);
   else if (hasEmptyRestart && findings.length > 0) lines.push(words.suggestNoDisk);
   for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));

@@ -48,7 +48,9 @@ export function visibleTallies(
   const annotations = (highlight?.events ?? []).flatMap((event) =>
     event.annotations.filter((annotation) => annotation.kind === 'tally'),
   );
-  return world.servers.flatMap(({ id, node }): readonly TallyAnnotation[] => {
+  return world.servers.flatMap(({ id, node, unrecorded }): readonly TallyAnnotation[] => {
+    // A server's log file may omit votes and voters.
+    if (unrecorded) return [];
     const annotation = annotations.findLast(
       (one) => one.node === id && one.term === node.currentTerm,
     );

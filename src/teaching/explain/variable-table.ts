@@ -95,7 +95,7 @@ function valueIn(
   if (!isPersistent && !isServerRunning(owner)) return NO_VALUE;
   const isOfLeader = name === 'nextIndex' || name === 'matchIndex';
   if (isOfLeader && owner.node.leadership === null) return NO_VALUE;
-  return unknownFields.has(field)
+  return unknownFields.has(field) || owner.unrecorded?.some((name) => name === field)
     ? UNKNOWN_VALUE
     : (readVariable(owner.node, name, id) ?? NO_VALUE);
 }

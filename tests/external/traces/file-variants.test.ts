@@ -251,7 +251,7 @@ describe('a trace from a current version of CCF', () => {
 });
 
 it('JSON in an unknown format is rejected as unknown', () => {
-  const text = '{"level":"info","ts":1.5,"msg":"aa became leader at term 4"}\n{"level":"info"}';
+  const text = '{"level":"info","ts":1.5,"msg":"aa took over at term 4"}\n{"level":"info"}';
   expect(parseTrace([{ name: 'a', text }])).toMatchObject({
     ok: false,
     problem: { why: 'unknown' },

@@ -2,6 +2,7 @@
  * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
  * of these sources that applies is used:
  * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
+ *    For a real server's log file, its latest line.
  * 2. While paused, the summary of the span of events or of the fold that led there.
  * 3. An event that an edited rule changed, while it is animated.
  * 4. A line that says what to watch for (`nextStopHint`).
@@ -26,6 +27,7 @@ import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
+import { loggedHeadline } from './logged-headline.js';
 import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
 import { findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
@@ -37,7 +39,10 @@ import { findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
-  const special = counterexampleHeadline(state, words) ?? makeLeaderStatusHeadline(state, words);
+  const special =
+    loggedHeadline(state.moment, words, state.playing ? undefined : state.skipped?.ms) ??
+    counterexampleHeadline(state, words) ??
+    makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
   if (!state.playing) return withClusterNotes(latestMoveHeadline(state, words), state, words);
   const { moment, cellsShowCommands } = state;

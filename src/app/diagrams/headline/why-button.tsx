@@ -8,11 +8,11 @@ export function WhyButton() {
   const { raftarium } = useApp();
   const { loadCauses } = useDiagramLayers();
   const isAvailable = useAppState(
-    // Messages that bring no news have no event to explain.
+    // Messages that bring no news have no event to explain, and a server's log file records no causes.
     ({ playing, moment, span, skipped }) =>
       !playing &&
       skipped === null &&
-      moment.world.event.facts.length > 0 &&
+      moment.world.event.facts.some(({ kind }) => kind !== 'logged') &&
       span?.mainEvents.length !== 0,
   );
   // A click in a diagram only highlights causes, so the button stays until the Inspect tab lists them.

@@ -2,7 +2,7 @@ import { memo, Suspense } from 'react';
 import {
   isServerRunning,
   roleOrStatusOf,
-  wasNeverReached,
+  isFieldKnown,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import type {
@@ -12,7 +12,7 @@ import type {
 import type { MemoryOnlyState } from '../../../teaching/annotations/memory-only-state.js';
 import { useApp, useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
-import { termColorClass } from '../../ui/formatting.js';
+import { roleNameOf, termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
@@ -90,12 +90,12 @@ export const LogRow = memo(function LogRow(props: Props) {
     <li
       ref={motion}
       className={`log-row ${role} ${classes.filter(Boolean).join(' ')}`}
-      aria-label={words.log.row(id, words.roles[role], log.length - log.start)}
+      aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start)}
     >
       <RowHeading
         {...{ server, memoryOnly, introducesLogs, showsValues }}
-        isTermKnown={!unrecorded.has('currentTerm') && !wasNeverReached(server)}
-        isVoteKnown={!unrecorded.has('votedFor') && !wasNeverReached(server)}
+        isTermKnown={!unrecorded.has('currentTerm') && isFieldKnown(server, 'currentTerm')}
+        isVoteKnown={!unrecorded.has('votedFor') && isFieldKnown(server, 'votedFor')}
       />
       <div className="log-cells">
         <Suspense>
@@ -165,7 +165,8 @@ export function RowHeading({
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
 }): Markup {
-  const { log, roles } = useWords();
+  const words = useWords();
+  const { log } = words;
   const { currentTerm, votedFor } = server.node;
   const color = termColorClass(currentTerm);
   const noVote = isVoteKnown ? '–' : '?';
@@ -174,7 +175,7 @@ export function RowHeading({
   return (
     <>
       <ServerName server={server} />
-      <span className="log-label">{roles[roleOrStatusOf(server)]}</span>
+      <span className="log-label">{roleNameOf(server, words)}</span>
       {showsValues && <AppliedValues server={server} />}
       {introducesLogs ? (
         <div className="log-title">{log.name}</div>

@@ -4,7 +4,13 @@ import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
 import type { StoryEvent } from '../../../teaching/scenarios/story-items.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
-import { useNodeIds, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
+import {
+  useIsServerLog,
+  useNodeIds,
+  useWords,
+  useAppState,
+  useLocalizedCatalog,
+} from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
@@ -16,7 +22,7 @@ import './vote-table.css';
 /** The votes and the winner of each term. */
 export function VoteTable() {
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const termName = useWords().term;
+  const { term: termName, stage } = useWords();
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
   const highestTerm = useAppState(({ moment }) =>
@@ -27,7 +33,8 @@ export function VoteTable() {
   );
   const mainEvents = useMainEvents();
   const events = useAppState(({ moment }) => moment.feed.last()?.event ?? 0);
-  const folds = useAppState(({ preferences }) => preferences.skipQuiet);
+  const isServerLog = useIsServerLog();
+  const folds = useAppState(({ preferences }) => preferences.skipQuiet) && !isServerLog;
   const shown = useMemo(() => voteRowsOf(votes, folds), [folds, votes]);
   const section = useRef<HTMLElement>(null);
   // Scroll to the bottom when a term is added, because the newest term is the last row.
@@ -38,7 +45,9 @@ export function VoteTable() {
   return (
     <section className="votes" ref={section} aria-label={words.votes.title}>
       {shown.length === 0 ? (
-        <p className="empty">{words.votes.none}</p>
+        <p className="empty">
+          {isServerLog ? `${words.votes.title}: ${stage.unlogged}` : words.votes.none}
+        </p>
       ) : (
         <table>
           <thead>
@@ -153,9 +162,11 @@ function VoteCell({
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const shown = granted.length > 0 ? granted : ballots.slice(-1);
+  const { unlogged } = useWords().stage;
+  const noVote = useIsServerLog() ? `${voter}: ${unlogged}` : words.votes.notVoted(voter);
   if (shown.length === 0) {
     return (
-      <span className="no-vote faint" role="img" aria-label={words.votes.notVoted(voter)}>
+      <span className="no-vote faint" role="img" aria-label={noVote}>
         –
       </span>
     );
@@ -210,6 +221,8 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
     ),
   );
   const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
+  const isServerLog = useIsServerLog();
+  const { unloggedOutcome } = useWords().stage;
   if (hasTwoLeaders) {
     return (
       <>
@@ -218,6 +231,7 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
       </>
     );
   }
+  if (isServerLog) return <b>{leader === null ? unloggedOutcome : words.votes.won(leader)}</b>;
   if (leader !== null) {
     const total = counted.get(leader) ?? 0;
     return (

@@ -1,8 +1,4 @@
-import {
-  wasNeverReached,
-  roleOrStatusOf,
-  type RaftServer,
-} from '../../../core/server/raft-server.js';
+import { isFieldKnown, roleOrStatusOf, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
@@ -41,7 +37,7 @@ export function LaneNames({
             onClick={() => raftarium.inspect({ kind: 'node', id: server.id })}
           >
             <b translate="no">{server.id}</b> <RoleIcon role={roleOrStatusOf(server)} />
-            {!wasNeverReached(server) && (
+            {isFieldKnown(server, 'currentTerm') && (
               <small>
                 {hasWideNames ? words.term(server.node.currentTerm) : `t${server.node.currentTerm}`}
               </small>

@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import type { Words } from '../../../i18n/en/words.js';
 import {
+  isFieldKnown,
   wasNeverReached,
   roleOrStatusOf,
   type RaftServer,
@@ -11,7 +12,7 @@ import { useApp, useAppState, useIsRecorded, useSimulationStartMs } from '../../
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
-import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
+import { nodeAriaLabel, roleNameOf, termColorClass } from '../../ui/formatting.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
 import { PlayheadSvgSpan } from '../../ui/playhead-text.js';
 import { SMALL_TEXT_EM } from '../../ui/text-width.js';
@@ -123,7 +124,7 @@ export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) 
     const { currentTerm } = server.node;
     if (write !== '') return [hasTerm ? `t${currentTerm} ${write}` : write];
     if (!hasTerm) return [];
-    return wasNeverReached(server) ? ['?'] : termTextsOf(currentTerm, words);
+    return isFieldKnown(server, 'currentTerm') ? termTextsOf(currentTerm, words) : ['?'];
   }
   return (
     <DiscDrawing
@@ -163,7 +164,7 @@ function Caption({
   const { isNarrow } = lines;
   const stopped = isUnseenLeader ? words.stage.leadsByReport : stoppedStatusText(server, words);
   const status = note ?? (server.status === 'up' || isDiskUnknown ? null : stopped);
-  const role = roleName ?? words.roles[isUnseenLeader ? 'leader' : roleOrStatusOf(server)];
+  const role = roleName ?? (isUnseenLeader ? words.roles.leader : roleNameOf(server, words));
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
       {(eventWord === undefined || lines.hasStatus) && (
@@ -220,6 +221,7 @@ export function MultilineNodeStatus({
 
 /** The text for the timers of a node that does not run or cannot be reached. */
 function stoppedStatusText(server: RaftServer, { stage }: Words): string | null {
+  if (server.unrecorded) return server.status === 'unreachable' ? stage.unlogged : null;
   if (server.panic !== null) return stage.panicked;
   if (server.status === 'paused') return stage.frozen;
   if (server.status === 'unreachable')

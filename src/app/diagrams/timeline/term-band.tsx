@@ -76,8 +76,11 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   });
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
   // Label a segment as leaderless only if the page has reached every server, because an unreached server may have been
-  // the leader.
-  const seesAll = useAppState(({ branch }) => !branch.tip.world.servers.some(wasNeverReached));
+  // the leader. A server's log file may omit a win too.
+  const seesAll = useAppState(
+    ({ branch }) =>
+      !branch.tip.world.servers.some((server) => wasNeverReached(server) || server.unrecorded),
+  );
   const baseline = { y: bandTop + bandHeight / 2 - 1, dy: '0.36em' };
   const labels = termSegmentLabels(
     segments.filter(({ kind }) => kind !== 'leaderless' || seesAll),

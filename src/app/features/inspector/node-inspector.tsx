@@ -36,7 +36,7 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
     return (
       <>
         <h2 translate="no">{id}</h2>
-        <p>{stage.neverSeen}</p>
+        <p>{server.unrecorded ? stage.unlogged : stage.neverSeen}</p>
       </>
     );
   }
@@ -92,6 +92,8 @@ function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoin
 
 function describeServer(server: RaftServer, titles: NodeInspectorWords['titles']): string {
   const { id, node } = server;
+  // A server's log file may omit its role and its leader.
+  if (server.unrecorded) return id;
   if (server.status === 'down' || server.status === 'unreachable') return titles[server.status](id);
   if (server.status === 'paused') return titles.frozen(id);
   if (node.leadership !== null) return titles.leads(id, node.currentTerm);

@@ -16,6 +16,7 @@ import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js
 import { splitLocationsOf } from '../../../external/traces/split-clusters.js';
 import {
   countKeptSteps,
+  isServerLog,
   type TraceFileLocation,
   type TraceStep,
 } from '../../../external/traces/trace.js';
@@ -93,6 +94,7 @@ function TraceReport({ run }: RunProps) {
         <p className="note">{words.skipped(trace.skipped.length, formatLocation(skipped))}</p>
       )}
       {verdict.noDisk && <p className="note">{words.noDisk}</p>}
+      {isServerLog(run.recording.steps) && <p className="note">{words.excerpt}</p>}
       <UncheckedList run={run} />
       <DifferencesFromFile run={run} />
     </section>

@@ -1,28 +1,33 @@
-import type { NodeId } from '../../../core/raft/node.js';
+import type { NodeId, Role } from '../../../core/raft/node.js';
 import {
   parseNonNegativeInteger,
-  parseJsonLine,
   isDamagedJsonLine,
   parseServerName,
-  stringifyValue,
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { parseDateTime } from '../parse-timestamps.js';
-import type { TraceRpcRequest } from '../trace.js';
+import { withTimes } from '../log-line-times.js';
+import { parseHashicorpLine, peerOf, type LogMessage } from './hashicorp-lines.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
   name: 'hashicorp',
   matchesLine: (line) => {
-    const message = parseMessage(line);
-    return message !== null && /^entering (?:follower|candidate|leader) state/.test(message.text);
+    // A course's log can use the same words, but lacks the library's level, logger and values.
+    if (
+      !/\[[A-Z]+\] +(?:\S+: ){0,2}entering |"@message"|raft: |Node at |\{Voter |quorum of nodes|request since/.test(
+        line,
+      )
+    )
+      return false;
+    const kind = parseHashicorpLine(line)?.kind;
+    return kind !== undefined && DISTINCTIVE_KINDS.has(kind);
   },
-  *read(lines, builder) {
+  *read(lines, builder, _options, originals) {
     const messages: (readonly [line: number, message: LogMessage])[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
-      const message = parseMessage(line);
+      const message = parseHashicorpLine(line);
       if (message !== null) messages.push([i + 1, message]);
       else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
     }
@@ -30,50 +35,36 @@ export const hashicorpLogFormat: TraceFormat = {
     for (const [, message] of messages) authors.learn(message);
     const usesPreVote = messages.some(([, { text }]) => text.startsWith('pre-vot'));
     const elections = new ElectionParser(usesPreVote);
-    for (const [line, message] of messages) {
+    let previous = 0;
+    for (const [line, message] of withTimes(messages, originals)) {
+      if (
+        originals
+          .slice(Math.min(previous, line), Math.max(previous, line))
+          .some((text) => OMISSION.test(text))
+      )
+        elections.forget();
+      previous = line;
       const node = authors.authorOf(message);
-      const parsed = node === undefined ? null : elections.parse(node, message);
-      if (parsed !== null) builder.addLine(line, parsed);
+      if (node === undefined) continue;
+      const parsed = elections.parse(node, message);
+      if (parsed !== null) builder.addLine(line, { ...parsed, node, at: message.at });
     }
   },
 };
 
-/** The message in a line, with its values. */
-interface LogMessage {
-  /** The name of its logger, which several servers can share. */
-  readonly logger: string;
-  readonly at: number | undefined;
-  readonly text: string;
-  readonly value: (key: string) => string | undefined;
-}
+const DISTINCTIVE_KINDS: ReadonlySet<LogMessage['kind']> = new Set([
+  'follower',
+  'candidate',
+  'leader',
+  'rejects',
+  'times-out',
+  'loses-quorum',
+  'cannot-reach',
+  'finds-newer-term',
+] as const);
 
-/** Loggers can have any name or none. If the source location is enabled, it comes before the name. */
-const TEXT_LINE = new RegExp(
-  String.raw`^(?<time>\S+(?: \S+)??)\s+\[[A-Z]+\]\s+(?:\S+\.go:\d+: )?(?:(?<name>\S+): )?` +
-    String.raw`(?<text>(?:entering \w+ state|initial configuration|[\w-]+(?:,? [\w-]+)+))(?:: (?<values>.*))?$`,
-);
-
-function parseMessage(line: string): LogMessage | null {
-  const fields = parseJsonLine(line);
-  if (fields === null) {
-    const groups = TEXT_LINE.exec(line)?.groups;
-    if (groups === undefined) return null;
-    const { time = '', name = '', text = '', values = '' } = groups;
-    const value = (key: string) =>
-      new RegExp(`(?:^|\\s)${key}=(?:"([^"]*)"|(\\S*))`).exec(values)?.slice(1).find(Boolean);
-    return { logger: loggerOf(name), at: parseDateTime(time), text, value };
-  }
-  const { '@module': module = '', '@message': text, '@timestamp': time } = fields;
-  if (typeof module !== 'string' || typeof text !== 'string') return null;
-  const value = (key: string) => {
-    const raw = fields[key];
-    return raw === undefined || raw === '' ? undefined : stringifyValue(raw);
-  };
-  return { logger: loggerOf(module), at: parseDateTime(String(time)), text, value };
-}
-
-/** Strips the `.raft` suffix from a logger's name, so that `node-1.raft` becomes `node-1`. */
-const loggerOf = (name: string) => name.replace(/\.raft$/, '') || 'raft';
+/** A line that stands for omitted lines. */
+const OMISSION = /^\W{0,9}(?:\.{3}|…|snip)/i;
 
 /**
  * Finds the author of a line. Vault, Consul and Nomad use the same logger name on all servers, so a server is
@@ -89,17 +80,18 @@ class AuthorResolver {
   }
 
   learn(message: LogMessage): void {
-    const { logger, text, value } = message;
+    const { logger, value } = message;
     const self = namedAuthor(message);
     const known = this.#byLogger.get(logger) ?? new Set();
     this.#byLogger.set(logger, self === undefined ? known : known.add(self));
     for (const { groups } of (value('servers') ?? '').matchAll(MEMBER)) {
       this.#setName(groups?.['address'], groups?.['id']);
     }
-    if (/^asking for (?:pre-)?vote$/.test(text)) this.#setName(value('address'), value('from'));
+    const { address, id } = peerOf(message);
+    this.#setName(address, id);
   }
 
-  #setName(address: string | undefined, id: string | undefined): void {
+  #setName(address: unknown, id: unknown): void {
     const [from, to] = [parseServerName(address), parseServerName(id)];
     if (from !== undefined && to !== undefined && from !== to) this.#builder.names.set(from, to);
   }
@@ -132,76 +124,123 @@ function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
   return parseServerName(/^Node at (?<address>\S+) \[/.exec(self)?.groups?.['address']);
 }
 
+type Step = Omit<ParsedTraceLine, 'node' | 'at'>;
+
+/** A later win may belong to another election, whose lines are missing. */
+const MAX_ELECTION_MS = 5000;
+
 /** Interprets lines about elections. */
 class ElectionParser {
   /** True if the servers use pre-vote, which is the default since hashicorp/raft 1.7. */
   readonly #usesPreVote: boolean;
-  /** The latest term for which each server was a candidate, and whether it has begun. */
-  readonly #terms = new Map<NodeId, { readonly term: number; readonly hasBegun: boolean }>();
+  /** The term for which each server is a candidate, when that was last logged, and whether the term has begun. */
+  readonly #terms = new Map<
+    NodeId,
+    { readonly term: number; readonly at: number; readonly hasBegun: boolean }
+  >();
 
   constructor(usesPreVote: boolean) {
     this.#usesPreVote = usesPreVote;
   }
 
-  parse(node: NodeId, { at, text, value }: LogMessage): ParsedTraceLine | null {
+  /** Forgets the open elections, because lines are missing. */
+  forget(): void {
+    this.#terms.clear();
+  }
+
+  parse(node: NodeId, message: LogMessage): Step | null {
+    const { at = 0, kind, text, value } = message;
     const term = parseNonNegativeInteger(value('term'));
-    switch (text) {
-      case 'initial configuration':
-        return { node, at, event: 'start' };
-      case 'entering candidate state': {
-        // Ignore a repeated term. A candidate logs its next term before starting it, and logs it again if nobody has
-        // replied.
-        const isAgain = term === this.#terms.get(node)?.term;
-        if (term === undefined || isAgain) return null;
-        this.#terms.set(node, { term, hasBegun: false });
-        return this.#usesPreVote ? null : this.#beginTerm(node, at);
+    const peer = parseServerName(peerOf(message).id);
+    this.#trackElection(node, kind, term, at);
+    switch (kind) {
+      case 'start':
+        return { event: 'start', logged: { act: 'starts' } };
+      case 'candidate':
+        if (term === undefined) return roleStep(kind, term);
+        return this.#usesPreVote
+          ? { event: 'other', logged: { act: 'pre-candidate' } }
+          : this.#beginTerm(node);
+      case 'campaign':
+        return this.#beginTerm(node);
+      case 'leader': {
+        const step = roleStep(kind, this.#terms.get(node)?.term);
+        const event = this.#beginTerm(node)?.event ?? 'other';
+        this.#terms.delete(node);
+        return { ...step, event, changes: { ...step.changes, votedFor: node } };
       }
-      case 'voting for self':
-      case 'pre-vote successful, starting election':
-        return this.#beginTerm(node, at);
-      case 'entering leader state': {
-        const changes = { role: 'leader', currentTerm: this.#terms.get(node)?.term } as const;
-        const begins = this.#beginTerm(node, at);
-        return begins === null
-          ? { node, at, event: 'other', changes }
-          : { ...begins, changes: { ...begins.changes, ...changes } };
-      }
-      case 'entering follower state': {
-        // Mark the term and vote as unknown, because the server may have moved to a later term without logging it.
-        const changes = { role: 'follower', currentTerm: undefined, votedFor: undefined } as const;
-        return { node, at, event: 'other', changes };
-      }
-      case 'vote granted':
-        return term === undefined
-          ? null
-          : voteReplyLine(node, at, parseServerName(value('from')), term);
+      case 'follower':
+        // The server may have moved to a later term without logging it.
+        return roleStep(kind, undefined);
+      case 'loses-quorum':
+        return { event: 'other', logged: { act: kind }, changes: { role: 'follower' } };
+      case 'times-out':
+        return { event: 'other', logged: { act: kind } };
       default:
-        return null;
+        return peer === undefined || peer === node ? null : stepWithPeer(kind, text, peer, term);
     }
   }
 
+  #trackElection(
+    node: NodeId,
+    kind: LogMessage['kind'],
+    term: number | undefined,
+    at: number,
+  ): void {
+    const known = this.#terms.get(node);
+    // A candidate logs its next term before starting it, and logs it again if nobody has replied.
+    if (term !== undefined && ['candidate', 'campaign', 'gets-vote', 'won'].includes(kind))
+      this.#terms.set(node, { term, at, hasBegun: known?.term === term && known.hasBegun });
+    else if (
+      ['start', 'follower', 'candidate', 'times-out'].includes(kind) ||
+      Math.abs(at - (known?.at ?? at)) > MAX_ELECTION_MS
+    )
+      this.#terms.delete(node);
+  }
+
   /** Starts the term for which a server is a candidate, unless it has begun. */
-  #beginTerm(node: NodeId, at: number | undefined): ParsedTraceLine | null {
+  #beginTerm(node: NodeId): Step | null {
     const candidacy = this.#terms.get(node);
     if (candidacy === undefined || candidacy.hasBegun) return null;
-    const { term } = candidacy;
-    this.#terms.set(node, { term, hasBegun: true });
-    const changes = { role: 'candidate', currentTerm: term, votedFor: node } as const;
-    return { node, at, event: 'timeout', changes };
+    this.#terms.set(node, { ...candidacy, hasBegun: true });
+    const step = roleStep('candidate', candidacy.term);
+    return { ...step, event: 'timeout', changes: { ...step.changes, votedFor: node } };
   }
 }
 
-function voteReplyLine(
-  node: NodeId,
-  at: number | undefined,
-  voter: NodeId | undefined,
-  term: number,
-): ParsedTraceLine | null {
-  if (voter === undefined || voter === node) return null;
-  const request: TraceRpcRequest = {
-    path: '/request_vote',
-    body: { term, candidateId: node, lastLogIndex: 0, lastLogTerm: 0 },
-  };
-  const reply = { term, voteGranted: true };
-  return { node, at, event: 'reply', peer: voter, request, reply };
+const roleStep = (role: Role, term: number | undefined): Step => ({
+  event: 'other',
+  logged: { act: role, term },
+  changes: { role, currentTerm: term, votedFor: undefined },
+});
+
+function stepWithPeer(
+  act: LogMessage['kind'],
+  text: string,
+  peer: NodeId,
+  term: number | undefined,
+): Step | null {
+  const isPreVote = text.includes('pre-vote');
+  switch (act) {
+    case 'asks':
+      return { event: 'send', peer, logged: { act, isPreVote } };
+    case 'gets-vote':
+      return { event: 'reply', peer, logged: { act, term } };
+    case 'finds-newer-term':
+      return { event: 'reply', peer, logged: { act } };
+    case 'cannot-reach':
+      return { event: 'other', peer, logged: { act } };
+    case 'rejects': {
+      const reason = REASONS.find(([words]) => text.includes(words))?.[1];
+      return { event: 'request', peer, logged: { act, isPreVote, reason } };
+    }
+    default:
+      return null;
+  }
 }
+
+const REASONS = [
+  ['have a leader', 'has-leader'],
+  ['our last', 'log-behind'],
+  ['node is not', 'not-voter'],
+] as const;

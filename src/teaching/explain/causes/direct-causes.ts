@@ -132,6 +132,7 @@ const CAUSE_FINDERS: {
   panicked: null,
   deviated: null,
   'command-refused': null,
+  logged: null,
   'node-seen': null,
   'node-out-of-reach': null,
   'fault-used': null,

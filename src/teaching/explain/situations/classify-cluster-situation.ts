@@ -128,6 +128,8 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     .map(({ id }) => id);
   const split = { kind: 'split', ...election, selfVoters } as const;
   const canReachMajority = candidates.some(({ id }) => !isMajorityOutOfReach(world, id));
+  // Servers that are known only from log files may not be the whole cluster.
+  if (world.servers.some(({ unrecorded }) => unrecorded)) return { kind: 'campaign', ...election };
   if (bestResult >= needed) {
     const absent = nodesAbsentFromElection(world, election.candidates);
     const without = world.servers
