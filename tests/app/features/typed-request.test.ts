@@ -27,7 +27,7 @@ describe('parseTypedRequest', () => {
       'ADD x 1':
         'x += 1 | x++ | ++x | INCR x | inc(x) | INCRBY x 1 | x = x + 1 | x -= -1 | x+=1 | x=x+1 | SET x+=1 | ADD x, 1 | ADD x = 1;',
       'ADD x -1': 'x -= 1 | x-- | --x | DECR x | x ← x - 1 | add(x, -1) | x-=1',
-      'ADD x -20': 'DECRBY x 20 | decr x 20 | decrement x by 20 | SUB x 20',
+      'ADD x -20': 'DECRBY x 20 | decr x 20 | decrement x by 20 | DECR x by +20 | SUB x 20',
       'GET x': 'get(x) | Get("x") | READ x | GET x; | GET (x) | GET x。',
       'DEL x': 'DELETE x | delete(x) | remove x | DEL x;',
     }),
@@ -60,6 +60,8 @@ describe('parseTypedRequest', () => {
     'GET "x"',
     'GET x++',
     'GET a,b',
+    'GET (1,2)',
+    'DEL (1,2)',
     'C++ = 1',
     'SET C++=1',
     'user = user-1',

@@ -76,23 +76,26 @@ function splitOperation(text: string): RequestParts | null {
   return value === '' ? [verb, key] : [verb, key, value ?? '1'];
 }
 
+const takesValue = (verb: string): boolean => !/^(?:GET|DEL)/.test(toCommandText(verb, []) ?? '');
+
 /** Splits a call such as `put("a", 1)`. Only here are quotes removed, because `SET` and `GET` keep them. */
 function splitCall(text: string): RequestParts | null {
   const [, verb, list = ''] = /^(\w+)\s*[(（]\s*([^()（）]*?)\s*[)）]$/.exec(text) ?? [];
-  if (verb === undefined) return null;
+  // These verbs take one operand, so the key of `GET (1,2)` includes its brackets.
+  if (verb === undefined || (!takesValue(verb) && /^\w+\s+\S*[,，、]\S*$/.test(text))) return null;
   return list === '' ? [verb] : [verb, ...list.split(/\s*[,，、=]\s*/).map(unquoted)];
 }
 
 /** Matches the key and value in `a 1`, `a = 1`, `a, 1`, `a: 1` or `a by 1`. */
 const KEY_AND_VALUE =
-  /^([^\s=]+?)(?:\s*=\s*|[:：]\s+|\s*[,，、]\s+|\s+[,，、]|\s+by\s+(?=-?\d)|\s+)(\S.*)$/i;
+  /^([^\s=]+?)(?:\s*=\s*|[:：]\s+|\s*[,，、]\s+|\s+[,，、]|\s+by\s+(?=[+-]?\d)|\s+)(\S.*)$/i;
 
 /** Splits a verb from the words after it. In `PUT a,1`, only the comma can separate the key from the value. */
 function splitWords(text: string): RequestParts {
   const [, verb = '', rest = ''] = /^([^\s=,，]*)[,，]?\s*(.*?)\s*=?$/s.exec(text) ?? [];
   if (rest === '' || rest.startsWith('=')) return [verb];
-  const takesValue = !/^(?:GET|DEL)/.test(toCommandText(verb, [rest]) ?? '');
-  const pair = KEY_AND_VALUE.exec(rest) ?? (takesValue ? /^(.+?)[,，、](.+)$/.exec(rest) : null);
+  const pair =
+    KEY_AND_VALUE.exec(rest) ?? (takesValue(verb) ? /^(.+?)[,，、](.+)$/.exec(rest) : null);
   return [verb, ...(pair?.slice(1) ?? [rest])];
 }
 
