@@ -13,8 +13,10 @@ test('The answers update as logs are typed, clicked or pasted', async ({ app, pa
   await page.getByRole('button', { name: words.page.sheets.logs }).click();
   const sheet = app.sheet();
   const field = (server: string) => sheet.getByRole('textbox', { name: logSheet.logOf(server) });
+  await expect(sheet).toContainText(logSheet.isExample);
   await field('S1').focus();
   await page.keyboard.type('1');
+  await expect(sheet).not.toContainText(logSheet.isExample);
   await expect(sheet.locator('h1')).toHaveText(sentence('impossible'));
   await expect(sheet.locator('.at-fault')).toHaveText(['4', '1']);
 

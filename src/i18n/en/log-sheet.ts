@@ -12,6 +12,7 @@ export const enLogSheet = {
   addServer: 'Add a server',
   removeServer: (server: string) => `Remove ${server}`,
   examples: 'Examples',
+  isExample: 'This is an example, not your run.',
   exampleNames: {
     'figure-6': 'Figure 6: committed entries',
     'figure-7': 'Figure 7: a new leader’s followers',

@@ -12,6 +12,7 @@ export const zhLogSheet: LogSheetWords = {
   addServer: '添加服务器',
   removeServer: (server) => `移除 ${server}`,
   examples: '示例',
+  isExample: '这是示例，不是你这次运行的日志。',
   exampleNames: {
     'figure-6': '图 6：已提交的条目',
     'figure-7': '图 7：新领导者的跟随者',

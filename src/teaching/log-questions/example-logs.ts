@@ -24,3 +24,7 @@ export const EXAMPLE_LOGS = {
   /** Part (c), in which entry 2 is on a majority and can still be lost. */
   'figure-8': { logs: logsOf('1 2 4', '1 2', '1 2', '1', '1 3') },
 } as const satisfies Record<string, LogQuestion>;
+
+/** True for an example itself, but not for equal logs that were typed or taken from a run. */
+export const isExample = (question: LogQuestion): boolean =>
+  Object.values<LogQuestion>(EXAMPLE_LOGS).includes(question);

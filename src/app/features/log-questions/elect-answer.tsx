@@ -90,22 +90,24 @@ function VoteTable({
 }) {
   const words = useLogSheetWords();
   return (
-    <table className="log-votes">
-      <thead>
-        <tr>
-          <th scope="col">{words.voter}</th>
-          {serversOf(question.logs).map((voter) => (
-            <th translate="no" key={voter} scope="col">
-              {userEnteredServerName(question, voter)}
+    <div className="log-votes-frame">
+      <table className="log-votes">
+        <thead>
+          <tr>
+            <th scope="col">{words.voter}</th>
+            {serversOf(question.logs).map((voter) => (
+              <th translate="no" key={voter} scope="col">
+                {userEnteredServerName(question, voter)}
+              </th>
+            ))}
+            <th scope="col">
+              <span className="in-words">{words.result}</span>
             </th>
-          ))}
-          <th scope="col">
-            <span className="in-words">{words.result}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody>{children}</tbody>
-    </table>
+          </tr>
+        </thead>
+        <tbody>{children}</tbody>
+      </table>
+    </div>
   );
 }
 

@@ -6,7 +6,7 @@ import {
   logProblemPhrase,
   simulatedServerNamePhrases,
 } from '../../../i18n/describe/log-answers.js';
-import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
+import { EXAMPLE_LOGS, isExample } from '../../../teaching/log-questions/example-logs.js';
 import { withNewServer } from '../../../teaching/log-questions/reader/log-limits.js';
 import {
   LOG_QUESTION_LIMITS,
@@ -257,7 +257,12 @@ function EditFeedback({
           </button>
         </div>
       )}
-      {problem === null && notes.length === 0 && <p className="note how-to">{words.howTo}</p>}
+      {problem === null && notes.length === 0 && (
+        <p className="note how-to">
+          {isExample(input.question) && <b>{words.isExample} </b>}
+          {words.howTo}
+        </p>
+      )}
       {input.question.names && (
         <p className="note">{say(...simulatedServerNamePhrases(input.question))}</p>
       )}

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
+import { EXAMPLE_LOGS, isExample } from '../../../teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import type { LogSheet } from '../../store/state/log-sheet.js';
 import { useApp } from '../../ui/app-context.js';
@@ -37,9 +37,7 @@ export function useLogEditorState({
   function edit(next: LogEditorState): void {
     setLastEdit(next);
     const hash = hashOf(next.question);
-    const isPrepared =
-      next.question === question ||
-      Object.values<LogQuestion>(EXAMPLE_LOGS).includes(next.question);
+    const isPrepared = next.question === question || isExample(next.question);
     const hasText = [next.text, ...next.drafts].some((text) => text !== undefined);
     if (!isPrepared || hash === draft?.hash || hasText)
       setDraft({ hash, rows: next.drafts.map((text) => text ?? null), text: next.text });
