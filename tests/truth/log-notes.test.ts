@@ -20,6 +20,7 @@ it.each([
   ['(1,1) (2,1) (3,4)', 'second number of each pair was read as the term', '1 1 4 | - | -'],
   ['4.1 4.2', 'first number of each pair was read as the term', '4 4 | - | -'],
   ['1 2 <- very slow', '“very slow” was skipped', '1 2 | - | -'],
+  ['[1:a=4] [2:b=6] | [1:a=4]', 'The numbers were read as terms', '1 2 | 1 | -'],
   ['|1|1|2', 'adding an empty log', '- | 1 | 1 | 2'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {

@@ -163,6 +163,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
+  'numbers-as-terms':
+    'The numbers were read as terms. If they are indexes, write each entry’s term instead.',
   'term-first': 'The first number of each pair was read as the term.',
   'term-second': 'The second number of each pair was read as the term.',
   'names-in-run': 'A run calls these servers {servers}, in the order of their rows.',

@@ -147,6 +147,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
+  'numbers-as-terms': '这些数字按任期读取。如果它们是索引，请改写成每个条目的任期。',
   'term-first': '每对数字中的第一个按任期读取。',
   'term-second': '每对数字中的第二个按任期读取。',
   'names-in-run': '在运行中，这些服务器按行的顺序称为 {servers}。',

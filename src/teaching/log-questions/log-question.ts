@@ -253,6 +253,8 @@ export type LogParseNote =
   | { readonly kind: 'remark-skipped'; readonly text: string }
   /** Which number of each pair, such as `(3,2)`, was read as the term. */
   | { readonly kind: 'term-first' | 'term-second' }
+  /** Every log counts up, so its numbers could have been meant as indexes. */
+  | { readonly kind: 'numbers-as-terms' }
   /** Empty logs were added after the `given` ones, to make three. */
   | { readonly kind: 'completed'; readonly given: number };
 

@@ -1,6 +1,13 @@
 /* Reads notes that give each server a block: its name on one line, and rows of indexes and terms below it. */
 import { isBlank } from './log-entries.js';
-import { LOG_KEYWORD_PATTERN, matchesWholeText, TERM_KEYWORD_PATTERN } from './log-labels.js';
+import {
+  haveSameNamingStyle,
+  isServerName,
+  LOG_KEYWORD_PATTERN,
+  matchesWholeText,
+  TERM_KEYWORD_PATTERN,
+} from './log-labels.js';
+import { notesForIgnoredRemarks } from './log-roles.js';
 import { isIndexLabel } from './log-row-kinds.js';
 import {
   areConsecutiveNumbers,
@@ -31,15 +38,50 @@ function partOf({ label }: Row): Exclude<keyof Block, 'name'> | null {
   return matchesWholeText(LOG_KEYWORD_PATTERN, label) ? 'log' : null;
 }
 
+/** Reads a line as a label without entries, which needs no colon if a block's row follows it. */
+function loneLabelOf(row: Row, next: Row | undefined): Row | null {
+  const mayLackColon =
+    next !== undefined &&
+    partOf(next) !== null &&
+    /^(?:follower|[跟追]随者) \w(?: ?\(.*\))?$/i.test(row.text);
+  const name = mayLackColon ? rowOf(row, `${row.text}:`) : row;
+  return name.label !== '' && hasNoEntries(name) && partOf(name) === null ? name : null;
+}
+
+/** Moves a role or a remark that stands between a server's name and its log into the name's line. */
+export function withRoleLinesJoined(lines: readonly Line[]): readonly Line[] {
+  const rows = lines.map(rowInBlock);
+  const names = rows.map(
+    (row, i) => loneLabelOf(row, rows[i + 1]) ?? loneLabelOf(row, rows[i + 2]),
+  );
+  const joined = rows.map(({ line, text }, i) => {
+    const [above, below] = [names[i - 1], rows[i + 1]];
+    if (!above || !below || (below.label !== '' && partOf(below) === null)) return null;
+    const isBareRole =
+      names[i]?.name === '' && names[i]?.label === text && isServerName(above.name);
+    const words = /^\((\p{L}{2}[^()]*)\):?$/u.exec(text)?.[1] ?? (isBareRole ? text : null);
+    const isAlike = (other: Row | null) =>
+      other && other !== above && haveSameNamingStyle(above.name, other.name);
+    return words && names.some(isAlike) ? { line, text: `${above.label} (${words}):` } : null;
+  });
+  return lines.flatMap((line, i) =>
+    joined[i + 1] && !joined[i] ? [] : (!joined[i - 1] && joined[i]) || line,
+  );
+}
+
 function findBlocks(rows: readonly Row[]): readonly Block[] {
   const blocks: Block[] = [];
-  for (const row of rows) {
-    const [part, block] = [partOf(row), blocks.at(-1)];
-    if (part === null && row.label !== '' && hasNoEntries(row)) blocks.push({ name: row });
+  for (const [i, row] of rows.entries()) {
+    const [part, block, name] = [partOf(row), blocks.at(-1), loneLabelOf(row, rows[i + 1])];
+    if (name !== null) blocks.push({ name });
     // A second row of the same kind is left alone. It may be a setting for all servers.
     else if (part !== null && block !== undefined) block[part] ??= row;
   }
-  return blocks;
+  // A label without rows may be a title or a role.
+  return blocks.filter(
+    ({ name: { name }, indexes, terms, log }, i) =>
+      (indexes ?? terms ?? log) !== undefined || isServerName(name) || (i > 0 && name !== ''),
+  );
 }
 
 /** Beside a row that is called the log, the row of terms is the server's current term. */
@@ -77,6 +119,8 @@ export function withBlocksAsRows(lines: readonly Line[]): readonly Line[] | null
   for (const block of blocks) {
     checkIndexes(block, cellsOf(heading)[0] ?? '');
     const { name, indexes, terms, log } = block;
+    // Refuse an unclear label now, while it still has its own line.
+    notesForIgnoredRemarks(name);
     const entries = entriesOf(block);
     const ownTerm = terms === undefined || terms === entries ? '' : ` (term ${terms.body.trim()})`;
     const text = `${name.label}${ownTerm}: ${entries?.body.trim() || '-'}`;

@@ -1,5 +1,7 @@
 /* Reads the entries of the rows that are logs. */
 import {
+  CLOSE,
+  OPEN,
   CRASHED_KEYWORD_PATTERN,
   LEADER_KEYWORD_PATTERN,
   TERM_KEYWORD_PATTERN,
@@ -21,21 +23,26 @@ const isTerm = (cell: string) =>
   parseTermCell(cell) >= 1 && parseTermCell(cell) <= LOG_QUESTION_LIMITS.maxTerm;
 
 /** Matches a command such as `x←3` or `x=3`. */
-export const ASSIGNMENT_COMMAND_REGEX = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
-/** Matches a command after a term: the `add` in `1(add)`, `1:add` and `(1, add)`. */
-const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
+export const ASSIGNMENT_COMMAND_REGEX = String.raw`(?<!\p{L})\p{L}\w{0,80} *(?:←|<-|:?=) *-?\w+`;
+/** Matches a bracket that ends an entry, unlike those in the commands `x->3` and `a[0]`. */
+const END_OF_ENTRY = String.raw`(?=${CLOSE}(?![\w=]))(?<![-=]| (?=>)|\p{L}${OPEN}\w*)`;
+/** Matches a command after a term, with any brackets: the `add` in `1(add)`, `1:add` and `(1, add)`. */
+const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\d\p{Ps}|${OPEN}\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]|${END_OF_ENTRY}|(?<! ) +t?\d+ ?:|$)`;
 /** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
-export const RAFT_KEYWORD_REGEX = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机)`;
+export const RAFT_KEYWORD_REGEX = String.raw`\w{0,20}(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机)`;
 const COMMAND = new RegExp(
-  `(?!${RAFT_KEYWORD_REGEX})(?:${ASSIGNMENT_COMMAND_REGEX}|${WORDS_AFTER_TERM})`,
+  String.raw`(?=\p{L})(?<!\p{L})(?!${RAFT_KEYWORD_REGEX})(?:${ASSIGNMENT_COMMAND_REGEX}|${WORDS_AFTER_TERM})`,
   'giu',
 );
 /** The placeholder for a removed command. It is unambiguous because no row contains a line break. */
 const MARK = '\n';
-const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*\(?\n\)?|\n[ :]*(?=t?\d)/g;
+const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*(?:\p{Ps}\n\p{Pe}|\(?\n\)?)|\n[ :]*(?=t?\d)/gu;
+/** Matches the word in `3 jmp`. */
+const BARE_COMMAND =
+  /(?<=(?:^|[\s,\p{Ps}])t?\d\d?) (?!times|twice|empty|none)(\p{L}[\p{L}-]+)(?= *(?:[,\t\p{Pe}]|$)| +t?\d)/giu;
 
-const BRACKET = /[()[\]{}<>⟨⟩【】]/g;
-const GROUP = /[([{<⟨【][^()[\]{}<>⟨⟩【】]*[)\]}>⟩】]/g;
+const BRACKET = /[\p{Ps}\p{Pe}<>]/gu;
+const GROUP = /[\p{Ps}<][^\p{Ps}\p{Pe}<>]*[\p{Pe}>]/gu;
 /** Matches two joined numbers, such as `3.1`, `3:1` or `3(1)`. */
 const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))/;
 /** Matches a pair nested in a list, such as `[(1,2)]`. */
@@ -43,17 +50,17 @@ const PAIR_IN_LIST = /[([{] *[([{<⟨] *\d+[, ]+\d+[, ]*[)\]}>⟩][, ]*[)\]}]/;
 
 /** Matches an index with its term: `1(t1)`, `1[1]`, `1:t1`, `1(term 1)` or `1 [1] 2 [1]`. */
 const INDEX_WITH_TERM =
-  /\d[([{<⟨【:/@](?:t|term|任期)?[ =]?\d+(?![\d ,]*[ ,]\d)|(?:\d+ [([{<⟨【](?:t|term|任期)?[ =]?\d+[)\]}>⟩】][\s,]*){2}/i;
+  /\d[\p{Ps}<:/@](?:t|term|任期)?[ =]?\d+(?![\d ,]*[ ,]\d)|(?<!\d)(?:\d+ [\p{Ps}<](?:t|term|任期)?[ =]?\d+[\p{Pe}>][\s,]*){2}/iu;
 /** Matches alternating indexes and terms: `1 t1, 2 t1` or `t1 (1) t1 (2)`. */
 const ALTERNATING = /^\W*(?:(?:\d+\W+t\d+\b\W*)+|(?:t\d+\W+\d+\b\W*)+)$/i;
 const PAIRS = [PAIR_IN_LIST, JOINED_NUMBERS, INDEX_WITH_TERM, ALTERNATING];
 /** Matches the start of a named list among the entries, such as `B=[` or `1: [`. */
 const NAMED_LIST = /\w *[:=] *[[{]/;
 /** `->` or `→` between two terms */
-const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
+const ARROW = /(?=[-=→])(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
 const STATE_AFTER_TERMS = new RegExp(
-  String.raw`(?<=\d\W+)(?:${LEADER_KEYWORD_PATTERN}|candidate|follower|${CRASHED_KEYWORD_PATTERN}|${TERM_KEYWORD_PATTERN}[ :=]*\d+)(?=\W*$)`,
-  'i',
+  String.raw`(?=\p{L})(?<=\d\W+)(?:${LEADER_KEYWORD_PATTERN}|candidate|follower|${CRASHED_KEYWORD_PATTERN}|${TERM_KEYWORD_PATTERN}[ :=]*\d+)(?=\W*$)`,
+  'iu',
 );
 
 /** Refuses numbers that are grouped in any way, since they are not simply terms. */
@@ -61,7 +68,8 @@ function checkNoGroups(row: Row, terms: string): void {
   const groups = terms.match(GROUP) ?? [];
   const hasLists = groups.length > 1 && groups.some((group) => TERM_SEQUENCE_REGEX.test(group));
   const arePairs = groups.every((group) => group.match(/\d+|[a-z]+(?=[,\]])/gi)?.length === 2);
-  if (NAMED_LIST.test(terms) || (!arePairs && (hasLists || /\], *\[/.test(terms))))
+  const mayBeLists = hasLists || (/\], *\[/.test(terms) && terms === row.body);
+  if (NAMED_LIST.test(terms) || (!arePairs && mayBeLists))
     throw new LogParseError('several-lists', row);
   if (hasLists || PAIRS.some((form) => form.test(terms))) throw new LogParseError('pairs', row);
 }
@@ -122,6 +130,18 @@ export function readLogs(
   return { logs, notes: notes.filter(isFirstOfKind) };
 }
 
+/** True if all logs count up from the same number, as indexes do. A bare `1 2` is too common to suggest that. */
+export function mayBeIndexes(logs: readonly WrittenLog[]): boolean {
+  const [first = 1] = logs.flatMap(({ terms }) => terms);
+  return (
+    logs.every(({ terms }) => terms.every((term, i) => term === first + i)) &&
+    logs.some(
+      ({ row, terms }) =>
+        !/\bt\d/i.test(row.body) && (terms.length > 2 || commandsIn(row).length > 1),
+    )
+  );
+}
+
 /**
  * Interprets a row with a single number. `112` is three entries, unless the number contains a 0 or is another log's
  * first term.
@@ -155,6 +175,18 @@ function termsOf(row: Row, cells: readonly string[]): TermLog {
 
 export const commandsIn = ({ body }: Row): readonly string[] => body.match(COMMAND) ?? [];
 
+const termCountOf = ({ body }: Row) => body.replaceAll(COMMAND, '').match(/\d+/g)?.length ?? 0;
+
+/** Rewrites `3 jmp` as `3(jmp)` if that gives every entry a command. Otherwise the word may be a remark. */
+export function withBareCommandsMarked(rows: readonly Row[]): readonly Row[] {
+  const marked = rows.map((row) => ({ ...row, body: row.body.replaceAll(BARE_COMMAND, '($1)') }));
+  const isComplete = (row: Row) => commandsIn(row).length === termCountOf(row);
+  const isModel = (row: Row, i: number) => row.body !== rows[i]?.body && termCountOf(row) > 1;
+  return marked.some(isModel) && marked.every(isComplete) && !rows.every(isComplete)
+    ? marked
+    : rows;
+}
+
 /** Adds the commands to the logs. Throws if only some entries have a command beside their term. */
 function withCommands(rows: readonly Row[], logs: readonly TermLog[]): readonly WrittenLog[] {
   const table = rows.map((row, server) => ({
@@ -164,7 +196,10 @@ function withCommands(rows: readonly Row[], logs: readonly TermLog[]): readonly 
   }));
   if (table.every(({ commands }) => commands.length === 0))
     return table.map((log) => ({ ...log, commands: log.row.commands ?? [] }));
-  const unclear = table.find(({ commands, terms }) => commands.length !== terms.length);
+  // Blame a row that departs from most others.
+  const withSome = table.filter(({ commands }) => commands.length > 0);
+  const misfit = table.find(({ commands, terms }) => commands.length !== terms.length);
+  const unclear = misfit && 2 * withSome.length < table.length ? withSome[0] : misfit;
   if (unclear)
     throw findStateAfterTerms(unclear.row) ?? new LogParseError('unclear-commands', unclear.row);
   return table;
@@ -183,14 +218,20 @@ export function findDifferentCommands(logs: readonly WrittenLog[]): DifferentCom
     logs.every(({ row }) => /^[^(]*(?: \(\p{L}[^(]*)?$/u.test(row.body)) &&
     logs.some(({ row }) => row.body.includes('('));
   for (const [server, { row, commands, terms }] of logs.entries()) {
-    for (const [i, written] of commands.entries()) {
-      if (written === undefined) continue;
-      const command = normalizeCommand(written);
+    for (const [i, command] of commands.entries()) {
+      if (command === undefined) continue;
       const entry = `${i} ${terms[i]}`;
       const first = firstByEntry.get(entry) ?? { server, command };
       firstByEntry.set(entry, first);
-      if (first.command === command) continue;
-      if (mayBeRemarks || looseCommand(first.command) === looseCommand(command))
+      const [one, other] = [normalizeCommand(first.command), normalizeCommand(command)];
+      if (one === other) continue;
+      // Nothing ends the command of `1:add`, so it may include a remark.
+      const mayEndWithRemark =
+        logs.some(
+          (log) => log.commands[i]?.includes(' ') && log.row.body.endsWith(log.commands[i] ?? ''),
+        ) &&
+        (one.startsWith(other) || other.startsWith(one));
+      if (mayBeRemarks || mayEndWithRemark || looseCommand(one) === looseCommand(other))
         throw new LogParseError('unclear-commands', row);
       return { index: i + 1, servers: [first.server, server] };
     }

@@ -1,33 +1,27 @@
 /* The label of a row is everything before its entries: a name or a keyword, and roles. */
 
 const anyOf = (...sources: readonly string[]) => `(?:${sources.join('|')})`;
-const whole = (source: string) => new RegExp(`^${source}$`, 'iu');
-/** Chinese puts no space between words, so a keyword may be followed directly by another one, or by a name. */
-const END_OF_WORD = String.raw`(?:(?!\p{L})|(?=的?(?:日志|任期|当前))|(?<=\p{Script=Han})(?=[a-z]))`;
+/** Chinese puts no space between a keyword and a name. */
+const END_OF_KEYWORD = String.raw`(?:(?!\p{L})|(?<=\p{Script=Han})(?=[a-z]))`;
+/** Another keyword may follow directly too, unless the words go on as a sentence. */
+const END_OF_WORD = String.raw`(?:${END_OF_KEYWORD}|(?=的?(?:日志|任期号?|当前){1,3}(?!\p{L}|\s*$)))`;
+export const OPEN = String.raw`[\p{Ps}<]`;
+export const CLOSE = String.raw`[\p{Pe}>]`;
 
-export const SERVER_KEYWORD_PATTERN = anyOf(
-  'server',
-  'node',
-  'peer',
-  'replica',
-  '服务器',
-  '节点',
-  '副本',
-);
+export const SERVER_KEYWORD_PATTERN = '(?:server|node|peer|replica|服务器|节点|副本)';
 export const LOG_KEYWORD_PATTERN = anyOf('log', 'entries', '日志', '条目');
-export const INDEX_KEYWORD_PATTERN = anyOf(
-  '(?:log )?(?:index(?:es)?|indices|idx)',
-  '(?:日志 ?)?索引',
-);
+export const INDEX_KEYWORD_PATTERN = '(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志 ?)?索引)';
 export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
 export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
 export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期号?');
-const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
+export const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
+/** Matches what follows a number that ends a name: the colon of `1: 2`, but not that of the entry `1:add`. */
+export const AFTER_NAME = String.raw` *(?:\([^()]*\) *)?(?:=|:(?:t\d|empty|none|空|(?!\p{L}))|log\b|的?日志)`;
 /** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
 const FOLLOWER_WORD = anyOf(
   `(?<!^)${FOLLOWER_KEYWORD_PATTERN}`,
   String.raw`follower(?! ?\d| [a-z]\b)`,
-  String.raw`[跟追]随者(?!\d| \d+ *(?:[:=\t(]|的?日志)| ?[a-z]\b)`,
+  String.raw`[跟追]随者(?!\d| \d+(?:${AFTER_NAME}|(?: ?\([\p{L}\d ,]*\))? *[\t,])| ?[a-z]\b)`,
 );
 
 const ROLE = anyOf(LEADER_KEYWORD_PATTERN, CRASHED_KEYWORD_PATTERN, FOLLOWER_WORD) + END_OF_WORD;
@@ -66,7 +60,7 @@ const LETTER = String.raw`[a-z](?![\p{L}\d]| +(?!${ROLE}|(?:empty|none) *$)\p{L}
 const LIST_NUMBER = String.raw`(?:[([]\d[)\]]|\d[.)](?=\s))(?=\s*[^\s,([]|\s*[([]\d+[ ,])`;
 const SERVER_NAME = anyOf(WORD_AND_ID, NUMBERED_WORD, LIST_LETTER, LETTER, LIST_NUMBER);
 const KEYWORD =
-  anyOf(INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN, TERM_KEYWORD_PATTERN) + END_OF_WORD;
+  anyOf(INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN, TERM_KEYWORD_PATTERN) + END_OF_KEYWORD;
 /** Matches the part after the keyword in names such as `node-1:` and `Server one:`. */
 const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:`;
 const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
@@ -79,8 +73,8 @@ const LABELS = [
   String.raw`任期 ?\d+ ?的 ?${ROLE}`,
   `(?<name>${KEYWORD})(?!${REST_OF_NAME})`,
   String.raw`\(?${ROLE}\)?${ROLES}(?:${LOG_AFTER_NAME}(?= *[:=]))?`,
-  String.raw`(?<name>(?:follower|backup|备份) \d)(?=,)`,
-  String.raw`(?<name>${WORDS}(?: \d+)?)(?: ?(?=\()${ROLES})?(?= *[:=\t])`,
+  String.raw`(?<name>(?:${FOLLOWER_KEYWORD_PATTERN}|backup|备份) \d)(?=,)`,
+  String.raw`(?<name>${WORDS}(?:(?<! [a-z]|\d) \d+)?)(?: ?(?=\()${ROLES})?(?= *[:=\t])`,
   String.raw`(?<name>${WORDS})(?: ?(?=\()${ROLES})?(?=,)`,
   String.raw`(?<name>\d+)(?= *:(?:\s|$))`,
   String.raw`(?<name>\d[.)])(?=:|\s*$| +\()`,
@@ -103,7 +97,7 @@ export interface LabelledText {
 
 export function splitOffLabel(text: string): LabelledText {
   const start = text.replace(INDENT, '');
-  const match = LABELS.map((form) => form.exec(start)).find((found) => found !== null);
+  const match = LABELS.find((form) => form.test(start))?.exec(start);
   if (!match || STARTS_WITH_COMMAND.test(start) || EMPTY_LOG.test(start))
     return { label: '', name: '', body: start };
   const [label] = match;
@@ -111,34 +105,18 @@ export function splitOffLabel(text: string): LabelledText {
   return { label, name: match.groups?.['name'] ?? '', body };
 }
 
-export const matchesWholeText = (word: string, text: string): boolean => whole(word).test(text);
+/** Returns a test for any keyword pattern. Each is compiled once, which takes far longer than matching it. */
+function keywordTest(before: string, after: string): (word: string, text: string) => boolean {
+  const compiled: Record<string, RegExp> = {};
+  return (word, text) =>
+    (compiled[word] ??= new RegExp(before + anyOf(word) + after, 'iu')).test(text);
+}
 /** Matches anywhere except between two Latin letters. */
 const WORD_EDGE = '(?!(?<=[a-z])[a-z])';
-export const containsKeyword = (word: string, text: string): boolean =>
-  new RegExp(`${WORD_EDGE}${word}${WORD_EDGE}`, 'iu').test(text);
+export const matchesWholeText = keywordTest('^', '$');
+export const containsKeyword = keywordTest(WORD_EDGE, WORD_EDGE);
 export const isServerName = (name: string): boolean => matchesWholeText(SERVER_NAME, name);
-const FOLLOWER = whole(FOLLOWER_WORD);
-export const isFollower = (label: string): boolean => FOLLOWER.test(label);
-
-const KNOWN_WORDS = new RegExp(
-  anyOf(
-    ROLE,
-    FOLLOWER_KEYWORD_PATTERN,
-    OWN_TERM,
-    TERM_KEYWORD_PATTERN,
-    'log|的?日志|的',
-    'empty|none|空',
-  ),
-  'giu',
-);
-/** The words of a label that the answers do not use: `slow` in `S1 (leader, slow)`. */
-export const unrecognizedWordsInLabel = ({ label, name }: LabelledText): string =>
-  (
-    `${label}:`
-      .replace(name, '')
-      .replaceAll(KNOWN_WORDS, '')
-      .match(/\p{L}+|\*/gu) ?? []
-  ).join(' ');
+export const isFollower = (label: string): boolean => matchesWholeText(FOLLOWER_WORD, label);
 
 const PUNCTUATION = /[^\p{L}\d]/gu;
 const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_KEYWORD_PATTERN})(?=\d)`);

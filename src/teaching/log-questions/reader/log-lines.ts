@@ -3,6 +3,8 @@ import type { Line } from './log-rows.js';
 
 const CIRCLED_NUMBER = /[①-⑨]/g;
 const SUPERSCRIPT = /(?<=\d)\p{No}/gu;
+/** Matches padding that is wider than any table. Shortening it bounds the work of the patterns that skip padding. */
+const LONG_PADDING = /(([^\p{L}\d]{2})\2{50})\2+/gu;
 const LATEX_TEXT = /\\(?:text|math)\w*\{([^{}]*)\}/g;
 const LATEX_SUBSCRIPT = /(?<=\p{L})_\{?(\d)\}?/gu;
 const LATEX_ARROW = /\\(?:gets|leftarrow)/g;
@@ -20,12 +22,13 @@ function withoutMarkup(text: string): string {
     .replaceAll(CIRCLED_NUMBER, '($&) ')
     .replaceAll(SUPERSCRIPT, '^$&') // keeps NFKC normalization from turning 1² into 12
     .normalize('NFKC')
+    .replaceAll(LONG_PADDING, '$1')
     .replaceAll(LATEX_TEXT, '$1')
     .replaceAll(LATEX_SUBSCRIPT, '$1')
     .replaceAll(LATEX_ARROW, '←')
     .replaceAll(LATEX_ENVIRONMENT, '')
     .replaceAll(LATEX_LAYOUT, '')
-    .replaceAll(/ *& */g, '\t')
+    .replaceAll(/(?:(?<! ) +)?& */g, '\t')
     .replaceAll(MARKDOWN_OR_QUOTE, '')
     .replaceAll(INVISIBLE, '')
     .replaceAll(CONTROL_CHARACTER, '\uFFFD')

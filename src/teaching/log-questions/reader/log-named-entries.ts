@@ -4,7 +4,7 @@
  */
 import type { ParsedLogs } from '../log-question.js';
 import { ASSIGNMENT_COMMAND_REGEX, RAFT_KEYWORD_REGEX } from './log-entries.js';
-import { INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN } from './log-labels.js';
+import { CLOSE, OPEN, INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN } from './log-labels.js';
 import { isComment, type Line } from './log-rows.js';
 
 const SERVER = `(?:${SERVER_KEYWORD_PATTERN}|leader|follower|candidate|领导者|跟随者|候选人)`;
@@ -12,20 +12,18 @@ const SERVER = `(?:${SERVER_KEYWORD_PATTERN}|leader|follower|candidate|领导者
 const RESERVED = String.raw`${SERVER}|${RAFT_KEYWORD_REGEX}|${INDEX_KEYWORD_PATTERN}|[sti]\d|(?:logs?|empty|none|current|snap(?:shot)?)\b|日志|快照|任期|当前|宕机`;
 const COMMAND = `(?:(?:set|put|write) )?${ASSIGNMENT_COMMAND_REGEX}`;
 const NAME = String.raw`(?<![\p{L}\d_]|${SERVER} )(?!${RESERVED})(?<name>${COMMAND}|no-op|\p{L}[\p{L}\d_]*)`;
-const TERM = String.raw`(?:term|任期|t) *[=:]? *(?<term>\d+)(?![\p{L}\d]|\.\d)`;
-const OPEN = '[([{<⟨〈《【] *';
-const CLOSE = String.raw` *[)\]}>⟩〉》】]`;
+const TERM = String.raw`(?:term|任期|t) *(?:[=:] *)?(?<term>\d+)(?![\p{L}\d]|\.\d)`;
 
 /** The forms of an entry. Before `:` or `=`, the same text is a server with its current term. */
 const ENTRY_FORMS: readonly RegExp[] = [
-  `${NAME} *${OPEN}${TERM}${CLOSE}`,
+  `${NAME} *${OPEN} *${TERM} *${CLOSE}`,
   `${NAME} *[:@/^_-] *${TERM}`,
-  `${OPEN}${NAME}[ ,]+${TERM}${CLOSE}`,
-  `${OPEN}${TERM}[ ,:]+${NAME}${CLOSE}`,
+  `${OPEN} *${NAME}[ ,]+${TERM} *${CLOSE}`,
+  `${OPEN} *${TERM}[ ,:]+${NAME} *${CLOSE}`,
 ].map((source) => new RegExp(`${source}(?! *[:=])`, 'giu'));
 
 const entriesIn = (lines: readonly Line[], form: RegExp): readonly RegExpExecArray[] =>
-  lines.flatMap(({ text }) => [...text.matchAll(form)]);
+  lines.flatMap(({ text }) => (text.search(form) < 0 ? [] : [...text.matchAll(form)]));
 
 /**
  * True if a name that starts a row may be a server or a title, as in `A(term 3) x(term 1)`. If a name starts two rows,
@@ -43,6 +41,19 @@ function mayStartWithServers(entries: readonly RegExpExecArray[]): boolean {
   return names.some((name) => names.indexOf(name) === names.lastIndexOf(name));
 }
 
+/** Refuses a reading that has skipped rows of named entries as titles or commands. */
+export function withoutSkippedEntries(parsed: ParsedLogs, lines: readonly Line[]): ParsedLogs {
+  if ('problem' in parsed) return parsed;
+  const quoted = parsed.notes.flatMap((note) => (note.kind === 'line-skipped' ? note.text : []));
+  const skipped = lines.filter(
+    (line) => quoted.includes(line.text.trim()) && !isComment(line) && !line.text.includes('?'),
+  );
+  const [entry] =
+    ENTRY_FORMS.map((form) => entriesIn(skipped, form)).find((all) => all.length > 1) ?? [];
+  const line = skipped.find(({ text }) => text === entry?.input);
+  return line ? { problem: { kind: 'not-a-log', ...line } } : parsed;
+}
+
 /** Reads named entries, which must all have one form, by rewriting them for `read`. Returns null if in doubt. */
 export function readNamedEntries(
   lines: readonly Line[],
@@ -55,20 +66,15 @@ export function readNamedEntries(
   if (entries.length === 0 || mayStartWithServers(entries)) return null;
 
   const rewritten = (text: string): string => text.replaceAll(form, '$<term>($<name>)');
-  /** Restores the user's spelling in the text that a note or a problem quotes. */
-  const asWritten = (quoted: string): string =>
-    entries.reduce((text, [entry]) => text.replace(rewritten(entry), entry), quoted);
 
   const parsed = read(
     lines.map((line) => (isComment(line) ? line : { ...line, text: rewritten(line.text) })),
   );
-  if ('problem' in parsed) {
-    const { text } = parsed.problem;
-    return text === undefined ? parsed : { problem: { ...parsed.problem, text: asWritten(text) } };
-  }
+  if ('problem' in parsed) return parsed;
   // A skipped line or remark with an entry in it may be a log, or may give a server's current term.
   const skipsEntry = parsed.notes.some(
-    (note) => 'text' in note && asWritten(note.text) !== note.text,
+    (note) => 'text' in note && entries.some(([entry]) => note.text.includes(rewritten(entry))),
   );
-  return skipsEntry ? null : parsed;
+  const notes = parsed.notes.filter(({ kind }) => kind !== 'numbers-as-terms');
+  return skipsEntry ? null : { ...parsed, notes };
 }

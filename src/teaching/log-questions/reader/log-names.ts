@@ -1,6 +1,9 @@
 /* The names of the logs. Names that cannot tell the logs apart are replaced by S1, S2 and so on. */
 import type { ParsedRowsWithNotes } from './log-formats.js';
 import {
+  AFTER_NAME,
+  containsKeyword,
+  FOLLOWER_KEYWORD_PATTERN,
   haveSameNamingStyle,
   isFollower,
   isFreeFormName,
@@ -25,13 +28,24 @@ const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
 const areRowNumbers = (numbers: readonly string[]) =>
   numbers.length > 1 && areConsecutiveNumbers(numbers);
 
+const FOLLOWER_NUMBER = new RegExp(String.raw`^${FOLLOWER_KEYWORD_PATTERN} (\d+)`, 'iu');
+const UNCLEAR_FOLLOWER = new RegExp(
+  String.raw`${FOLLOWER_NUMBER.source}(?!\d|${AFTER_NAME})[^|;]*$`,
+  'iu',
+);
+/** Matches a leader's row whose first cell includes a term, as those of its followers then do. */
+const TERM_IN_FIRST_CELL = String.raw`^${LEADER_KEYWORD_PATTERN} \d\S*[\t,]`;
+
 /** Returns the rows like `follower 1 1 2` in which the first number is a term, and not the follower's number. */
 function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
-  const unclear = rows.filter(({ text }) => /^follower \d[\d ,.-]*$/i.test(text));
-  if (rows.some(({ label }) => isFollower(label))) return unclear;
-  const numbers = numbersIn(rows, /^follower (\d+)/i);
+  const unclear = rows.filter(({ text }) => UNCLEAR_FOLLOWER.test(text));
+  if (
+    rows.some(({ label, text }) => isFollower(label) || containsKeyword(TERM_IN_FIRST_CELL, text))
+  )
+    return unclear;
+  const numbers = numbersIn(rows, FOLLOWER_NUMBER);
   const hasNameCells =
-    new Set(numbers).size === numbers.length && rows.some(({ name }) => /^follower \d/i.test(name));
+    new Set(numbers).size === numbers.length && rows.some(({ name }) => FOLLOWER_NUMBER.test(name));
   return hasNameCells || areRowNumbers(numbers) ? [] : unclear;
 }
 
@@ -144,8 +158,10 @@ const fitsPlace = ({ name }: Row, server: number) =>
  * True for a row without entries that is not clearly an empty log, such as `Answer:`, `leader:` or `x` (unlike `S2:`).
  */
 function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
-  if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
-    return false;
+  if (!hasNoEntries(row)) return false;
+  // Above a named server, a lone role may describe that server or the one before it.
+  if (server > 0 && row.name === '' && isServerName(logs[server + 1]?.name ?? '')) return true;
+  if (isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server)) return false;
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
   // Accept a named second or third row out of three as an empty log, because the input would be padded to three logs
   // anyway.

@@ -4,7 +4,7 @@
  */
 import type { LogParseNote } from '../log-question.js';
 import type { WrittenLog } from './log-entries.js';
-import { INDEX_KEYWORD_PATTERN } from './log-labels.js';
+import { CLOSE, OPEN, matchesWholeText, INDEX_KEYWORD_PATTERN } from './log-labels.js';
 import { LogParseError, type Line } from './log-rows.js';
 
 type Meaning = 'index' | 'term' | 'command';
@@ -30,16 +30,14 @@ export interface PairedText {
 const INDEX_FIRST: PairOrder = ['index', 'term'];
 const TERM_FIRST: PairOrder = ['term', 'index'];
 
-const OPEN = '[([{<⟨〈【]';
-const CLOSE = String.raw`[)\]}>⟩〉】]`;
 const TERM_WORD = 'term|任期';
 const COMMAND_WORD = 'command|cmd|op(?:eration)?|value|命令|值';
 const MEANING = `(?:${INDEX_KEYWORD_PATTERN}|${TERM_WORD}|${COMMAND_WORD})`;
 const MEANINGS = `(${MEANING}) *[,.:/@(-] *(${MEANING})(?:, *(?:${COMMAND_WORD}))?`;
 /** Matches a heading in brackets anywhere, or one without brackets that ends a line, as in `Format: term.index`. */
 const HEADING = new RegExp(
-  String.raw`${OPEN} *${MEANINGS} *${CLOSE}|(?<=(?:^|[|;:]| as| is| are) *)${MEANINGS}\)?[.:]?\s*$`,
-  'gi',
+  String.raw`${OPEN} *${MEANINGS} *${CLOSE}|(?! )(?<=(?:^|[|;:]| as| is| are) *)${MEANINGS}\)?[.:]?\s*$`,
+  'giu',
 );
 
 /** Matches a number and the word that may stand before it: `2`, `t2` or `index=2`. */
@@ -47,7 +45,7 @@ const NUMBER = `(?:(${TERM_WORD}|${INDEX_KEYWORD_PATTERN}|[ti]) ?[=:]? ?)?(\\d+)
 const START = String.raw`(?<![\p{L}\d.])`;
 /** The forms of a pair. Each captures two words and numbers, and the first form can also capture a command. */
 const PAIR_FORMS = [
-  String.raw`${OPEN} *${NUMBER}(?: *, *| +)${NUMBER}(?: *, *(\p{L}[^()[\]{}⟩〉】>,]*?))? *${CLOSE}`,
+  String.raw`${OPEN} *${NUMBER}(?: *, *| +)${NUMBER}(?: *, *(\p{L}[^\p{Ps}\p{Pe}>,]*?))? *${CLOSE}`,
   String.raw`${START}${NUMBER}(?!\.0+(?!\d))[.:/@-]${NUMBER}(?![.:/@-]?\d)`,
   String.raw`${START}${NUMBER} ?${OPEN}${NUMBER}${CLOSE}`,
   String.raw`${START}()(\d+) (t)(\d+)`,
@@ -56,8 +54,8 @@ const PLACEHOLDER = 't1';
 const ADJACENT_PLACEHOLDERS = / t1 [\s,|]* t1 /;
 
 function meaningOf(word: string): Meaning {
-  if (new RegExp(`^(?:t|${TERM_WORD})$`, 'i').test(word)) return 'term';
-  return new RegExp(`^(?:${COMMAND_WORD})$`, 'i').test(word) ? 'command' : 'index';
+  if (matchesWholeText(`t|${TERM_WORD}`, word)) return 'term';
+  return matchesWholeText(COMMAND_WORD, word) ? 'command' : 'index';
 }
 
 function pairOf(line: number, match: RegExpExecArray): Pair {

@@ -2,55 +2,64 @@
  * Handles prose around the logs. It is skipped with a note, or rejected if it states a fact that the solver would
  * ignore.
  */
-import { isBlank } from './log-entries.js';
+import { commandsIn, isBlank } from './log-entries.js';
 import {
   haveSameNamingStyle,
-  CRASHED_KEYWORD_PATTERN,
+  CLOSE,
+  LOG_KEYWORD_PATTERN,
+  matchesWholeText,
+  FOLLOWER_KEYWORD_PATTERN,
   containsKeyword,
   isServerName,
   normalizeServerLabel,
   LEADER_KEYWORD_PATTERN,
-  unrecognizedWordsInLabel,
   SERVER_KEYWORD_PATTERN,
   TERM_KEYWORD_PATTERN,
   TRAILING_ROLES_REGEX,
 } from './log-labels.js';
 import type { LogParseNote } from '../log-question.js';
+import { isRoleName } from './log-names.js';
+import { FAILURE, mayChangeAnswers, NON_LOG_STATE_REGEX, withoutMentions } from './log-roles.js';
 import { hasNoEntries, LogParseError, wordsOf, type Row } from './log-rows.js';
 
 const WORD = /\p{L}{2}|\p{Script=Han}/u;
 export const STARTS_WITH_WORD_REGEX = new RegExp(`^(?:[a-z] )?(?:${WORD.source})`, 'iu');
-export const NON_LOG_STATE_REGEX =
-  /commit ?index|current ?term|applied|voted|(?:next|match|last)\w*index|^(?:commit|total|sum\b)/i;
 const SEVERAL_CELLS = /[^\s,] *[\t|;]\s*[^\s|;]|,[^\s,\p{Script=Han}]/u;
-const TERMS = /(?<!\d)\d\d?[ ,]+t?\d\d?(?!\d)/i;
-const QUESTION = /(?:\p{L}{2} \p{L}|\p{Script=Han}{3}).*\S\?[\s,]*$/u;
-const TITLE_WORD = 'logs|question|answer|example|quiz|exercise|source|日志|问题|答案';
+const TERMS = /(?<!\d)\d\d?(?:[ ,]+|\p{Pe}[ ,]*\p{Ps})t?\d\d?(?!\d)/iu;
+const QUESTION = /^(?=.*\S\?[\s,]*$).*?(?:\p{L}{2} \p{L}|\p{Script=Han}{3}).*\S\?[\s,]*$/u;
+const TITLE_WORD = 'logs|problem|question|answer|example|quiz|exercise|source|日志|问题|答案';
 const SERVER = String.raw`(?:s|(?:${SERVER_KEYWORD_PATTERN}|follower) ?)\d|${SERVER_KEYWORD_PATTERN} [a-z]|\([a-g]\)`;
-const FAILURE = String.raw`${CRASHED_KEYWORD_PATTERN}|crashes|fail(?:s|ed)|dead|offline|partitioned|isolated|故障`;
-const NEGATION = 'old|former|previous|ex|deposed|stale|was|not|no|旧|前任';
+/** Matches a term at the start of a text, but not the number in `5 servers` or in a date. */
+const STARTS_WITH_TERM = /^[^\p{L}\d]*t?\d\d?(?![\d\p{L}]|-\p{L}| [a-z]{3,}s\b| \p{Script=Han})/iu;
+/** Matches words that begin like a server's row, or that say that its log is empty. */
+const SERVER_ROW = String.raw`^(?:${FOLLOWER_KEYWORD_PATTERN}|candidate|候选人|(?:\p{L}{1,8} ?)?${LEADER_KEYWORD_PATTERN}|${SERVER_KEYWORD_PATTERN})(?:[_-]\d|(?: [a-z])? (?:\p{Ps}?t?\d|-$)|.*[为是]空)`;
+/** Matches an entry or another log in what would be a remark: `1:mov`, `2 x=3` or `slow S2: 1`. */
+const ENTRY_IN_REMARK = /^[^\p{L}\d]*t?\d+ ?(?:[:,\p{Ps}]|\w+ ?[=←])|\t *t?\d|\bs\d *: *\d/iu;
+const ENTRY_IN_BRACKETS = /\p{Ps}(?:\d+ \p{L}+|\p{L}[\w=←]*,? \d+)\p{Pe}/u;
+/** Matches any one mark, such as a tick. */
+const SYMBOL = String.raw`(?!\uFFFD)[\p{So}√×]\p{Variation_Selector}?`;
 
 /** The end of an entry, of a list of entries, or of an empty log. */
-const AFTER_ENTRY = String.raw`(?<=[\d)\]}>⟩】]|^\s*-)`;
+const AFTER_ENTRY = String.raw`(?<=\d|${CLOSE}|^\s*-)`;
 const REMARK_TEXT = String.raw`(?=[^\p{L}]{0,4}(?:${WORD.source}|[a-z]\d? \p{L}))`;
-/** Matches `<- longest log`, `# slow`, `-- slow`, and words that a wide space sets apart. */
+/** Matches `<- longest log`, `# slow`, `-- slow`, `✓`, and words that a wide space sets apart. */
 export const MARKED_REMARK = new RegExp(
-  String.raw`${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2}))(?<remark>.*)$`,
+  String.raw`(?:(?<=[^\s,])[\s,]*(?=${SYMBOL}(?:[\s,]*$| *${REMARK_TEXT}))|${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2})))(?<remark>.*)$`,
   'iu',
 );
 const BRACKETED_REMARK = new RegExp(
-  String.raw`${AFTER_ENTRY}(?:[\s,]+|(?=\(\p{Script=Han}))[([]${REMARK_TEXT}(?<remark>[^()[\]]*)[)\]][\s,]*$`,
+  String.raw`${AFTER_ENTRY}(?:[\s,]+|(?=\p{Ps}\p{Script=Han}))\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`,
   'iu',
 );
 /** Words that may stand for entries: numbers, placeholders and Raft's own kinds of entry. */
 const ENTRY_WORD =
   'one|two|three|four|five|six|seven|eight|nine|ten|twice|times|etc|and|then|or|no-?op|nil|null|none|empty|snap(?:shot)?|config|terms?';
 /** Matches a word that is no entry. A number counts only in `2 entries`, and a single letter only as an article. */
-const PLAIN_WORD = String.raw`(?!(?:${ENTRY_WORD})(?:\W*$|\W+\w*\d))(?:(?:\p{L}{2}|\p{Script=Han})[\p{L}'-]*|s\d|a(?= \p{L}{2})|\d+ ?(?:entr(?:y|ies)|[条个]\p{L}*))`;
+const PLAIN_WORD = String.raw`(?!(?:${ENTRY_WORD})(?:\W*$|\W+\w*\d))(?:(?=${WORD.source})[\p{L}'-]+|s\d|a(?= \p{L}{2})|\d+ ?(?:entr(?:y|ies)|[条个]\p{L}*))`;
 const CHINESE_NUMBERS = String.raw`[一二三四五六七八九十\s,]+$|等等|空操作|快照`;
 /** Matches plain words after the entries, as in `1 1 2 longest log`. */
 const BARE_REMARK = new RegExp(
-  String.raw`(?<=^[\d\s,t[\]-]*[\d\]-])(?:[\s,:]+(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
+  String.raw`(?<![\s,])(?!\d)(?<=^[\d\s,t[\]-]*[\d\]-]|[^\P{Pe})]|>)(?:[\s,:]+(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
   'iu',
 );
 /** The forms of a remark after the last entry. Brackets and bare words come last, because they can also be commands. */
@@ -59,15 +68,6 @@ export const TRAILING_REMARK_FORMS: readonly (readonly RegExp[])[] = [
   [MARKED_REMARK, BRACKETED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK],
 ];
-/** Matches a mention of the leader or of a term that says nothing about the row's own server. */
-const MENTION =
-  /\b(?:by|from|with|than|to|behind|matches) (?:the )?(?:new )?leader|leaders\b|from term \d+|[与和比被]领导者/gi;
-
-/** True if a remark gives a role, a failure or a term, and therefore must not be skipped. */
-export function mayChangeAnswers(remark: string): boolean {
-  const state = `(?:${FAILURE}|${LEADER_KEYWORD_PATTERN}|leads|${TERM_KEYWORD_PATTERN}[ :=]*\\d+)`;
-  return containsKeyword(state, remark.replaceAll(MENTION, ''));
-}
 
 /**
  * True if a row states a fact about the cluster, as `Assume Node 2 is down` does and `Can S1 become leader?` does not.
@@ -78,7 +78,7 @@ export function isStatementAboutCluster({ text }: Row): boolean {
     ? 'is (?:the )?leader|leader is'
     : `${LEADER_KEYWORD_PATTERN}|leads|has|${TERM_KEYWORD_PATTERN} ?\\d`;
   const isAboutServer =
-    containsKeyword(`(?:${SERVER})`, text) && containsKeyword(`(?:${FAILURE}|${role})`, text);
+    containsKeyword(SERVER, text) && containsKeyword(`${FAILURE}|${role}`, withoutMentions(text));
   return isAboutServer || (!isQuestion && NON_LOG_STATE_REGEX.test(text));
 }
 
@@ -88,6 +88,8 @@ export function isStatementAboutCluster({ text }: Row): boolean {
 export function isSentence(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name } = row;
   if (isServerName(name) && /^\W*t?\d/i.test(row.body) && MARKED_REMARK.test(row.body))
+    return false;
+  if (label !== '' && !containsKeyword(`${TITLE_WORD}|q`, name) && STARTS_WITH_TERM.test(row.body))
     return false;
   if (QUESTION.test(text)) return !TERMS.test(text) && !isStatementAboutCluster(row);
   const hasKeyword = label !== '' && !isServerName(name) && /^\p{L}+(?: \p{L}{2,})+:?$/u.test(text);
@@ -100,15 +102,26 @@ export function isSentence(row: Row, rows: readonly Row[]): boolean {
 export function isTitle(row: Row, logs: readonly Row[]): boolean {
   const { text, label, name, body } = row;
   const isWords = STARTS_WITH_WORD_REGEX.test(text) && !SEVERAL_CELLS.test(text) && !isBlank(text);
-  const hasTerms = TERMS.test(text) || (!hasNoEntries(row) && !WORD.test(body));
-  if (
-    !isWords ||
-    hasTerms ||
-    isStatementAboutCluster(row) ||
-    /^(?:follower|candidate) \d/i.test(text)
-  )
-    return false;
-  if (label === '' || containsKeyword(`(?:${TITLE_WORD})`, name)) return true;
+  if (!isWords || isStatementAboutCluster(row) || containsKeyword(SERVER_ROW, text)) return false;
+  if (TERMS.test(text) || (!hasNoEntries(row) && !WORD.test(body))) return false;
+  const hasBlocks = logs.some((log) => matchesWholeText(LOG_KEYWORD_PATTERN, log.name));
+  if (hasBlocks && mayChangeAnswers(/\(.*/.exec(text)?.[0] ?? '')) return false;
+  if (label === '')
+    return commandsIn(row).length < 2 || !/^\S+ \W?\d/.test(text) || /^(?:fig|图)/i.test(text);
+  const isRowOfBlock =
+    name === '日志' &&
+    /[\d-]/.test(body) &&
+    logs.some((other) => other !== row && other.name === name);
+  // Above the logs, `Time: 10 min` is a title.
+  const isAmount =
+    /^ *\d+ \D*$/.test(body) &&
+    !isRoleName(name) &&
+    !logs.some((log) => log.line < row.line && isServerName(log.name));
+  if (isRowOfBlock || (STARTS_WITH_TERM.test(body) && !isAmount)) return false;
+  if (containsKeyword(TITLE_WORD, name)) return true;
+  const isAboveCluster = row === logs[0] && logs.length > 3 && /^s ?1$/i.test(logs[1]?.name ?? '');
+  if (isAboveCluster && name === '')
+    return hasNoEntries(row) ? label.endsWith('日志') : /^\p{Lo}{2,}$/u.test(body);
   const isLikeLog = logs.some((other) => other !== row && haveSameNamingStyle(name, other.name));
   return name !== '' && !isServerName(name) && !isLikeLog;
 }
@@ -119,21 +132,6 @@ export function isSubfigureLabel(row: Row, place: number, logs: readonly Row[]):
   const keys = logs.filter((other) => other !== row).map(({ name }) => normalizeServerLabel(name));
   if (keys.some((key) => /^[a-z]$/.test(key))) return false;
   return keys.includes('1') || (place === 0 && keys.length > 1 && !keys.includes('2'));
-}
-
-/**
- * Returns a note for an ignored remark, as in `S1 (slow)`. Throws for remarks that matter, such as `(old leader)` or
- * `(offline)`.
- */
-export function notesForIgnoredRemarks(log: Row): readonly LogParseNote[] {
-  const text = unrecognizedWordsInLabel(log);
-  if (text === '') return [];
-  const deniesRole =
-    containsKeyword(`(?:${NEGATION})`, text) &&
-    containsKeyword(`(?:${LEADER_KEYWORD_PATTERN}|${CRASHED_KEYWORD_PATTERN})`, log.label);
-  if (deniesRole || containsKeyword(`(?:${FAILURE})`, text) || NON_LOG_STATE_REGEX.test(text))
-    throw new LogParseError('not-a-log', log);
-  return [{ kind: 'line-skipped', text }];
 }
 
 /**
@@ -151,11 +149,13 @@ export function splitOffTrailingRemarks(
     if (match === null) return log;
     const text = match.groups?.['remark']?.replace(/[\s,]+$/, '') ?? '';
     const body = log.body.slice(0, match.index);
-    if (TRAILING_ROLES_REGEX.test(`(${text})`))
-      return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}(${text})` };
+    const isLikeEntries =
+      form === BRACKETED_REMARK && /\d/.test(text) && ENTRY_IN_BRACKETS.test(body);
+    if (isLikeEntries || ENTRY_IN_REMARK.test(text)) return log;
+    const roles = `(${text.replace(/^[^\p{L}\d]+/u, '')})`;
+    if (TRAILING_ROLES_REGEX.test(roles))
+      return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
     if (mayChangeAnswers(text)) throw new LogParseError('after-terms', log, text);
-    // The rows that tell a follower's number from its first term were compared before the remark was removed.
-    if (/^follower \d+[ ,]+\d/i.test(log.text)) throw new LogParseError('no-name', log);
     // Different single words after the same entries may be commands, which would make the logs impossible.
     if (form !== MARKED_REMARK && !text.includes(' ')) {
       if ((wordAfterEntries.get(body.trim()) ?? text) !== text)

@@ -1,6 +1,6 @@
 /* Gives each row one kind, by the rules in docs/reference/log-formats.md. */
 import { findCommandRows } from './log-command-rows.js';
-import { commandsIn, isBlank, parseTermCell } from './log-entries.js';
+import { commandsIn, isBlank, parseTermCell, withBareCommandsMarked } from './log-entries.js';
 import {
   CRASHED_KEYWORD_PATTERN,
   INDEX_KEYWORD_PATTERN,
@@ -18,9 +18,9 @@ import {
   isSentence,
   isTitle,
   MARKED_REMARK,
-  NON_LOG_STATE_REGEX,
   STARTS_WITH_WORD_REGEX,
 } from './log-remarks.js';
+import { NON_LOG_STATE_REGEX } from './log-roles.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
@@ -105,6 +105,11 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
   if (isEmpty(row)) return 'empty';
   if (isComment(row) || isSentence(row, rows)) return 'title';
   if (isSetting(row, rows)) return 'setting';
+  if (
+    matchesWholeText(`${SERVER_KEYWORD_PATTERN}:`, row.text) &&
+    isServerName(rows[rows.indexOf(row) + 1]?.name ?? '')
+  )
+    return 'title';
   if (isHeading(row)) return 'heading';
   if (isTitle(row, possibleLogs)) return 'title';
   if (isLog(row)) return 'log';
@@ -124,7 +129,7 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
   const startsWithEntries =
     /^t\d+$/i.test(words[0] ?? '') ||
     (isLeader && words.length > 1 && words.slice(0, 2).every((word) => parseTermCell(word) > 0)) ||
-    hasEntriesWithCommands(row, rows);
+    withBareCommandsMarked([row]).some((marked) => hasEntriesWithCommands(marked, rows));
   if (startsWithEntries) return false;
   const mayBeTerms = words.every((word) => isBlank(word) || parseTermCell(word) >= 0);
   if (!mayBeTerms) return true;

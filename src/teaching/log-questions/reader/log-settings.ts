@@ -9,6 +9,7 @@ import {
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
 import { LOG_QUESTION_LIMITS, type LogParseNote, type LogQuestion } from '../log-question.js';
+import { withoutMentions } from './log-roles.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
@@ -32,7 +33,8 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   };
 }
 
-const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string => label + rolesAfter;
+const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string =>
+  withoutMentions(label + rolesAfter);
 const hasInLabel = (word: string, row: Row) => containsKeyword(word, wholeLabelOf(row));
 
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {

@@ -7,14 +7,19 @@
  * with named entries (log-named-entries.ts), or as a block for each server (log-blocks.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
-import { withBlocksAsRows } from './log-blocks.js';
-import { findDifferentCommands, readLogs } from './log-entries.js';
+import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
+import {
+  findDifferentCommands,
+  mayBeIndexes,
+  readLogs,
+  withBareCommandsMarked,
+} from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
 import { splitOffHeading } from './log-heading.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
-import { linesOf } from './log-lines.js';
-import { readNamedEntries } from './log-named-entries.js';
+import { LINE_BREAK, linesOf } from './log-lines.js';
+import { readNamedEntries, withoutSkippedEntries } from './log-named-entries.js';
 import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
 import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
 import { findPointerLines } from './log-pointers.js';
@@ -24,12 +29,9 @@ import {
   type LogQuestion,
   type ParsedLogs,
 } from '../log-question.js';
-import {
-  notesForIgnoredRemarks,
-  splitOffTrailingRemarks,
-  TRAILING_REMARK_FORMS,
-} from './log-remarks.js';
-import { classifyRows } from './log-row-kinds.js';
+import { splitOffTrailingRemarks, TRAILING_REMARK_FORMS } from './log-remarks.js';
+import { notesForIgnoredRemarks } from './log-roles.js';
+import { classifyRows, isEmpty } from './log-row-kinds.js';
 import { LogParseError, type Line, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
@@ -38,9 +40,12 @@ import { tidyCommand } from '../typed-commands.js';
 
 const { minServers } = LOG_QUESTION_LIMITS;
 const MAX_TEXT_LENGTH = 4000;
+/** Rows are compared with each other, so their number is limited too. */
+const MAX_ROWS = 200;
+const QUOTES_ONE_PART = /pair-order|entries-as-objects|unknown-server|after-terms/;
 
 /** The `x=` of `x=1 1 2` */
-const VARIABLE_AS_NAME = /(?<=(?:^|[|;]) *)([xyz])=/gm;
+const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
 
 /** The first entry of `[{"term": 1, "index": 1}]`, `[{Term:1}]` or `[Entry(term=1)]` */
 const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=][^{}()[\]]*[})])/i;
@@ -48,8 +53,18 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const lines = linesOf(text);
-  const parsed = readWithoutPointers(lines);
+  const parsed = readText(text);
+  if ('question' in parsed) return parsed;
+  // The reader rewrites lines, but a refusal quotes only what the user typed.
+  const { kind, line = 0, text: quoted = '' } = parsed.problem;
+  const typed = text.split(LINE_BREAK)[line - 1]?.trim();
+  if (!typed || typed.includes(quoted) || QUOTES_ONE_PART.test(kind)) return parsed;
+  return { problem: { ...parsed.problem, text: typed } };
+}
+
+function readText(text: string): ParsedLogs {
+  const lines = withRoleLinesJoined(linesOf(text));
+  const parsed = withoutSkippedEntries(readWithoutPointers(lines), lines);
   if ('question' in parsed && parsed.question.logs.some((log) => log.length > 0)) return parsed;
   // If all logs are empty, rows of named entries may have been skipped as titles.
   const named = readNamedEntries(lines, readWithoutPointers);
@@ -59,15 +74,19 @@ export function parseLogs(text: string): ParsedLogs {
     return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
   if ('problem' in parsed)
-    return readWithVariablesAsNames(text) ?? named ?? readBlocks(lines) ?? parsed;
+    return readWithVariablesAsNames(text) ?? named ?? orProblem(() => readBlocks(lines)) ?? parsed;
   return named !== null && 'question' in named ? named : parsed;
 }
 
 /** Reads a block of rows for each server. Returns null if the text has no blocks. */
 function readBlocks(lines: readonly Line[]): ParsedLogs | null {
+  const rows = withBlocksAsRows(lines);
+  return rows && readWithoutPointers(rows);
+}
+
+function orProblem<Result>(read: () => Result): Result | ParsedLogs {
   try {
-    const rows = withBlocksAsRows(lines);
-    return rows && readWithoutPointers(rows);
+    return read();
   } catch (error) {
     if (error instanceof LogParseError) return { problem: error.problem };
     throw error;
@@ -108,10 +127,9 @@ function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
   if (!hasPairs && paired.heading === null) return plain;
   const parsed = readWithRemarks(paired.lines, paired);
   if ('problem' in parsed) {
-    const { kind, text: quoted = '' } = parsed.problem;
+    const { kind } = parsed.problem;
     if (kind === 'pair-order' || kind === 'pair-indexes') return parsed;
-    if (kind === 'pairs' || !hasPairs || plain.problem.kind === 'several-lists') return plain;
-    return { problem: { ...parsed.problem, text: asWritten(quoted, paired, lines) } };
+    return kind === 'pairs' || !hasPairs || plain.problem.kind === 'several-lists' ? plain : parsed;
   }
   const notes = parsed.notes.map((note) =>
     note.kind === 'line-skipped' ? { ...note, text: asWritten(note.text, paired, lines) } : note,
@@ -125,31 +143,23 @@ const asWritten = (text: string, paired: PairedText, lines: readonly Line[]): st
 
 /** Reads the lines as they are, or else without the remarks after their logs. */
 function readWithRemarks(lines: readonly Line[], paired: PairedText | null): ParsedLogs {
-  let parsed = readLines(lines, paired, []);
-  for (const forms of TRAILING_REMARK_FORMS)
-    if ('problem' in parsed) parsed = readLines(lines, paired, forms);
-  return parsed;
+  const read = (forms: readonly RegExp[]) =>
+    orProblem(() => completed(readQuestion(lines, paired, forms)));
+  return TRAILING_REMARK_FORMS.reduce(
+    (parsed, forms) => ('problem' in parsed ? read(forms) : parsed),
+    read([]),
+  );
 }
 
-function readLines(
-  lines: readonly Line[],
-  paired: PairedText | null,
-  remarkForms: readonly RegExp[],
-): ParsedLogs {
-  try {
-    const read = readQuestion(lines, paired, remarkForms);
-    let { question } = read;
-    const given = question.logs.length;
-    if (given === 0) return { problem: { kind: 'no-logs' } };
-    // Pad with empty logs. They vote for every candidate, so they never make possible logs impossible.
-    while (question.logs.length < minServers) question = withNewServer(question);
-    const completed: LogParseNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
-    const problem = findLogLimitViolation(question);
-    return problem ? { problem } : { question, notes: [...read.notes, ...completed] };
-  } catch (error) {
-    if (error instanceof LogParseError) return { problem: error.problem };
-    throw error;
-  }
+/** Pads a question with empty logs. They vote for every candidate, so they never make possible logs impossible. */
+function completed(read: ReturnType<typeof readQuestion>): ParsedLogs {
+  let { question } = read;
+  const given = question.logs.length;
+  if (given === 0) return { problem: { kind: 'no-logs' } };
+  while (question.logs.length < minServers) question = withNewServer(question);
+  const added: LogParseNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
+  const problem = findLogLimitViolation(question);
+  return problem ? { problem } : { question, notes: [...read.notes, ...added] };
 }
 
 function readQuestion(
@@ -158,6 +168,8 @@ function readQuestion(
   remarkForms: readonly RegExp[],
 ) {
   const split = splitIntoRows(lines);
+  const excess = split.rows.filter((row) => !isEmpty(row))[MAX_ROWS];
+  if (excess) throw new LogParseError('text-too-long', excess);
   const sheet = splitOffSheetTitles(split.rows);
   const joined = rejoinSplitServerNames(sheet.rows);
   const labelled = disambiguateLeadingNumbers(joined.rows);
@@ -167,7 +179,7 @@ function readQuestion(
     heading,
     logs: logRows,
     notes: headingNotes,
-  } = splitOffHeading({ ...rows, log: remarks.logs });
+  } = splitOffHeading({ ...rows, log: withBareCommandsMarked(remarks.logs) });
   const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const written = readLogs(logRows, margin);
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);
@@ -190,6 +202,9 @@ function readQuestion(
     ...marginNotes,
     ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
     ...entries.notes,
+    ...(headingNotes.length === 0 && mayBeIndexes(written.logs)
+      ? [{ kind: 'numbers-as-terms' } as const]
+      : []),
     ...nameNotes,
     ...settingNotes(table),
   ];

@@ -53,7 +53,7 @@ describe('A first row that counts up', () => {
     [
       'is read as S1’s log if only S2 and S3 follow',
       '1 2 3\nS2: 1 2\nS3: 1',
-      '1 2 3 | 1 2 | 1; named-by-order',
+      '1 2 3 | 1 2 | 1; numbers-as-terms; named-by-order',
     ],
     [
       'is a heading above S2 if S1 follows',
@@ -69,12 +69,12 @@ describe('A first row that counts up', () => {
     [
       'is a log if the other names are words too',
       'Ann: 1 2 3\nBob: 1 2\nEve: 1',
-      '1 2 3 | 1 2 | 1; read-as-servers',
+      '1 2 3 | 1 2 | 1; numbers-as-terms; read-as-servers',
     ],
     [
       'is a log if it is the leader’s',
       'Leader: 1 2 3\nS2: 1 2\nS3: 1',
-      '1 2 3 | 1 2 | 1 | leader: S1',
+      '1 2 3 | 1 2 | 1 | leader: S1; numbers-as-terms',
     ],
     [
       'may not occur twice as a heading',
@@ -273,9 +273,9 @@ describe('A remark', () => {
   reads([
     ['is skipped in a label', 'S1 (slow): 1\nS2: 1\nS3: 1', '1 | 1 | 1; line-skipped'],
     [
-      'gets no verdict if it denies a role',
+      'gives no role if it denies one',
       'S1 (not leader): 1\nS2: 1\nS3: 1',
-      'not-a-log in line 1',
+      '1 | 1 | 1; line-skipped',
     ],
     [
       'is skipped if it denies something else',

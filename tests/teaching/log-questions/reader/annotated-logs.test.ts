@@ -118,7 +118,7 @@ describe('A remark after the last entry', () => {
     '（较慢）',
   ])('is skipped with a note when written as %j', (remark) => {
     expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; remark-skipped');
-    expect(read(`S1: 1(a) 2(b)\nS2: 1(a) ${remark}\nS3: -`)).toBe('1 2 | 1 | -; remark-skipped');
+    expect(read(`S1: 1(a) 3(b)\nS2: 1(a) ${remark}\nS3: -`)).toBe('1 3 | 1 | -; remark-skipped');
   });
 
   it.each([
@@ -145,7 +145,9 @@ describe('A remark after the last entry', () => {
   });
 
   it('does not turn a term into a follower’s number', () => {
-    expect(read('leader 1, 1\nfollower 1\nfollower 1, 1 <- slow')).toBe('no-name in line 3');
+    expect(read('leader 1, 1\nfollower 1\nfollower 1, 1 <- slow')).toBe(
+      '1 1 | 1 | 1 1 | leader: S1; first-column-as-terms; remark-skipped',
+    );
   });
 
   it('is read as a role if it is one', () => {

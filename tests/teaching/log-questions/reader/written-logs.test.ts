@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
+import { sampleSize } from '../../../support/sample.js';
+import { questionOf, summarizeReading as read } from '../ask.js';
+import { judgeReading, writeLogs } from './written-logs.js';
+
+it.each(Array.from({ length: sampleSize(10) }, (_, i) => i + 1))(
+  'reads written logs as they were meant, or refuses them (seed %i)',
+  (seed) => {
+    const results = writeLogs(40, seed).map(({ text, question }) => ({
+      text,
+      result: judgeReading(parseLogs(text), question),
+    }));
+    expect(results.filter(({ result }) => result === 'misread')).toEqual([]);
+    expect(results.filter(({ result }) => result === 'read').length).toBeGreaterThan(20);
+  },
+);
+
+it.each([
+  [
+    'Server 1\n(leader)\nlog: 1 1\nServer 2\nlog: 1\nServer 3\ndown\nlog: 1',
+    '1 1 | 1 | 1 | leader: S1 | crashed: S3',
+  ],
+  ['Logs:\nS1\nlog: 1 1\nS2\nlog: 1\nS3\nlog: 1', '1 1 | 1 | 1; line-skipped'],
+  [
+    'S1: 1 1\nS2 (behind the leader): 1\nS3（未宕机）: 1',
+    '1 1 | 1 | 1; line-skipped; line-skipped',
+  ],
+  ['S1: 1 2 2\nS2: 1 2 ✓\nS3: 1 ✗ behind', '1 2 2 | 1 2 | 1; remark-skipped; remark-skipped'],
+  ['S1: 1 1\n │ │\nS2: 1\n | |\nS3: 1', '1 1 | 1 | 1; line-skipped; line-skipped'],
+  ['S1: [1 add] [1 mov] [2 jmp]\nS2: [1 add] (slow)\nS3: -', '1 1 2 | 1 | -; remark-skipped'],
+])('reads %j as %s', (text, expected) => {
+  expect(read(text)).toBe(expected);
+});
+
+it.each([
+  ['S1: 1 x=3, 1 y=1, 3 jmp', ['x=3', 'y=1', 'jmp']],
+  ['S1: [1:add] [1:mov]', ['add', 'mov']],
+  ['S1: 「1:a[0]」「1:x->3」', ['a[0]', 'x->3']],
+])('keeps the commands of %j', (text, commands) => {
+  expect(questionOf(text).commands?.[0]).toEqual(commands);
+});
+
+it.each([
+  'S2（will be leader）：1',
+  'S2: 1 [1:mov]',
+  'S2: 1 ✗ 2',
+  'S2: 1 <- slow S4: 1 1',
+  'Ann: 1(add)',
+  '(follower)',
+  '⋮',
+  `S2: 1 ${'写入 '.repeat(32)}3`,
+])('refuses the line %j, and quotes it as typed', (typed) => {
+  const parsed = parseLogs(`S1: 1 1\n${typed}\nS3: 1`);
+  const { line = 0, text = '' } = 'problem' in parsed ? parsed.problem : {};
+  expect(line).toBe(2);
+  expect(typed).toContain(text);
+});
