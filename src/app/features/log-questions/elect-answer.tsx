@@ -100,7 +100,7 @@ function VoteTable({
                 {userEnteredServerName(question, voter)}
               </th>
             ))}
-            <th scope="col">
+            <th scope="col" className="result">
               <span className="in-words">{words.result}</span>
             </th>
           </tr>

@@ -176,11 +176,11 @@ function termsOf(row: Row, cells: readonly string[]): TermLog {
 export const commandsIn = ({ body }: Row): readonly string[] => body.match(COMMAND) ?? [];
 
 const termCountOf = ({ body }: Row) => body.replaceAll(COMMAND, '').match(/\d+/g)?.length ?? 0;
+const isComplete = (row: Row) => commandsIn(row).length === termCountOf(row);
 
 /** Rewrites `3 jmp` as `3(jmp)` if that gives every entry a command. Otherwise the word may be a remark. */
 export function withBareCommandsMarked(rows: readonly Row[]): readonly Row[] {
   const marked = rows.map((row) => ({ ...row, body: row.body.replaceAll(BARE_COMMAND, '($1)') }));
-  const isComplete = (row: Row) => commandsIn(row).length === termCountOf(row);
   const isModel = (row: Row, i: number) => row.body !== rows[i]?.body && termCountOf(row) > 1;
   return marked.some(isModel) && marked.every(isComplete) && !rows.every(isComplete)
     ? marked
