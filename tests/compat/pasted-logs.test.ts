@@ -20,7 +20,7 @@ const TITLES = [
 const TEXTS_BY_READING = {
   '1 1 2 | 1 1 | 1': [
     ...TITLES.map((title) => `${title}\n${LOGS}`),
-    ...['（落后于领导人）', '（未崩溃）', ' (slow)', ' 日志'].map((words) =>
+    ...['（落后于领导人）', '（未崩溃）', '（即将崩溃）', ' (slow)', ' 日志'].map((words) =>
       LOGS.replace('S2', `S2${words}`),
     ),
     ...['(与领导人一致)', '(2 entries short)', 'a bit behind'].map((remark) => `${LOGS} ${remark}`),

@@ -17,7 +17,7 @@ const ROLE = `${LEADER}|${CRASHED}`;
 const NO_LONGER =
   'old|former|previous|ex|deposed|stale|was|not|no|restarted|recovered|旧|前任|已重启|已恢复';
 const RELATION = String.raw`\b(?:by|from|with|than|(?<!promoted )to|of|behind|like|matches|follows|same (?:log )?as) (?:the )?(?:new )?|(?:[与和比被于同跟随从向由给自了]|落后|领先|等待|不如)(?<![为成选当]了)新? ?`;
-const DENIAL = String.raw`\b(?:not|never|non)[ -](?:the |a |yet )?|(?:未曾?|没有?|不[是会]?|非|无) ?`;
+const DENIAL = String.raw`\b(?:not|never|non)[ -](?:the |a |yet )?|(?:未曾?|没有?|不[是会]?|非|无|即?将[要会]?) ?`;
 const MENTION = new RegExp(
   String.raw`(?:${RELATION})${LEADER}|(?:${DENIAL})(?:${LEADER}|${FAILURE})|leaders\b|slow\w* down|${LEADER}的(?!日志|任期|当前)|from term \d+`,
   'gi',
