@@ -32,7 +32,7 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
       for (const fact of run.facts) {
         occurred.add(fact.kind);
         if (fact.kind === 'call-failed') occurred.add(fact.failure);
-        if ('reason' in fact) occurred.add(fact.reason);
+        if ('reason' in fact && fact.reason) occurred.add(fact.reason);
       }
     });
     if (!IS_FULL_SIZE) return;

@@ -6,7 +6,7 @@ const log = (...lines: readonly (readonly [server: number, level: string, text: 
   lines
     .map(([server, level, text], i) => {
       const self = text.replace('SELF', `"Node at 192.0.2.${server}:8300 [Raft]"`);
-      return `2026-01-02T10:00:0${i}.000Z [${level}]  raft: ${self}`;
+      return `2026-01-02T10:00:00.${i}00Z [${level}]  raft: ${self}`;
     })
     .join('\n');
 

@@ -92,3 +92,9 @@ it('A file with the newest line first is shown in the order of time', () => {
   const lines = [1, 2, 3].map((n) => `10:00:0${n} aa became candidate at term ${n}`);
   expect(headlinesOf(lines.toReversed().join('\n'))).toEqual(headlinesOf(lines.join('\n')));
 });
+
+it('A win gets no term from a candidacy that may have timed out since', () => {
+  const text = `2024-05-01T10:00:00.000Z [INFO] raft: entering candidate state: node="Node at a [Candidate]" term=6
+2024-05-01T10:00:01.500Z [INFO] raft: entering leader state: leader="Node at a [Leader]"`;
+  expect(headlinesOf(text).at(-1)).toBe('a becomes the leader. Its term is not recorded.');
+});

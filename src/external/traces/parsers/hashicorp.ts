@@ -126,8 +126,8 @@ function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
 
 type Step = Omit<ParsedTraceLine, 'node' | 'at'>;
 
-/** A later win may belong to another election, whose lines are missing. */
-const MAX_ELECTION_MS = 5000;
+/** The library's default election timeout. A later win may belong to another election, whose lines are missing. */
+const MAX_ELECTION_MS = 1000;
 
 /** Interprets lines about elections. */
 class ElectionParser {
