@@ -17,6 +17,7 @@ it.each([
   [['S2, S3 and S4 all vote no', 'S1'], null],
   [['S1', 'S20'], null],
   [['3', '5'], null],
+  [['At index 3', 'At index 4'], null],
 ])('a press on x = 5 at index 3 of S2 chooses among %j: %s', (texts, expected) => {
   const answers = texts.map((say) => ({ say, right: false, reply: '' }));
   expect(findPressedAnswer(answers, { server: 'S2', index: 3, command: 'SET x = 5' })).toBe(

@@ -15,7 +15,7 @@ type PressTest = (pressed: PressedObject) => boolean;
 
 const SERVER_LIST = /^(?:only|只有)?s\d(?:(?:,|、|,?and|,?or|和|或)s\d)*(?=[,，:：]|$)(?!,s\d)/;
 const SERVER_RANGE = /^(s\d)(?:to|–|到|至)(s\d)(?=[,，:：]|$)/;
-const ENTRY_INDEX = /^(?:entry|(?:at)?index|条目|索引)(\d+)(?=[,，:：]|$)/;
+const ENTRY_INDEX = /^(?:entry|条目)(\d+)(?=[,，:：]|$)/;
 const WRITE = /^(\w+=\w+)$/;
 
 const compact = (text: string): string => text.toLowerCase().replaceAll(/\s|[.。]$/g, '');
