@@ -100,6 +100,7 @@ test('A learner picks two majorities, and is told what they share', async ({ app
   );
   for (const id of ['S1', 'S2', 'S4', 'S3', 'S5']) await server(page, id).click({ force: true });
   await expect(page.locator('.member-result')).toContainText(words.members.majorities.pickSecond);
+  await expect(page.locator('.stage-note').first()).toBeVisible();
   await page.locator('.member-picks').getByRole('button', { name: 'S4' }).press('Enter');
   await expect(page.locator('.member-result')).toContainText(
     words.members.majorities.shared(['S4']),

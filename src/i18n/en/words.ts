@@ -269,7 +269,7 @@ export const en = {
     index: 'index',
     value: 'value',
     noValue: 'none',
-    onDiskExcept: 'on disk, unless marked',
+    onDiskExcept: 'on disk, or',
     memoryOnly: 'only in memory',
     behind: (entries: number) => `${entries} behind`,
     folded: (count: number) => `${count} ${count === 1 ? 'entry' : 'entries'}`,

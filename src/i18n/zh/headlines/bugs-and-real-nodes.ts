@@ -55,7 +55,7 @@ export const zhBugAndRealNodeHeadlines = {
   // Lines of a real server's log file
   'logged-vote': '投票',
   'logged-pre-vote': '预投票',
-  'logged-in-term': '在任期 {term} ',
+  'logged-in-term': '在任期 {term} 中',
   'logged-begins': '日志文件从这里开始',
   'logged-only': '这里只显示文件中记录的内容。文件可能缺少一些行，集群也可能还有其他服务器。',
   'logged-starts': '{node} {inTerm}启动',
