@@ -1,20 +1,14 @@
 /* Reads notes that give each server a block: its name on one line, and rows of indexes and terms below it. */
-import { isBlank } from './log-entries.js';
-import {
-  haveSameNamingStyle,
-  isServerName,
-  LOG_KEYWORD_PATTERN,
-  matchesWholeText,
-  TERM_KEYWORD_PATTERN,
-} from './log-labels.js';
+import { filledCellsOf } from './log-entries.js';
+import { isLogLabel, isServerName, isTermLabel, styleOf } from './log-labels.js';
 import { notesForIgnoredRemarks } from './log-roles.js';
 import { isIndexLabel } from './log-row-kinds.js';
 import {
   areConsecutiveNumbers,
-  hasNoEntries,
+  isLoneLabel,
+  repeatedIn,
   LogParseError,
   rowOf,
-  wordsOf,
   type Line,
   type Row,
 } from './log-rows.js';
@@ -34,8 +28,8 @@ const rowInBlock = (line: Line): Row =>
 
 function partOf({ label }: Row): Exclude<keyof Block, 'name'> | null {
   if (isIndexLabel(label)) return 'indexes';
-  if (matchesWholeText(TERM_KEYWORD_PATTERN, label)) return 'terms';
-  return matchesWholeText(LOG_KEYWORD_PATTERN, label) ? 'log' : null;
+  if (isTermLabel(label)) return 'terms';
+  return isLogLabel(label) ? 'log' : null;
 }
 
 /** Reads a line as a label without entries, which needs no colon if a block's row follows it. */
@@ -45,7 +39,7 @@ function loneLabelOf(row: Row, next: Row | undefined): Row | null {
     partOf(next) !== null &&
     /^(?:follower|[跟追]随者) \w(?: ?\(.*\))?$/i.test(row.text);
   const name = mayLackColon ? rowOf(row, `${row.text}:`) : row;
-  return name.label !== '' && hasNoEntries(name) && partOf(name) === null ? name : null;
+  return isLoneLabel(name) && partOf(name) === null ? name : null;
 }
 
 /** Moves a role or a remark that stands between a server's name and its log into the name's line. */
@@ -54,15 +48,15 @@ export function withRoleLinesJoined(lines: readonly Line[]): readonly Line[] {
   const names = rows.map(
     (row, i) => loneLabelOf(row, rows[i + 1]) ?? loneLabelOf(row, rows[i + 2]),
   );
+  const sharedStyles = repeatedIn(names.map((name) => name && styleOf(name)));
   const joined = rows.map(({ line, text }, i) => {
     const [above, below] = [names[i - 1], rows[i + 1]];
     if (!above || !below || (below.label !== '' && partOf(below) === null)) return null;
     const isBareRole =
       names[i]?.name === '' && names[i]?.label === text && isServerName(above.name);
     const words = /^\((\p{L}{2}[^()]*)\):?$/u.exec(text)?.[1] ?? (isBareRole ? text : null);
-    const isAlike = (other: Row | null) =>
-      other && other !== above && haveSameNamingStyle(above.name, other.name);
-    return words && names.some(isAlike) ? { line, text: `${above.label} (${words}):` } : null;
+    if (!words || !sharedStyles.has(styleOf(above))) return null;
+    return { line, text: `${above.label} (${words}):` };
   });
   return lines.flatMap((line, i) =>
     joined[i + 1] && !joined[i] ? [] : (!joined[i - 1] && joined[i]) || line,
@@ -88,16 +82,13 @@ function findBlocks(rows: readonly Row[]): readonly Block[] {
 const entriesOf = ({ log, terms }: Block): Row | undefined =>
   log ?? (/current|当前/i.test(terms?.label ?? '') ? undefined : terms);
 
-const cellsOf = (row: Row | undefined): readonly string[] =>
-  row === undefined ? [] : wordsOf(row).filter((cell) => !isBlank(cell));
-
 function checkIndexes(block: Block, first: string): void {
-  const indexes = cellsOf(block.indexes);
+  const indexes = filledCellsOf(block.indexes);
   if (block.indexes === undefined || indexes.length === 0) return;
   const fit =
     areConsecutiveNumbers(indexes) &&
     indexes[0] === first &&
-    indexes.length >= cellsOf(entriesOf(block)).length;
+    indexes.length >= filledCellsOf(entriesOf(block)).length;
   if (!fit) throw new LogParseError('other-columns', block.indexes);
 }
 
@@ -109,15 +100,16 @@ export function withBlocksAsRows(lines: readonly Line[]): readonly Line[] | null
   const blocks = findBlocks(lines.map(rowInBlock));
   // Without any other sign, `term: 2` could be a log or a current term.
   const hasClearLog = blocks.some(
-    (block) => (block.indexes ?? block.log) !== undefined || cellsOf(entriesOf(block)).length > 1,
+    (block) =>
+      (block.indexes ?? block.log) !== undefined || filledCellsOf(entriesOf(block)).length > 1,
   );
   if (!hasClearLog) return null;
-  const [heading] = blocks
-    .flatMap(({ indexes }) => (cellsOf(indexes).length > 0 ? (indexes ?? []) : []))
-    .toSorted((a, b) => cellsOf(b).length - cellsOf(a).length);
+  const heading = blocks
+    .map(({ indexes }) => filledCellsOf(indexes))
+    .reduce((longest, cells) => (cells.length > longest.length ? cells : longest));
   const rewritten = new Map<number, readonly Line[]>();
   for (const block of blocks) {
-    checkIndexes(block, cellsOf(heading)[0] ?? '');
+    checkIndexes(block, heading[0] ?? '');
     const { name, indexes, terms, log } = block;
     // Refuse an unclear label now, while it still has its own line.
     notesForIgnoredRemarks(name);
@@ -128,9 +120,6 @@ export function withBlocksAsRows(lines: readonly Line[]): readonly Line[] | null
     const { line } = entries ?? name;
     rewritten.set(line, [{ line, text }]);
   }
-  const indexRow = heading && { line: 0, text: `index: ${cellsOf(heading).join(' ')}` };
-  return [
-    ...(indexRow ? [indexRow] : []),
-    ...lines.flatMap((line) => rewritten.get(line.line) ?? line),
-  ];
+  const rows = lines.flatMap((line) => rewritten.get(line.line) ?? line);
+  return heading.length > 0 ? [{ line: 0, text: `index: ${heading.join(' ')}` }, ...rows] : rows;
 }

@@ -1,6 +1,7 @@
 /* Detects rows of commands, which lecture slides often put under each row of terms. */
 import {
   ASSIGNMENT_COMMAND_REGEX,
+  filledCellsOf,
   isBlank,
   RAFT_KEYWORD_REGEX,
   parseTermCell,
@@ -17,9 +18,7 @@ const STARTS_WITH_VERB = new RegExp(String.raw`^\W*${VERB}`, 'i');
 const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT_COMMAND_REGEX}|\S+`, 'giu');
 
 function termsIn(row: Row): readonly number[] {
-  const numbers = wordsOf(row)
-    .filter((word) => !isBlank(word))
-    .map(parseTermCell);
+  const numbers = filledCellsOf(row).map(parseTermCell);
   return Number.isNaN(numbers[0]) ? [] : numbers.filter((term) => term > 0);
 }
 
@@ -68,9 +67,9 @@ export function findCommandRows(
     const commands = row && row.line > log.line ? commandsUnder(log, row) : null;
     return row && commands ? { log, row, commands } : [];
   });
+  const paired = new Set(found.flatMap(({ log, row }) => [log, row]));
   const lacksCommands = (row: Row, i: number): boolean =>
-    !found.some((pair) => pair.log === row || pair.row === row) &&
-    !(i === 0 && areConsecutiveNumbers(wordsOf(row)));
+    !paired.has(row) && !(i === 0 && areConsecutiveNumbers(wordsOf(row)));
   const withTerms = rows.filter((row) => termsIn(row).length > 0);
   return withTerms.some(lacksCommands)
     ? found.filter(({ row }) => COMMAND_LABEL.test(row.text))

@@ -12,10 +12,12 @@ import {
   type LogParseNote,
   type TermLog,
 } from '../log-question.js';
-import { TERM_SEQUENCE_REGEX, LogParseError, type Row } from './log-rows.js';
+import { TERM_SEQUENCE_REGEX, LogParseError, wordsOf, type Row } from './log-rows.js';
 import { looseCommand } from '../typed-commands.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
+export const filledCellsOf = (row: Row | undefined): readonly string[] =>
+  row === undefined ? [] : wordsOf(row).filter((cell) => !isBlank(cell));
 /** Parses a term written as `2`, `t2` or a spreadsheet's `2.0`. Returns NaN for anything else. */
 export const parseTermCell = (cell: string): number =>
   Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
@@ -58,16 +60,14 @@ const PAIRS = [PAIR_IN_LIST, JOINED_NUMBERS, INDEX_WITH_TERM, ALTERNATING];
 const NAMED_LIST = /\w *[:=] *[[{]/;
 /** `->` or `→` between two terms */
 const ARROW = /(?=[-=→])(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
-const STATE_AFTER_TERMS = new RegExp(
-  String.raw`(?=\p{L})(?<=\d\W+)(?:${LEADER_KEYWORD_PATTERN}|candidate|follower|${CRASHED_KEYWORD_PATTERN}|${TERM_KEYWORD_PATTERN}[ :=]*\d+)(?=\W*$)`,
-  'iu',
-);
+const STATE = String.raw`${LEADER_KEYWORD_PATTERN}|candidate|follower|${CRASHED_KEYWORD_PATTERN}|${TERM_KEYWORD_PATTERN}[ :=]*\d+`;
+const STATE_AFTER_TERMS = new RegExp(String.raw`\d\W+?(${STATE})\W{0,80}$`, 'iu');
 
 /** Refuses numbers that are grouped in any way, since they are not simply terms. */
 function checkNoGroups(row: Row, terms: string): void {
   const groups = terms.match(GROUP) ?? [];
   const hasLists = groups.length > 1 && groups.some((group) => TERM_SEQUENCE_REGEX.test(group));
-  const arePairs = groups.every((group) => group.match(/\d+|[a-z]+(?=[,\]])/gi)?.length === 2);
+  const arePairs = groups.every((group) => group.match(/\d+|[a-z](?=[,\]])/gi)?.length === 2);
   const mayBeLists = hasLists || (/\], *\[/.test(terms) && terms === row.body);
   if (NAMED_LIST.test(terms) || (!arePairs && mayBeLists))
     throw new LogParseError('several-lists', row);
@@ -99,6 +99,8 @@ export const countRowEntries = (row: Row): number =>
   cellsOf(row).filter((cell) => !isBlank(cell)).length;
 
 const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
+/** Matches `[23]` and the table cell `| 23 |`. */
+const ENCLOSED_NUMBER = /^[\s\p{Ps}]*([1-9]{2}) *[\t\p{Pe}][\s,]*$/u;
 
 export interface WrittenLog {
   readonly row: Row;
@@ -117,17 +119,18 @@ export function readLogs(
   const firstTerms = table.flatMap(([first = ''], i) =>
     loneNumbers[i] ? [] : parseTermCell(first),
   );
-  const readings = loneNumbers.map((text, i) =>
-    text !== undefined && table[i]?.length === 1 ? readLoneNumber(text, firstTerms) : null,
-  );
-  const logs = withCommands(
-    rows,
-    rows.map((row, i) => termsOf(row, readings[i]?.cells ?? table[i] ?? [])),
-  );
-  const notes = readings.flatMap((reading) => reading?.note ?? []);
-  const isFirstOfKind = (note: LogParseNote) =>
-    note === notes.find(({ kind }) => kind === note.kind);
-  return { logs, notes: notes.filter(isFirstOfKind) };
+  const notes: LogParseNote[] = [];
+  const logs = rows.map((row, i) => {
+    const cells = table[i] ?? [];
+    const text = loneNumbers[i] ?? ENCLOSED_NUMBER.exec(row.body)?.[1];
+    if (text === undefined || cells.length !== 1) return { row, terms: termsOf(row, cells) };
+    // `112` is three entries, unless the number is enclosed, contains a 0 or is another log's first term.
+    const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
+    const kind = isOneTerm ? 'read-as-one-term' : 'read-as-digits';
+    if (!notes.some((note) => note.kind === kind)) notes.push({ kind, text });
+    return { row, terms: termsOf(row, isOneTerm ? [text] : text.split('')) };
+  });
+  return { logs: withCommands(logs), notes };
 }
 
 /** True if all logs count up from the same number, as indexes do. A bare `1 2` is too common to suggest that. */
@@ -142,19 +145,9 @@ export function mayBeIndexes(logs: readonly WrittenLog[]): boolean {
   );
 }
 
-/**
- * Interprets a row with a single number. `112` is three entries, unless the number contains a 0 or is another log's
- * first term.
- */
-function readLoneNumber(text: string, firstTerms: readonly number[]) {
-  const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
-  const note: LogParseNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
-  return { cells: isOneTerm ? [text] : text.split(''), note };
-}
-
 /** Returns an error for a row that ends with a role or a current term, and otherwise null. */
 function findStateAfterTerms(row: Row): LogParseError | null {
-  const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[0];
+  const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[1];
   return state ? new LogParseError('after-terms', row, state) : null;
 }
 
@@ -188,12 +181,8 @@ export function withBareCommandsMarked(rows: readonly Row[]): readonly Row[] {
 }
 
 /** Adds the commands to the logs. Throws if only some entries have a command beside their term. */
-function withCommands(rows: readonly Row[], logs: readonly TermLog[]): readonly WrittenLog[] {
-  const table = rows.map((row, server) => ({
-    row,
-    commands: commandsIn(row),
-    terms: logs[server] ?? [],
-  }));
+function withCommands(logs: readonly Omit<WrittenLog, 'commands'>[]): readonly WrittenLog[] {
+  const table = logs.map((log) => ({ ...log, commands: commandsIn(log.row) }));
   if (table.every(({ commands }) => commands.length === 0))
     return table.map((log) => ({ ...log, commands: log.row.commands ?? [] }));
   // Blame a row that departs from most others.
@@ -204,6 +193,10 @@ function withCommands(rows: readonly Row[], logs: readonly TermLog[]): readonly 
     throw findStateAfterTerms(unclear.row) ?? new LogParseError('unclear-commands', unclear.row);
   return table;
 }
+
+/** Nothing ends the command of `1:add`, so it may include a remark. */
+const mayIncludeRemark = ({ body }: Row, command = ''): boolean =>
+  / \p{Ps}/u.test(command) || (command.includes(' ') && body.endsWith(command));
 
 const normalizeCommand = (written: string): string =>
   written.replaceAll(' ', '').replace(/<-|:?=/, '←');
@@ -225,11 +218,8 @@ export function findDifferentCommands(logs: readonly WrittenLog[]): DifferentCom
       firstByEntry.set(entry, first);
       const [one, other] = [normalizeCommand(first.command), normalizeCommand(command)];
       if (one === other) continue;
-      // Nothing ends the command of `1:add`, so it may include a remark.
       const mayEndWithRemark =
-        logs.some(
-          (log) => log.commands[i]?.includes(' ') && log.row.body.endsWith(log.commands[i] ?? ''),
-        ) &&
+        logs.some((log) => mayIncludeRemark(log.row, log.commands[i])) &&
         (one.startsWith(other) || other.startsWith(one));
       if (mayBeRemarks || mayEndWithRemark || looseCommand(one) === looseCommand(other))
         throw new LogParseError('unclear-commands', row);

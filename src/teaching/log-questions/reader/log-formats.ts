@@ -1,5 +1,4 @@
 /* Chooses one format for the whole text. The format says where each row ends. */
-import type { LogParseNote } from '../log-question.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
@@ -10,15 +9,12 @@ import {
   wordsOf,
   type Line,
   type Row,
+  type RowsWithNotes,
 } from './log-rows.js';
 
-export interface ParsedRowsWithNotes {
-  readonly rows: readonly Row[];
-  readonly notes: readonly LogParseNote[];
-}
-type Format = (line: Line) => ParsedRowsWithNotes;
+type Format = (line: Line) => RowsWithNotes;
 
-export function splitIntoRows(allLines: readonly Line[]): ParsedRowsWithNotes {
+export function splitIntoRows(allLines: readonly Line[]): RowsWithNotes {
   const lines = withListsJoined(allLines);
   const read = chooseFormat(lines.filter((line) => !isComment(line)));
   return combine(lines.map((line) => (isComment(line) ? readOneRow(line) : read(line))));
@@ -39,7 +35,7 @@ function chooseFormat(lines: readonly Line[]): Format {
   return (line) => readParts(line, readOneRow);
 }
 
-const combine = (readings: readonly ParsedRowsWithNotes[]): ParsedRowsWithNotes => ({
+const combine = (readings: readonly RowsWithNotes[]): RowsWithNotes => ({
   rows: readings.flatMap(({ rows }) => rows),
   notes: readings.flatMap(({ notes }) => notes),
 });
@@ -53,7 +49,7 @@ const STARTS_WITH_LOG = /^(?:\W*logs *:)?\P{L}*[\d[]/iu;
 const SEPARATOR = /[|;]| \/ |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))/iu;
 const partsOf = ({ text }: Line) => text.split(SEPARATOR);
 
-function readParts(line: Line, readPart: Format): ParsedRowsWithNotes {
+function readParts(line: Line, readPart: Format): RowsWithNotes {
   const parts = partsOf(line);
   if (parts.length === 1) return readPart(line);
   const outerBars = [parts[0], parts.at(-1)].filter((part) => part?.trim() === '').length;
@@ -73,7 +69,7 @@ const BAR = /[|;]/;
 const tableCellsOf = ({ text }: Line) => text.replace(/^\s*\|/, '').split(BAR);
 const rowsBetweenBars = (line: Line) => tableCellsOf(line).map((text) => rowOf({ ...line, text }));
 
-function readTableRow(line: Line): ParsedRowsWithNotes {
+function readTableRow(line: Line): RowsWithNotes {
   const parts = rowsBetweenBars(line);
   return {
     rows: areWholeRows(parts) ? parts : [rowOf(line, tableCellsOf(line).join('\t'))],
@@ -118,7 +114,7 @@ const SLASHED_PAIRS = /^\d+\/\d+(?:,\d+\/\d+)*$/;
 const isAddress = (text: string) =>
   /^[\d,/-]+$/.test(text.trim()) && !SLASHED_PAIRS.test(text.trim());
 
-function readAddress(part: Line): ParsedRowsWithNotes {
+function readAddress(part: Line): RowsWithNotes {
   const logs = isAddress(part.text) ? part.text.split('/').map(dashIfEmpty) : [part.text];
   return { rows: logs.map((text) => rowOf({ ...part, text })), notes: [] };
 }
@@ -149,7 +145,7 @@ function withListsJoined(lines: readonly Line[]): readonly Line[] {
   return lines.filter((line) => !LONE_BRACKET.test(line.text));
 }
 
-function readLists(part: Line): ParsedRowsWithNotes {
+function readLists(part: Line): RowsWithNotes {
   if (areIndexes(part.text)) return { rows: [rowOf(part, `index: ${part.text}`)], notes: [] };
   if (!isListOfLists(part.text)) return readOneRow(part);
   const rows = (part.text.match(LIST) ?? []).map((text) => rowOf({ ...part, text }));

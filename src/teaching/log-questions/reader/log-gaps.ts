@@ -1,6 +1,6 @@
 /* Distinguishes indentation from missing entries. Ignoring a real gap would shift entries to other indexes. */
 import { cellsOf, countRowEntries } from './log-entries.js';
-import type { LogParseNote } from '../log-question.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 const TAB_WIDTH = 8;
@@ -74,9 +74,9 @@ const overlap = (a: Span, b: Span) => a.start < b.end && b.start < a.end;
 
 /** Returns a log that skips an index column in a space-aligned table, if there is one. */
 function findSpacedGap(logs: readonly Row[], heading: Row): Row | undefined {
-  const indexes = spansOf(heading);
+  const indexes = spansOf(heading).slice(0, 2 * LOG_QUESTION_LIMITS.maxEntries);
   const labelsFit = logs.every(
-    ({ indent, label }) => label === '' || indent + label.length + 1 < startOf(heading),
+    ({ indent, label }) => label === '' || indent + label.length + 1 < (indexes[0]?.start ?? NaN),
   );
   const skipsIndex = (log: Row) => {
     const terms = spansOf(log);

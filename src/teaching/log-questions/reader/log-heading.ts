@@ -3,14 +3,17 @@ import { countRowEntries } from './log-entries.js';
 import { isFreeFormName } from './log-labels.js';
 import { isRoleName, joinLabelsWithNextRow } from './log-names.js';
 import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
-import { isIndexLabel, type RowsByKind } from './log-row-kinds.js';
-import { areConsecutiveNumbers, rowOf, LogParseError, wordsOf, type Row } from './log-rows.js';
+import { isIndexLabel } from './log-row-kinds.js';
+import {
+  areConsecutiveNumbers,
+  rowOf,
+  LogParseError,
+  wordsOf,
+  type Row,
+  type RowsWithNotes,
+} from './log-rows.js';
 
-interface Table {
-  readonly heading?: Row;
-  readonly logs: readonly Row[];
-  readonly notes: readonly LogParseNote[];
-}
+type Table = RowsWithNotes & { readonly heading?: Row };
 
 const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
 /** The word in `Entry 1` and `e1` */
@@ -20,21 +23,21 @@ const firstColumnCountsUp = (rows: readonly Row[]) =>
   rows.length > 1 && areConsecutiveNumbers(rows.map((row) => wordsOf(row)[0] ?? ''));
 const areNamed = (logs: readonly Row[]) => logs.every(({ label }) => label !== '');
 
-export function splitOffHeading(rows: RowsByKind): Table {
-  const [labelled, second] = rows.heading;
+export function splitOffHeading(headings: readonly Row[], logs: readonly Row[]): Table {
+  const [labelled, second] = headings;
   if (second) throw new LogParseError('given-twice', second, second.label);
-  const all = joinLabelsWithNextRow([...rows.heading, ...rows.log]);
+  const all = joinLabelsWithNextRow([...headings, ...logs]);
   const [first] = all;
   const others = joinLabelsWithNextRow(all.slice(1));
-  if (!first) return { logs: [], notes: [] };
+  if (!first) return { rows: [], notes: [] };
   const kind = labelled ? 'heading' : kindOfFirstRow(first, others);
   if (kind === 'heading') return readHeading(first, others);
   if (kind === 'probably-log')
-    return { logs: all, notes: [{ kind: 'header-kept', text: first.text }] };
+    return { rows: all, notes: [{ kind: 'header-kept', text: first.text }] };
   const isUnnamedTable =
     all.every(({ label }) => label === '') && all.some(({ body }) => body.includes('\t'));
   return {
-    logs: all,
+    rows: all,
     notes: isUnnamedTable && firstColumnCountsUp(all) ? [{ kind: 'first-column-as-terms' }] : [],
   };
 }
@@ -57,7 +60,8 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
     return standsOut && (spansLogs || startsAtOne) ? 'heading' : 'log';
   }
   const minIndexes = first.body.includes('\t') ? 2 : 3;
-  if (!spansLogs || numbers.length < minIndexes) return 'log';
+  const hasEmptyCorner = first.label === '' && /^ *[\t,]/.test(first.body) && numbers.length > 1;
+  if (!spansLogs || numbers.length < minIndexes) return hasEmptyCorner ? 'probably-log' : 'log';
   if (isFreeFormName(first.name)) throw new LogParseError('no-name', top);
   if (first.label !== '') return 'log';
   // Few logs start with 1 2 3 4, so assume a heading if enough other rows remain for a cluster.
@@ -71,22 +75,22 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
     ...heading,
     body: heading.body.replace(/^- /, '').replaceAll(WORD_BEFORE_INDEX, ''),
   });
-  if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { logs: rows, notes: [] };
+  if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { rows, notes: [] };
   if (!areConsecutiveNumbers(columns)) throw new LogParseError('other-columns', heading);
   const first = Number(columns[0]);
   const note: LogParseNote =
     first === 1 ? { kind: 'header-skipped' } : { kind: 'indexes-shifted', first };
-  if (heading.label === '' || areNamed(rows)) return { heading, logs: rows, notes: [note] };
+  if (heading.label === '' || areNamed(rows)) return { heading, rows, notes: [note] };
 
   const hasRowNumbers = firstColumnCountsUp(rows);
   const mayNameRows = heading.label === '#' ? hasRowNumbers : !isIndexLabel(heading.label);
   if (mayNameRows) {
     if (!hasRowNumbers) throw new LogParseError('no-name', rows[0] ?? heading);
     const logs = rows.map((row) => rowOf(row, `S${row.body.trimStart()}`));
-    return { heading, logs, notes: [note, { kind: 'first-column-as-names' }] };
+    return { heading, rows: logs, notes: [note, { kind: 'first-column-as-names' }] };
   }
-  if (!hasRowNumbers) return { heading, logs: rows, notes: [note] };
+  if (!hasRowNumbers) return { heading, rows, notes: [note] };
   const tooLong = rows.find((row) => countRowEntries(row) > columns.length);
   if (tooLong) throw new LogParseError('no-name', tooLong);
-  return { heading, logs: rows, notes: [note, { kind: 'first-column-as-terms' }] };
+  return { heading, rows, notes: [note, { kind: 'first-column-as-terms' }] };
 }

@@ -9,7 +9,6 @@ export const OPEN = String.raw`[\p{Ps}<]`;
 export const CLOSE = String.raw`[\p{Pe}>]`;
 
 export const SERVER_KEYWORD_PATTERN = '(?:server|node|peer|replica|服务器|节点|副本)';
-export const LOG_KEYWORD_PATTERN = anyOf('log', 'entries', '日志', '条目');
 export const INDEX_KEYWORD_PATTERN = '(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志 ?)?索引)';
 export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
 export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
@@ -20,8 +19,8 @@ export const AFTER_NAME = String.raw` *(?:\([^()]*\) *)?(?:=|:(?:t\d|empty|none|
 /** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
 const FOLLOWER_WORD = anyOf(
   `(?<!^)${FOLLOWER_KEYWORD_PATTERN}`,
-  String.raw`follower(?! ?\d| [a-z]\b)`,
-  String.raw`[跟追]随者(?!\d| \d+(?:${AFTER_NAME}|(?: ?\([\p{L}\d ,]*\))? *[\t,])| ?[a-z]\b)`,
+  String.raw`^follower(?! ?\d| [a-z]\b)`,
+  String.raw`^[跟追]随者(?!\d| \d+(?:${AFTER_NAME}|(?: ?\([\p{L}\d ,]*\))? *[\t,])| ?[a-z]\b)`,
 );
 
 const ROLE = anyOf(LEADER_KEYWORD_PATTERN, CRASHED_KEYWORD_PATTERN, FOLLOWER_WORD) + END_OF_WORD;
@@ -39,7 +38,7 @@ const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,
  * entry.
  */
 export const TRAILING_ROLES_REGEX = new RegExp(
-  String.raw` *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
+  String.raw`(?<! ) *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
   'iu',
 );
 /** Matches the end of `Leader log` and `领导者的日志`. */
@@ -116,6 +115,13 @@ const WORD_EDGE = '(?!(?<=[a-z])[a-z])';
 export const matchesWholeText = keywordTest('^', '$');
 export const containsKeyword = keywordTest(WORD_EDGE, WORD_EDGE);
 export const isServerName = (name: string): boolean => matchesWholeText(SERVER_NAME, name);
+export const isLeaderLabel = (label: string): boolean =>
+  matchesWholeText(LEADER_KEYWORD_PATTERN, label);
+export const isTermLabel = (label: string): boolean =>
+  matchesWholeText(TERM_KEYWORD_PATTERN, label);
+export const isSettingLabel = (label: string): boolean =>
+  isLeaderLabel(label) || isTermLabel(label) || matchesWholeText(CRASHED_KEYWORD_PATTERN, label);
+export const isLogLabel = (label: string): boolean => /^(?:log|entries|日志|条目)$/i.test(label);
 export const isFollower = (label: string): boolean => matchesWholeText(FOLLOWER_WORD, label);
 
 const PUNCTUATION = /[^\p{L}\d]/gu;
@@ -123,12 +129,12 @@ const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_KEYWORD_PATTERN})(?=\
 /** Normalizes a name for comparison, so that `(a)` equals `A`, and `Server 2` equals `S2` and `2`. */
 export const normalizeServerLabel = (name: string): string =>
   name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
+export const hasServer = (rows: readonly LabelledText[], server: string): boolean =>
+  rows.some(({ name }) => name && normalizeServerLabel(name) === normalizeServerLabel(server));
 
 const NUMBER_OR_LETTER = /\d+(?:\.\d+)*|(?<![\p{Script=Latin}\d_])[a-z](?![\p{Script=Latin}\d_])/u;
 export const isFreeFormName = (name: string): boolean =>
   name !== '' && !NUMBER_OR_LETTER.test(name.toLowerCase());
-const styleOf = (name: string) =>
+/** The style is the same for S1 and S2, for (a) and (b), and for Alice and Bob. */
+export const styleOf = ({ name }: LabelledText): string =>
   isFreeFormName(name) ? 'free' : name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
-/** True if two names have the same style, such as S1 and S2, (a) and (b), or Alice and Bob. */
-export const haveSameNamingStyle = (name: string, other: string): boolean =>
-  styleOf(name) === styleOf(other);

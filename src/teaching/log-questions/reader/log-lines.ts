@@ -40,23 +40,25 @@ function withoutMarkup(text: string): string {
 
 export const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
 /** Matches table borders such as `---` and `|:-|:-|`, but not the empty logs `- | - | -`. */
-const TABLE_RULE = /^(?=.*(?:---|==|:-|-:|--.*[|+])|\s*\|.*-.*\|\s*$)[\s|:+=-]*$/;
+const TABLE_RULE = /^(?=[\s|:+=-]*$)(?:.*(?:---|==|:-|-:|--(?:(?!--).)*[|+])|\s*\|[^-]*-.*\|\s*$)/;
 
 /** Excel's `sep=,` names the separator of a CSV file. */
 const SEPARATOR_HINT = /^sep=[,;|\t]+ *$/i;
 
 const cellCountOf = ({ text }: Line): number => text.split('|').length;
 
-/** True if a row like `| - |` is an empty log in a table without names, and not Markdown's header separator. */
-function isEmptyLogInTable(row: Line, lines: readonly Line[]): boolean {
-  if (!/^\s*\| +- +\|(?: +(?:- +)?\|)*\s*$/.test(row.text)) return false;
-  const [first = row, ...others] = lines.filter(({ text }) => text.includes('|'));
-  const mayBeRule =
+/** Returns the rows like `| - |` that are empty logs in a table without names, and not Markdown's header separator. */
+function emptyLogsInTable(lines: readonly Line[]): readonly Line[] {
+  const [first, ...others] = lines.filter(({ text }) => text.includes('|'));
+  if (!first || others.some(({ text }) => /^\P{L}*\p{L}.*\| *\d/u.test(text))) return [];
+  const mayBeRule = (row: Line) =>
     row === others[0] &&
     cellCountOf(row) === cellCountOf(first) &&
     row.text !== first.text &&
     others.every((other) => cellCountOf(other) <= cellCountOf(row));
-  return !mayBeRule && !others.some(({ text }) => /\p{L}.*\| *\d/u.test(text));
+  return lines.filter(
+    (row) => /^\s*\| +- +\|(?: +(?:- +)?\|)*\s*$/.test(row.text) && !mayBeRule(row),
+  );
 }
 
 export function linesOf(whole: string): readonly Line[] {
@@ -69,5 +71,6 @@ export function linesOf(whole: string): readonly Line[] {
       line: i + 1,
     }))
     .filter(({ text }) => !SEPARATOR_HINT.test(text));
-  return lines.filter((line) => !TABLE_RULE.test(line.text) || isEmptyLogInTable(line, lines));
+  const emptyLogs = new Set(emptyLogsInTable(lines));
+  return lines.filter((line) => !TABLE_RULE.test(line.text) || emptyLogs.has(line));
 }

@@ -5,7 +5,7 @@
 import type { ParsedLogs } from '../log-question.js';
 import { ASSIGNMENT_COMMAND_REGEX, RAFT_KEYWORD_REGEX } from './log-entries.js';
 import { CLOSE, OPEN, INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN } from './log-labels.js';
-import { isComment, type Line } from './log-rows.js';
+import { isComment, repeatedIn, type Line } from './log-rows.js';
 
 const SERVER = `(?:${SERVER_KEYWORD_PATTERN}|leader|follower|candidate|领导者|跟随者|候选人)`;
 /** Matches words that do not name an entry, as in `S1 (term 3)`, `i2(t1)` and `snapshot(term 2)`. */
@@ -21,6 +21,7 @@ const ENTRY_FORMS: readonly RegExp[] = [
   `${OPEN} *${NAME}[ ,]+${TERM} *${CLOSE}`,
   `${OPEN} *${TERM}[ ,:]+${NAME} *${CLOSE}`,
 ].map((source) => new RegExp(`${source}(?! *[:=])`, 'giu'));
+const REWRITTEN_ENTRY = /(?<!\d)\d+\([^()]*\)/g;
 
 const entriesIn = (lines: readonly Line[], form: RegExp): readonly RegExpExecArray[] =>
   lines.flatMap(({ text }) => (text.search(form) < 0 ? [] : [...text.matchAll(form)]));
@@ -32,21 +33,20 @@ const entriesIn = (lines: readonly Line[], form: RegExp): readonly RegExpExecArr
 function mayStartWithServers(entries: readonly RegExpExecArray[]): boolean {
   // On a single line, bars separate logs. On several lines, they separate the cells of a table.
   const isOneLine = new Set(entries.map(({ input }) => input)).size === 1;
-  const rowStart = isOneLine ? /(?:^|[|;])[\s,-]*$/ : /^[\s,;|-]*$/;
-  const names = entries
-    .filter(
-      ({ 0: entry, input, index }) => /^\p{L}/u.test(entry) && rowStart.test(input.slice(0, index)),
-    )
-    .map(({ groups }) => groups?.['name']);
-  return names.some((name) => names.indexOf(name) === names.lastIndexOf(name));
+  const rowStart = isOneLine ? /(?<=(?:^|[|;])[\s,-]*)\p{L}/uy : /(?<=^[\s,;|-]*)\p{L}/uy;
+  const names = entries.flatMap(({ input, index, groups }) => {
+    rowStart.lastIndex = index;
+    return rowStart.test(input) ? [groups?.['name']] : [];
+  });
+  return repeatedIn(names).size < new Set(names).size;
 }
 
 /** Refuses a reading that has skipped rows of named entries as titles or commands. */
 export function withoutSkippedEntries(parsed: ParsedLogs, lines: readonly Line[]): ParsedLogs {
   if ('problem' in parsed) return parsed;
-  const quoted = parsed.notes.flatMap((note) => (note.kind === 'line-skipped' ? note.text : []));
+  const quoted = new Set(parsed.notes.map((note) => note.kind === 'line-skipped' && note.text));
   const skipped = lines.filter(
-    (line) => quoted.includes(line.text.trim()) && !isComment(line) && !line.text.includes('?'),
+    (line) => quoted.has(line.text.trim()) && !isComment(line) && !line.text.includes('?'),
   );
   const [entry] =
     ENTRY_FORMS.map((form) => entriesIn(skipped, form)).find((all) => all.length > 1) ?? [];
@@ -72,8 +72,9 @@ export function readNamedEntries(
   );
   if ('problem' in parsed) return parsed;
   // A skipped line or remark with an entry in it may be a log, or may give a server's current term.
+  const written = new Set(entries.map(([entry]) => rewritten(entry)));
   const skipsEntry = parsed.notes.some(
-    (note) => 'text' in note && entries.some(([entry]) => note.text.includes(rewritten(entry))),
+    (note) => 'text' in note && note.text.match(REWRITTEN_ENTRY)?.some((one) => written.has(one)),
   );
   const notes = parsed.notes.filter(({ kind }) => kind !== 'numbers-as-terms');
   return skipsEntry ? null : { ...parsed, notes };

@@ -1,10 +1,10 @@
 /* The names of the logs. Names that cannot tell the logs apart are replaced by S1, S2 and so on. */
-import type { ParsedRowsWithNotes } from './log-formats.js';
 import {
   AFTER_NAME,
   containsKeyword,
   FOLLOWER_KEYWORD_PATTERN,
-  haveSameNamingStyle,
+  styleOf,
+  isLeaderLabel,
   isFollower,
   isFreeFormName,
   isServerName,
@@ -19,7 +19,10 @@ import {
   rowOf,
   TERM_SEQUENCE_REGEX,
   LogParseError,
+  isLoneLabel,
+  repeatedIn,
   type Row,
+  type RowsWithNotes,
 } from './log-rows.js';
 import { serverName } from '../term-logs.js';
 
@@ -60,16 +63,11 @@ function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
 
 const LIST_NUMBER = /^[|\s]*[([]?(\d)[.)\]](?!\d)/;
 
-/** Treats list numbers such as `(2)` as names. If every number has brackets, they are terms instead. */
-function withListNumbersAsNames(rows: readonly Row[]): readonly Row[] {
+/** Returns the rows whose list number, such as `(2)`, is a name. If every number has brackets, they are terms instead. */
+function listItemsOf(rows: readonly Row[]): readonly Row[] {
   const items = rows.filter(({ text }) => LIST_NUMBER.test(text));
   const hasBareNumber = items.some(({ text }) => /(?<![([])\b\d/.test(text));
-  if (!hasBareNumber || !areRowNumbers(numbersIn(items, LIST_NUMBER))) return rows;
-  return rows.map((row) =>
-    items.includes(row) && row.label === ''
-      ? rowOf(row, row.body.replace(LIST_NUMBER, '$&:'))
-      : row,
-  );
+  return hasBareNumber && areRowNumbers(numbersIn(items, LIST_NUMBER)) ? items : [];
 }
 
 /** Removes the space from a name such as `S 1` at the start of a row. Other rows are returned unchanged. */
@@ -86,20 +84,22 @@ function withNameJoined(row: Row): Row {
  * Rejoins names such as `S 1`, which result from copying S₁ from a PDF. The number is part of the name if a colon
  * follows or if it distinguishes the rows.
  */
-export function rejoinSplitServerNames(written: readonly Row[]): ParsedRowsWithNotes {
-  const names = written.map((row) => withNameJoined(row).name);
+export function rejoinSplitServerNames(written: readonly Row[]): RowsWithNotes {
+  const named = written.map(withNameJoined).filter(({ name }) => name !== '');
+  const sharedStyles = repeatedIn(named.map(styleOf));
+  const repeatedNames = repeatedIn(named.map(({ name }) => name));
+  const unclearStyles = new Set(named.filter(({ name }) => repeatedNames.has(name)).map(styleOf));
   const notes: LogParseNote[] = [];
   const rows = written.map((row) => {
     const joined = withNameJoined(row);
     if (joined === row || /^\d *(?:\(.*\) *)?[:=](?: +(?!\p{L})|$)/u.test(row.body)) return joined;
-    const alike = names.filter((name) => haveSameNamingStyle(name, joined.name));
-    const areDistinct = alike.length > 1 && new Set(alike).size === alike.length;
+    const areDistinct = sharedStyles.has(styleOf(joined)) && !unclearStyles.has(styleOf(joined));
     if (areDistinct && (!isRoleName(row.name) || row.body.includes(':'))) {
       if (!/[:=]/.test(row.body)) notes.push({ kind: 'first-column-as-names' });
       return joined;
     }
     if (!areDistinct && normalizeServerLabel(row.name) !== 's') return row;
-    if (names.filter((name) => name !== '').length === 1) throw new LogParseError('no-name', row);
+    if (named.length === 1) throw new LogParseError('no-name', row);
     notes.push({ kind: 'first-column-as-terms' });
     return row;
   });
@@ -107,20 +107,18 @@ export function rejoinSplitServerNames(written: readonly Row[]): ParsedRowsWithN
 }
 
 /** Decides whether each row's first number is part of its label or a term, by comparing the rows. */
-export function disambiguateLeadingNumbers(rows: readonly Row[]): ParsedRowsWithNotes {
+export function disambiguateLeadingNumbers(rows: readonly Row[]): RowsWithNotes {
   const followers = followersWithoutNumbers(rows);
-  const numbered = rowsWithNumbers(rows);
+  const unspaced = new Set([...followers, ...rowsWithNumbers(rows)]);
+  const items = new Set(listItemsOf(rows).filter(({ label }) => label === ''));
   return {
-    rows: withListNumbersAsNames(rows).map((row) =>
-      followers.includes(row) || numbered.includes(row)
-        ? rowOf(row, row.text.replace(/[ :]/, ': '))
-        : row,
-    ),
+    rows: rows.map((row) => {
+      if (items.has(row)) return rowOf(row, row.body.replace(LIST_NUMBER, '$&:'));
+      return unspaced.has(row) ? rowOf(row, row.text.replace(/[ :]/, ': ')) : row;
+    }),
     notes: followers.length > 0 ? [{ kind: 'first-column-as-terms' }] : [],
   };
 }
-
-const isLoneLabel = (row: Row) => row.label !== '' && hasNoEntries(row);
 
 /** Joins each label with the entries on the line below it, if all labels are on lines of their own. */
 export function joinLabelsWithNextRow(rows: readonly Row[]): readonly Row[] {
@@ -201,8 +199,7 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
 }
 
 /** True for a row like `leader: 2`, which could be a setting or a one-entry log. */
-const looksLikeSetting = ({ label, body }: Row) =>
-  matchesWholeText(LEADER_KEYWORD_PATTERN, label) && /^ *\d *$/.test(body);
+const looksLikeSetting = ({ label, body }: Row) => isLeaderLabel(label) && /^ *\d *$/.test(body);
 
 export function readNames(logs: readonly Row[]): { names: string[]; notes: LogParseNote[] } {
   const stray = logs.find(isStrayWord);
@@ -212,7 +209,7 @@ export function readNames(logs: readonly Row[]): { names: string[]; notes: LogPa
   const typical = named[Math.floor(named.length / 2)];
   if (!typical || logs.length === 1) return { names: usualNames, notes: [] };
 
-  const oddRows = named.filter(({ name }) => !haveSameNamingStyle(name, typical.name));
+  const oddRows = named.filter((row) => styleOf(row) !== styleOf(typical));
   const unclear = oddRows.find(
     (row) =>
       !isClearlyLog(row, logs.indexOf(row)) ||

@@ -116,7 +116,7 @@ const placeOf = (pair: Pair): Line => ({ line: pair.line, text: pair.numbers.joi
 const columnOf = (log: PairLog, column: number): number[] =>
   log.map(({ numbers }) => numbers[column] ?? NaN);
 const firstOf = (logs: readonly PairLog[], column: number): number =>
-  columnOf(logs.flat(), column)[0] ?? NaN;
+  logs.find((log) => log.length > 0)?.[0]?.numbers[column] ?? NaN;
 
 /** Returns the position of the first log whose numbers in this column do not count up from the common start, or -1. */
 const findMiscountedLog = (logs: readonly PairLog[], column: number): number =>
@@ -148,9 +148,8 @@ export function withTermsOfPairs(
   placeholders: readonly WrittenLog[],
   { pairs, heading }: PairedText,
 ): { logs: readonly WrittenLog[]; notes: readonly LogParseNote[] } | null {
-  const unused = pairs.filter(({ line }) =>
-    placeholders.some(({ row }) => (row.entriesLine ?? row.line) === line),
-  );
+  const logLines = new Set(placeholders.map(({ row }) => row.entriesLine ?? row.line));
+  const unused = pairs.filter(({ line }) => logLines.has(line));
   if (unused.length !== placeholders.flatMap(({ terms }) => terms).length) return null;
   const logs = placeholders.map(({ terms }) => unused.splice(0, terms.length));
   const [first] = logs.flat();
@@ -161,11 +160,9 @@ export function withTermsOfPairs(
   if (order === null && stated.length > 0) return null;
   if (order === null) throw new LogParseError('pair-order', placeOf(first));
 
-  const [term, index, command] = [
-    order.indexOf('term'),
-    order.indexOf('index'),
-    order.indexOf('command'),
-  ];
+  const term = order.indexOf('term');
+  const index = order.indexOf('index');
+  const command = order.indexOf('command');
   const [miscounted] = index === -1 ? [] : (logs[findMiscountedLog(logs, index)] ?? []);
   if (miscounted) throw new LogParseError('pair-indexes', placeOf(miscounted));
   const firstIndex = index === -1 ? 1 : firstOf(logs, index);

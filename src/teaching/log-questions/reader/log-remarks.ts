@@ -4,10 +4,12 @@
  */
 import { commandsIn, isBlank } from './log-entries.js';
 import {
-  haveSameNamingStyle,
+  styleOf,
   CLOSE,
-  LOG_KEYWORD_PATTERN,
-  matchesWholeText,
+  isFollower,
+  isLogLabel,
+  isSettingLabel,
+  hasServer,
   FOLLOWER_KEYWORD_PATTERN,
   containsKeyword,
   isServerName,
@@ -19,22 +21,35 @@ import {
 } from './log-labels.js';
 import type { LogParseNote } from '../log-question.js';
 import { isRoleName } from './log-names.js';
-import { FAILURE, mayChangeAnswers, NON_LOG_STATE_REGEX, withoutMentions } from './log-roles.js';
-import { hasNoEntries, LogParseError, wordsOf, type Row } from './log-rows.js';
+import {
+  FAILURE,
+  isOnlyRole,
+  mayChangeAnswers,
+  NON_LOG_STATE_REGEX,
+  withoutMentions,
+} from './log-roles.js';
+import { hasNoEntries, LogParseError, wordsOf, type Row, type RowsWithNotes } from './log-rows.js';
 
 const WORD = /\p{L}{2}|\p{Script=Han}/u;
 export const STARTS_WITH_WORD_REGEX = new RegExp(`^(?:[a-z] )?(?:${WORD.source})`, 'iu');
 const SEVERAL_CELLS = /[^\s,] *[\t|;]\s*[^\s|;]|,[^\s,\p{Script=Han}]/u;
 const TERMS = /(?<!\d)\d\d?(?:[ ,]+|\p{Pe}[ ,]*\p{Ps})t?\d\d?(?!\d)/iu;
 const QUESTION = /^(?=.*\S\?[\s,]*$).*?(?:\p{L}{2} \p{L}|\p{Script=Han}{3}).*\S\?[\s,]*$/u;
-const TITLE_WORD = 'logs|problem|question|answer|example|quiz|exercise|source|日志|问题|答案';
+/** Words that never name a server or a log. */
+const CAPTION_WORD =
+  'problem|question|answer|example|quiz|exercise|source|note|hint|time|marks|points|问题|答案';
+const TITLE_WORD = `${CAPTION_WORD}|logs|日志`;
 const SERVER = String.raw`(?:s|(?:${SERVER_KEYWORD_PATTERN}|follower) ?)\d|${SERVER_KEYWORD_PATTERN} [a-z]|\([a-g]\)`;
+const EMPTY_SERVER = new RegExp(`(${SERVER})(?: is empty| ?的日志[为是]空)`, 'i');
 /** Matches a term at the start of a text, but not the number in `5 servers` or in a date. */
 const STARTS_WITH_TERM = /^[^\p{L}\d]*t?\d\d?(?![\d\p{L}]|-\p{L}| [a-z]{3,}s\b| \p{Script=Han})/iu;
 /** Matches words that begin like a server's row, or that say that its log is empty. */
-const SERVER_ROW = String.raw`^(?:${FOLLOWER_KEYWORD_PATTERN}|candidate|候选人|(?:\p{L}{1,8} ?)?${LEADER_KEYWORD_PATTERN}|${SERVER_KEYWORD_PATTERN})(?:[_-]\d|(?: [a-z])? (?:\p{Ps}?t?\d|-$)|.*[为是]空)`;
-/** Matches an entry or another log in what would be a remark: `1:mov`, `2 x=3` or `slow S2: 1`. */
-const ENTRY_IN_REMARK = /^[^\p{L}\d]*t?\d+ ?(?:[:,\p{Ps}]|\w+ ?[=←])|\t *t?\d|\bs\d *: *\d/iu;
+const SERVER_ROW = String.raw`^(?:${FOLLOWER_KEYWORD_PATTERN}|candidate|候选人|(?:\p{L}{1,8} ?)?${LEADER_KEYWORD_PATTERN}|${SERVER_KEYWORD_PATTERN})(?:[_-]\d|(?: [a-z])? (?:\p{Ps}?t?\d|-$)|.*[为是]空(?!时))`;
+/** Matches an entry in what would be a remark: `1:mov`, `2 x=3` or `then 2`. */
+const ENTRY_IN_REMARK =
+  /^[^\p{L}\d]*(?:t?\d{1,9} ?(?:[:,\p{Ps}]|\w+ ?[=←])|(?:then|and|plus|然后) ?t?\d+$)/iu;
+/** Matches further cells or another log in what would be a remark, as in `slow S2: 1`. */
+const LOG_IN_REMARK = /\t *t?\d|\bs\d *: *\d/i;
 const ENTRY_IN_BRACKETS = /\p{Ps}(?:\d+ \p{L}+|\p{L}[\w=←]*,? \d+)\p{Pe}/u;
 /** Matches any one mark, such as a tick. */
 const SYMBOL = String.raw`(?!\uFFFD)[\p{So}√×]\p{Variation_Selector}?`;
@@ -59,7 +74,7 @@ const PLAIN_WORD = String.raw`(?!(?:${ENTRY_WORD})(?:\W*$|\W+\w*\d))(?:(?=${WORD
 const CHINESE_NUMBERS = String.raw`[一二三四五六七八九十\s,]+$|等等|空操作|快照`;
 /** Matches plain words after the entries, as in `1 1 2 longest log`. */
 const BARE_REMARK = new RegExp(
-  String.raw`(?<![\s,])(?!\d)(?<=^[\d\s,t[\]-]*[\d\]-]|[^\P{Pe})]|>)(?:[\s,:]+(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
+  String.raw`(?<![\s,])(?!\d)(?<=^[\d\s,t[\]-]{0,400}[\d\]-]|[^\P{Pe})]|>)(?:[\s,:]+(?![\s,:])(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
   'iu',
 );
 /** The forms of a remark after the last entry. Brackets and bare words come last, because they can also be commands. */
@@ -82,6 +97,24 @@ export function isStatementAboutCluster({ text }: Row): boolean {
   return isAboutServer || (!isQuestion && NON_LOG_STATE_REGEX.test(text));
 }
 
+/** Matches words that may pick out a server or a term, as in `崩溃：第二台` and `崩溃：全部`. */
+const CHINESE_VALUE = /[一二两三四五六七八九十甲乙丙丁全都所其最首末个台者人空]|节点|服务器|副本/;
+
+/** True for Chinese words after a keyword or a server that give it no value: `崩溃：之后` or `S3 的日志最新`. */
+function isChinesePhrase(row: Row, rows: readonly Row[]): boolean {
+  const { label, name, body } = row;
+  if (label === '' || !/^\p{Script=Han}+。?$/u.test(body)) return false;
+  const others = rows.filter((other) => other !== row);
+  if (isServerName(name)) return body.startsWith('的日志') && hasServer(others, name);
+  if (!isSettingLabel(label) || CHINESE_VALUE.test(body)) return false;
+  // Without a first server, `领导者：无` may be an empty log.
+  if (/^[无未没]/.test(body)) return hasServer(others, '1');
+  const mayBeName = others.some(
+    (other) => /^\p{Script=Han}+$/u.test(other.name) && !isLogLabel(other.name),
+  );
+  return !mayBeName && rows.find((other) => other.label !== '' || TERMS.test(other.text)) === row;
+}
+
 /**
  * True if a row is prose: either a question, or a phrase that merely starts with a keyword, such as `Leader election`.
  */
@@ -92,6 +125,7 @@ export function isSentence(row: Row, rows: readonly Row[]): boolean {
   if (label !== '' && !containsKeyword(`${TITLE_WORD}|q`, name) && STARTS_WITH_TERM.test(row.body))
     return false;
   if (QUESTION.test(text)) return !TERMS.test(text) && !isStatementAboutCluster(row);
+  if (isChinesePhrase(row, rows)) return !isStatementAboutCluster(row);
   const hasKeyword = label !== '' && !isServerName(name) && /^\p{L}+(?: \p{L}{2,})+:?$/u.test(text);
   if (!hasKeyword || hasNoEntries(row) || isStatementAboutCluster(row)) return false;
   const nameWords = new Set(rows.flatMap((other) => other.name.toLowerCase().split(' ')));
@@ -104,15 +138,21 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
   const isWords = STARTS_WITH_WORD_REGEX.test(text) && !SEVERAL_CELLS.test(text) && !isBlank(text);
   if (!isWords || isStatementAboutCluster(row) || containsKeyword(SERVER_ROW, text)) return false;
   if (TERMS.test(text) || (!hasNoEntries(row) && !WORD.test(body))) return false;
-  const hasBlocks = logs.some((log) => matchesWholeText(LOG_KEYWORD_PATTERN, log.name));
-  if (hasBlocks && mayChangeAnswers(/\(.*/.exec(text)?.[0] ?? '')) return false;
+  const emptyServer = EMPTY_SERVER.exec(text)?.[1];
+  if (emptyServer && !hasServer(logs, emptyServer)) return false;
+  const hasBlocks = logs.some((log) => isLogLabel(log.name));
+  if (hasBlocks && (isOnlyRole(text) || mayChangeAnswers(/\(.*/.exec(text)?.[0] ?? '')))
+    return false;
   if (label === '')
     return commandsIn(row).length < 2 || !/^\S+ \W?\d/.test(text) || /^(?:fig|图)/i.test(text);
+  const mayBeEntry =
+    commandsIn(row).length > 0 || logs.some((log) => log !== row && log.line === row.line);
+  if (containsKeyword(CAPTION_WORD, name) && !mayBeEntry) return true;
   const isRowOfBlock =
     name === '日志' &&
     /[\d-]/.test(body) &&
     logs.some((other) => other !== row && other.name === name);
-  // Above the logs, `Time: 10 min` is a title.
+  // Above the logs, `Duration: 10 min` is a title.
   const isAmount =
     /^ *\d+ \D*$/.test(body) &&
     !isRoleName(name) &&
@@ -121,8 +161,10 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
   if (containsKeyword(TITLE_WORD, name)) return true;
   const isAboveCluster = row === logs[0] && logs.length > 3 && /^s ?1$/i.test(logs[1]?.name ?? '');
   if (isAboveCluster && name === '')
-    return hasNoEntries(row) ? label.endsWith('日志') : /^\p{Lo}{2,}$/u.test(body);
-  const isLikeLog = logs.some((other) => other !== row && haveSameNamingStyle(name, other.name));
+    return hasNoEntries(row)
+      ? label.endsWith('日志') || isFollower(label)
+      : /^\p{Lo}{2,}$/u.test(body);
+  const isLikeLog = logs.some((other) => other !== row && styleOf(other) === styleOf(row));
   return name !== '' && !isServerName(name) && !isLikeLog;
 }
 
@@ -141,17 +183,18 @@ export function isSubfigureLabel(row: Row, place: number, logs: readonly Row[]):
 export function splitOffTrailingRemarks(
   logs: readonly Row[],
   forms: readonly RegExp[],
-): { logs: readonly Row[]; notes: readonly LogParseNote[] } {
+): RowsWithNotes {
   const notes: LogParseNote[] = [];
   const wordAfterEntries = new Map<string, string>();
   function withoutRemark(log: Row, form: RegExp): Row {
     const match = form.exec(log.body);
     if (match === null) return log;
-    const text = match.groups?.['remark']?.replace(/[\s,]+$/, '') ?? '';
+    const text = match.groups?.['remark']?.replace(/(?<![\s,])[\s,]+$/, '') ?? '';
     const body = log.body.slice(0, match.index);
     const isLikeEntries =
       form === BRACKETED_REMARK && /\d/.test(text) && ENTRY_IN_BRACKETS.test(body);
-    if (isLikeEntries || ENTRY_IN_REMARK.test(text)) return log;
+    const hasEntry = ENTRY_IN_REMARK.test(text) && !/^\s+(?:<-|←|#|\/\/) \d/.test(match[0]);
+    if (isLikeEntries || hasEntry || LOG_IN_REMARK.test(text)) return log;
     const roles = `(${text.replace(/^[^\p{L}\d]+/u, '')})`;
     if (TRAILING_ROLES_REGEX.test(roles))
       return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
@@ -165,5 +208,5 @@ export function splitOffTrailingRemarks(
     notes.push({ kind: 'remark-skipped', text });
     return { ...log, body };
   }
-  return { logs: logs.map((log) => forms.reduce(withoutRemark, log)), notes };
+  return { rows: logs.map((log) => forms.reduce(withoutRemark, log)), notes };
 }

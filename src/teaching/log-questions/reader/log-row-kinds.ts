@@ -2,16 +2,17 @@
 import { findCommandRows } from './log-command-rows.js';
 import { commandsIn, isBlank, parseTermCell, withBareCommandsMarked } from './log-entries.js';
 import {
-  CRASHED_KEYWORD_PATTERN,
+  hasServer,
   INDEX_KEYWORD_PATTERN,
   isFollower,
   isServerName,
   normalizeServerLabel,
   matchesWholeText,
-  LEADER_KEYWORD_PATTERN,
+  isLeaderLabel,
+  isSettingLabel,
   TRAILING_ROLES_REGEX,
   SERVER_KEYWORD_PATTERN,
-  TERM_KEYWORD_PATTERN,
+  isTermLabel,
 } from './log-labels.js';
 import {
   isSubfigureLabel,
@@ -25,22 +26,24 @@ import {
   areConsecutiveNumbers,
   hasNoEntries,
   isComment,
+  isEmpty,
   LogParseError,
   wordsOf,
   type Row,
 } from './log-rows.js';
 
 type RowKind = 'empty' | 'title' | 'setting' | 'heading' | 'log';
-export type RowsByKind = Readonly<Record<RowKind, readonly Row[]>>;
+type RowsByKind = Readonly<Record<RowKind, Row[]>>;
 
+const REPEATABLE_LABELS = ['terms?|任期', '副本'];
+const SERVERS_TITLE = new RegExp(String.raw`^${SERVER_KEYWORD_PATTERN}: *\p{Lo}*$`, 'iu');
 const WORD_BEFORE_INDEXES = /^\p{L}{2,}(?= +1 +2 +3[\d ]*$)/u;
 
 /** Treats a row like `slot 1 2 3` as the index heading if it is directly above the first server's log. */
 function withIndexLabel(row: Row, below: Row | undefined): Row {
   const isAboveFirst =
     below !== undefined &&
-    (/^(?:\D*1|a|l)$/.test(normalizeServerLabel(below.name)) ||
-      matchesWholeText(LEADER_KEYWORD_PATTERN, below.label));
+    (/^(?:\D*1|a|l)$/.test(normalizeServerLabel(below.name)) || isLeaderLabel(below.label));
   const isIndexRow = row.label === '' && isAboveFirst && WORD_BEFORE_INDEXES.test(row.text);
   return isIndexRow
     ? { ...row, label: 'index', body: row.text.replace(WORD_BEFORE_INDEXES, '') }
@@ -49,34 +52,33 @@ function withIndexLabel(row: Row, below: Row | undefined): Row {
 
 export function classifyRows(written: readonly Row[]): RowsByKind {
   const rows = written.map((row, i) => withIndexLabel(row, written[i + 1]));
-  const byKind: Record<RowKind, Row[]> = {
-    empty: [],
-    title: [],
-    setting: [],
-    heading: [],
-    log: [],
-  };
-  const content = rows.filter((row) => !isHeading(row) && !isSetting(row, rows));
-  const commandsOfLogs = findCommandRows(content.filter((row) => !isEmpty(row)));
-  const commandRows = commandsOfLogs.map(({ row }) => row);
-  const withCommands = (row: Row): Row => {
-    const { commands } = commandsOfLogs.find(({ log }) => log === row) ?? {};
-    return commands ? { ...row, commands } : row;
-  };
-  const possibleLogs = content.filter(
-    (row) => !commandRows.includes(row) && !isSentence(row, rows),
-  );
-  for (const row of rows)
-    byKind[commandRows.includes(row) ? 'title' : kindOf(row, rows, possibleLogs)].push(row);
-  const captions = byKind.log.filter(isSubfigureLabel);
-  return {
-    ...byKind,
-    title: [...captions, ...byKind.title],
-    log: byKind.log
-      .filter((row) => !captions.includes(row))
-      .map(withCommands)
-      .map(withRolesSplitOff),
-  };
+  const keywordLogs = new Set(REPEATABLE_LABELS.flatMap((label) => logsLabelled(label, rows)));
+  const settings = new Set(rows.filter((row) => !keywordLogs.has(row) && isSetting(row, rows)));
+  const headings = new Set(rows.filter((row) => !keywordLogs.has(row) && isHeading(row)));
+  const content = rows.filter((row) => !headings.has(row) && !settings.has(row));
+  const commandRows = findCommandRows(content.filter((row) => !isEmpty(row)));
+  const sentences = rows.filter((row) => isSentence(row, rows));
+  const skipped = new Set([...commandRows.map(({ row }) => row), ...sentences]);
+  const possibleLogs = content.filter((row) => !skipped.has(row));
+
+  function kindOf(row: Row, i: number): RowKind {
+    if (isEmpty(row)) return 'empty';
+    if (isComment(row) || skipped.has(row)) return 'title';
+    if (settings.has(row)) return 'setting';
+    if (SERVERS_TITLE.test(row.text) && isServerName(rows[i + 1]?.name ?? '')) return 'title';
+    if (headings.has(row)) return 'heading';
+    if (isTitle(row, possibleLogs)) return 'title';
+    if (isLog(row)) return 'log';
+    throw new LogParseError('not-a-log', row);
+  }
+  const byKind: RowsByKind = { empty: [], title: [], setting: [], heading: [], log: [] };
+  for (const [i, row] of rows.entries()) byKind[kindOf(row, i)].push(row);
+  const captions = new Set(byKind.log.filter(isSubfigureLabel));
+  const commands = new Map(commandRows.map((found) => [found.log, found.commands]));
+  const log = byKind.log
+    .filter((row) => !captions.has(row))
+    .map((row) => withRolesSplitOff({ ...row, commands: commands.get(row) ?? [] }));
+  return { ...byKind, title: [...captions, ...byKind.title], log };
 }
 
 function withRolesSplitOff(log: Row): Row {
@@ -91,29 +93,13 @@ function mayBeLog(row: Row): boolean {
 }
 
 /**
- * True if the rows labelled `term` are logs instead of settings. That requires several such rows, and no other row that
- * could be a log.
+ * Returns the rows with a label such as `term` if they are logs instead of settings or headings. That requires several
+ * such rows, and no other row that could be a log.
  */
-function areTermRowsLogs(rows: readonly Row[]): boolean {
-  const termRows = rows.filter(({ label }) => /^(?:terms?|任期)$/i.test(label));
-  return termRows.length > 1 && rows.every((row) => termRows.includes(row) || !mayBeLog(row));
-}
-
-export const isEmpty = (row: Row): boolean => row.label === '' && hasNoEntries(row);
-
-function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): RowKind {
-  if (isEmpty(row)) return 'empty';
-  if (isComment(row) || isSentence(row, rows)) return 'title';
-  if (isSetting(row, rows)) return 'setting';
-  if (
-    matchesWholeText(`${SERVER_KEYWORD_PATTERN}:`, row.text) &&
-    isServerName(rows[rows.indexOf(row) + 1]?.name ?? '')
-  )
-    return 'title';
-  if (isHeading(row)) return 'heading';
-  if (isTitle(row, possibleLogs)) return 'title';
-  if (isLog(row)) return 'log';
-  throw new LogParseError('not-a-log', row);
+function logsLabelled(keyword: string, rows: readonly Row[]): readonly Row[] {
+  const hasLabel = ({ label }: Row) => matchesWholeText(keyword, label);
+  const labelled = rows.filter(hasLabel);
+  return labelled.length > 1 && rows.filter(mayBeLog).every(hasLabel) ? labelled : [];
 }
 
 /**
@@ -121,10 +107,9 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
  * beside `follower: 1`, or `leader: 1(add)` beside other logs with commands.
  */
 function isSetting(row: Row, rows: readonly Row[]): boolean {
-  if (hasNoEntries(row)) return false;
-  if (matchesWholeText(TERM_KEYWORD_PATTERN, row.label)) return !areTermRowsLogs(rows);
-  const isLeader = matchesWholeText(LEADER_KEYWORD_PATTERN, row.label);
-  if (!isLeader && !matchesWholeText(CRASHED_KEYWORD_PATTERN, row.label)) return false;
+  if (hasNoEntries(row) || !isSettingLabel(row.label)) return false;
+  if (isTermLabel(row.label)) return true;
+  const isLeader = isLeaderLabel(row.label);
   const words = wordsOf({ ...row, body: row.body.replace(MARKED_REMARK, '') });
   const startsWithEntries =
     /^t\d+$/i.test(words[0] ?? '') ||
@@ -136,12 +121,10 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
   const wouldBeSeveralLeaders = isLeader && words.length > 1;
   const namedBelow = rows
     .slice(rows.indexOf(row))
-    .filter(({ name }) => name !== '' && !matchesWholeText(TERM_KEYWORD_PATTERN, name));
-  const hasServer = (key: string) =>
-    rows.some(({ name }) => name !== '' && normalizeServerLabel(name) === key);
+    .filter(({ name }) => name !== '' && !isTermLabel(name));
   // Above S2 and S3, or above (a) and (b), `leader: 2` is the first log.
   const namesNoServer =
-    namedBelow.length > 1 && !(hasServer('1') && hasServer(normalizeServerLabel(words[0] ?? '')));
+    namedBelow.length > 1 && !(hasServer(rows, '1') && hasServer(rows, words[0] ?? ''));
   return !wouldBeSeveralLeaders && !namesNoServer && !rows.some(({ label }) => isFollower(label));
 }
 

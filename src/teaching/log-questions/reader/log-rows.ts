@@ -1,6 +1,6 @@
 /* A row is a line, or one of several logs on a line. */
 import { INDEX_KEYWORD_PATTERN, splitOffLabel, type LabelledText } from './log-labels.js';
-import type { LogInputProblem } from '../log-question.js';
+import type { LogInputProblem, LogParseNote } from '../log-question.js';
 
 export interface Line {
   readonly line: number;
@@ -17,6 +17,13 @@ export interface Row extends Line, LabelledText {
   readonly entriesLine?: number;
 }
 
+export interface RowsWithNotes {
+  readonly rows: readonly Row[];
+  readonly notes: readonly LogParseNote[];
+}
+
+export const noteSkipped = (text: string): LogParseNote => ({ kind: 'line-skipped', text });
+
 /** Thrown when the input cannot be parsed. `parseLogs` catches it and returns the problem. */
 export class LogParseError extends Error {
   readonly problem: LogInputProblem;
@@ -28,12 +35,20 @@ export class LogParseError extends Error {
 
 export const wordsOf = ({ body }: Row): readonly string[] => body.match(/[^\s,()[\]{}]+/g) ?? [];
 export const hasNoEntries = ({ body }: Row): boolean => /^[\s,]*$/.test(body);
+export const isEmpty = (row: Row): boolean => row.label === '' && hasNoEntries(row);
+export const isLoneLabel = (row: Row): boolean => row.label !== '' && hasNoEntries(row);
 export const isComment = ({ text }: Line): boolean => /^\s*(?:#+|\/\/) *\p{L}{2}/u.test(text);
 
 export const TERM_SEQUENCE_REGEX = /\d[ ,]+t?\d/i;
 export const areConsecutiveNumbers = (cells: readonly string[]): boolean =>
   cells.length > 0 &&
   cells.every((cell, i) => /^\d/.test(cell) && Number(cell) === Number(cells[0]) + i);
+
+/** Returns the values that occur more than once. */
+export function repeatedIn<Value>(values: readonly Value[]): ReadonlySet<Value> {
+  const lastPlaces = new Map(values.map((value, i) => [value, i]));
+  return new Set(values.filter((value, i) => lastPlaces.get(value) !== i));
+}
 
 const POSITION_WORD = '(?:log )?(?:position|slot|entry number)s?|(?:日志)?位置';
 /** Matches an index row with a trailing label: `1 2 3 log index`, as in Figure 7, or `7 8 9 <- log position`. */

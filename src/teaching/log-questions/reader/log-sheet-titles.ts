@@ -1,18 +1,20 @@
 /*
  * Detects spreadsheet titles. They are padded with empty cells, so `Report,,,` looks like a server with an empty log.
  */
-import {
-  haveSameNamingStyle,
-  isFollower,
-  isFreeFormName,
-  normalizeServerLabel,
-} from './log-labels.js';
+import { isFollower, isFreeFormName, normalizeServerLabel, styleOf } from './log-labels.js';
 import { isRoleName } from './log-names.js';
 import { isTitle } from './log-remarks.js';
-import { isEmpty, isHeading } from './log-row-kinds.js';
-import { rowOf, type Row } from './log-rows.js';
+import { isHeading } from './log-row-kinds.js';
+import {
+  isEmpty,
+  noteSkipped,
+  repeatedIn,
+  rowOf,
+  type Row,
+  type RowsWithNotes,
+} from './log-rows.js';
 
-const EMPTY_CELLS = /[,;][\s,;]*$/;
+const EMPTY_CELLS = /(?<![\s,;])\s*[,;][\s,;]*$/;
 const withoutEmptyCells = (row: Row): Row =>
   rowOf({ ...row, text: row.text.replace(EMPTY_CELLS, '') });
 
@@ -20,24 +22,19 @@ const withoutEmptyCells = (row: Row): Row =>
  * True if a row could be a title: words followed by empty cells. Roles do not count, and neither do names in a series
  * such as `host-0`, `host-1`.
  */
-function mayBeTitle(row: Row, rows: readonly Row[]): boolean {
+function mayBeTitle(row: Row, sharedStyles: ReadonlySet<string>): boolean {
   const { text, label, name } = row;
   if (!EMPTY_CELLS.test(text) || isRoleName(name) || isFollower(label)) return false;
-  const isInSeries =
-    name !== '' &&
-    !isFreeFormName(name) &&
-    rows.some((other) => other !== row && haveSameNamingStyle(name, other.name));
+  const isInSeries = name !== '' && !isFreeFormName(name) && sharedStyles.has(styleOf(row));
   return !isInSeries && isTitle(withoutEmptyCells(row), []);
 }
 
 /** Separates the padded titles at the top from the other rows. A row that may be an empty log is not a title. */
-export function splitOffSheetTitles(rows: readonly Row[]): {
-  titles: readonly Row[];
-  rows: readonly Row[];
-} {
-  const start = rows.findIndex((row) => !isEmpty(row) && !mayBeTitle(row, rows));
+export function splitOffSheetTitles(rows: readonly Row[]): RowsWithNotes {
+  const sharedStyles = repeatedIn(rows.map(styleOf));
+  const start = rows.findIndex((row) => !isEmpty(row) && !mayBeTitle(row, sharedStyles));
   const first = rows[start];
-  if (first === undefined) return { titles: [], rows };
+  if (first === undefined) return { rows, notes: [] };
   const top = rows.slice(0, start);
   const table = rows.slice(start, rows.findLastIndex((row) => !isEmpty(row)) + 1);
   const startsTable =
@@ -51,7 +48,7 @@ export function splitOffSheetTitles(rows: readonly Row[]): {
       !isEmpty(row) && (startsTable || (i < gap && isFreeFormName(first.name)) || row.label === ''),
   );
   return {
-    titles: titles.map(withoutEmptyCells),
+    notes: titles.map((title) => noteSkipped(withoutEmptyCells(title).text)),
     rows: rows.filter((row) => !titles.includes(row)),
   };
 }

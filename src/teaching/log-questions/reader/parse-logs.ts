@@ -31,8 +31,8 @@ import {
 } from '../log-question.js';
 import { splitOffTrailingRemarks, TRAILING_REMARK_FORMS } from './log-remarks.js';
 import { notesForIgnoredRemarks } from './log-roles.js';
-import { classifyRows, isEmpty } from './log-row-kinds.js';
-import { LogParseError, type Line, type Row } from './log-rows.js';
+import { classifyRows } from './log-row-kinds.js';
+import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
@@ -67,24 +67,26 @@ function readText(text: string): ParsedLogs {
   const parsed = withoutSkippedEntries(readWithoutPointers(lines), lines);
   if ('question' in parsed && parsed.question.logs.some((log) => log.length > 0)) return parsed;
   // If all logs are empty, rows of named entries may have been skipped as titles.
-  const named = readNamedEntries(lines, readWithoutPointers);
+  const named = readNamedEntries(lines, (all) => orAsBlocks(readWithoutPointers(all), all));
   const entry = OBJECT_IN_LIST.exec(text)?.groups?.['entry'];
   if (entry !== undefined) {
     const line = text.slice(0, text.indexOf(entry)).split('\n').length;
     return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
   if ('problem' in parsed)
-    return readWithVariablesAsNames(text) ?? named ?? orProblem(() => readBlocks(lines)) ?? parsed;
+    return readWithVariablesAsNames(text) ?? named ?? orAsBlocks(parsed, lines);
   return named !== null && 'question' in named ? named : parsed;
 }
 
-/** Reads a block of rows for each server. Returns null if the text has no blocks. */
-function readBlocks(lines: readonly Line[]): ParsedLogs | null {
-  const rows = withBlocksAsRows(lines);
-  return rows && readWithoutPointers(rows);
+/** Replaces a refusal by reading a block of rows for each server, if the text has blocks. */
+function orAsBlocks(parsed: ParsedLogs, lines: readonly Line[]): ParsedLogs {
+  return orProblem(() => {
+    const rows = 'problem' in parsed && withBlocksAsRows(lines);
+    return rows ? readWithoutPointers(rows) : parsed;
+  });
 }
 
-function orProblem<Result>(read: () => Result): Result | ParsedLogs {
+function orProblem<Result>(read: () => Result): Result | Pick<LogParseError, 'problem'> {
   try {
     return read();
   } catch (error) {
@@ -110,12 +112,11 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
 
 /** Reads the lines, and skips with a note those that only point at an entry. */
 function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
-  const pointers = findPointerLines(lines);
-  const parsed = readTermsOrPairs(lines.filter((line) => !pointers.includes(line)));
+  const pointers = new Set(findPointerLines(lines));
+  const parsed = readTermsOrPairs(lines.filter((line) => !pointers.has(line)));
   if ('problem' in parsed) return parsed;
-  const skipped = new Set(pointers.map(({ text }) => text.trim()));
-  const notes = [...skipped].map((text): LogParseNote => ({ kind: 'line-skipped', text }));
-  return { ...parsed, notes: [...notes, ...parsed.notes] };
+  const skipped = new Set([...pointers].map(({ text }) => text.trim()));
+  return { ...parsed, notes: [...[...skipped].map(noteSkipped), ...parsed.notes] };
 }
 
 function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
@@ -131,20 +132,20 @@ function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
     if (kind === 'pair-order' || kind === 'pair-indexes') return parsed;
     return kind === 'pairs' || !hasPairs || plain.problem.kind === 'several-lists' ? plain : parsed;
   }
+  // Quote a skipped line as the user wrote it, without placeholders.
+  const written = new Map(paired.lines.map(({ text }, i) => [text.trim(), lines[i]?.text.trim()]));
   const notes = parsed.notes.map((note) =>
-    note.kind === 'line-skipped' ? { ...note, text: asWritten(note.text, paired, lines) } : note,
+    note.kind === 'line-skipped' ? noteSkipped(written.get(note.text) ?? note.text) : note,
   );
   return { ...parsed, notes };
 }
 
-/** Returns a line as the user wrote it, given its text with placeholders. Any other text is returned unchanged. */
-const asWritten = (text: string, paired: PairedText, lines: readonly Line[]): string =>
-  lines[paired.lines.findIndex((line) => line.text.trim() === text)]?.text.trim() ?? text;
-
 /** Reads the lines as they are, or else without the remarks after their logs. */
 function readWithRemarks(lines: readonly Line[], paired: PairedText | null): ParsedLogs {
+  const split = orProblem(() => readRows(lines));
+  if ('problem' in split) return split;
   const read = (forms: readonly RegExp[]) =>
-    orProblem(() => completed(readQuestion(lines, paired, forms)));
+    orProblem(() => completed(readQuestion(split, paired, forms)));
   return TRAILING_REMARK_FORMS.reduce(
     (parsed, forms) => ('problem' in parsed ? read(forms) : parsed),
     read([]),
@@ -162,24 +163,26 @@ function completed(read: ReturnType<typeof readQuestion>): ParsedLogs {
   return problem ? { problem } : { question, notes: [...read.notes, ...added] };
 }
 
-function readQuestion(
-  lines: readonly Line[],
-  paired: PairedText | null,
-  remarkForms: readonly RegExp[],
-) {
+/** Splits the lines into rows, settles where their labels end, and classifies them. */
+function readRows(lines: readonly Line[]) {
   const split = splitIntoRows(lines);
   const excess = split.rows.filter((row) => !isEmpty(row))[MAX_ROWS];
   if (excess) throw new LogParseError('text-too-long', excess);
   const sheet = splitOffSheetTitles(split.rows);
   const joined = rejoinSplitServerNames(sheet.rows);
   const labelled = disambiguateLeadingNumbers(joined.rows);
-  const rows = classifyRows(labelled.rows);
+  const notes = [split, joined, labelled, sheet].flatMap((step) => step.notes);
+  return { ...classifyRows(labelled.rows), notes };
+}
+
+function readQuestion(
+  rows: ReturnType<typeof readRows>,
+  paired: PairedText | null,
+  remarkForms: readonly RegExp[],
+) {
   const remarks = splitOffTrailingRemarks(rows.log, remarkForms);
-  const {
-    heading,
-    logs: logRows,
-    notes: headingNotes,
-  } = splitOffHeading({ ...rows, log: withBareCommandsMarked(remarks.logs) });
+  const marked = withBareCommandsMarked(remarks.rows);
+  const { heading, rows: logRows, notes: headingNotes } = splitOffHeading(rows.heading, marked);
   const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const written = readLogs(logRows, margin);
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);
@@ -190,12 +193,8 @@ function readQuestion(
   const { names, notes: nameNotes } = readNames(logRows);
   const table = { logs: logRows, names, settings: rows.setting };
   const notes: LogParseNote[] = [
-    ...split.notes,
-    ...joined.notes,
-    ...labelled.notes,
-    ...[...sheet.titles, ...rows.title].map(
-      (title) => ({ kind: 'line-skipped', text: title.text }) as const,
-    ),
+    ...rows.notes,
+    ...rows.title.map(({ text }) => noteSkipped(text)),
     ...logRows.flatMap(notesForIgnoredRemarks),
     ...remarks.notes,
     ...headingNotes,
@@ -209,24 +208,19 @@ function readQuestion(
     ...settingNotes(table),
   ];
   const distinctNotes = new Map(notes.map((note) => [JSON.stringify(note), note])).values();
-  return {
-    question: inUsualOrder(
-      {
-        logs,
-        ...readSettings(table),
-        ...(commands.flat().some(Boolean) && { commands }),
-        ...(differentCommands && { differentCommands }),
-      },
-      names,
-    ),
-    notes: [...distinctNotes],
+  const question = {
+    logs,
+    ...readSettings(table),
+    ...(commands.flat().some(Boolean) && { commands }),
+    ...(differentCommands && { differentCommands }),
   };
+  return { question: inUsualOrder(question, names), notes: [...distinctNotes] };
 }
 
 /** True if an empty row lies between unnamed logs, where the user may have meant it as an empty log. */
 function mayHideEmptyLog(logs: readonly Row[], emptyRows: readonly Row[]): boolean {
   const lines = logs.filter(({ label }) => label === '').map(({ line }) => line);
-  return emptyRows.some(({ line }) => line > Math.min(...lines) && line < Math.max(...lines));
+  return emptyRows.some(({ line }) => line > (lines[0] ?? 0) && line < (lines.at(-1) ?? 0));
 }
 
 /**

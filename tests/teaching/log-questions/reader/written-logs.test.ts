@@ -7,9 +7,9 @@ import { judgeReading, writeLogs } from './written-logs.js';
 it.each(Array.from({ length: sampleSize(10) }, (_, i) => i + 1))(
   'reads written logs as they were meant, or refuses them (seed %i)',
   (seed) => {
-    const results = writeLogs(40, seed).map(({ text, question }) => ({
-      text,
-      result: judgeReading(parseLogs(text), question),
+    const results = writeLogs(40, seed).map((written) => ({
+      text: written.text,
+      result: judgeReading(parseLogs(written.text), written),
     }));
     expect(results.filter(({ result }) => result === 'misread')).toEqual([]);
     expect(results.filter(({ result }) => result === 'read').length).toBeGreaterThan(20);
@@ -29,6 +29,11 @@ it.each([
   ['S1: 1 2 2\nS2: 1 2 ✓\nS3: 1 ✗ behind', '1 2 2 | 1 2 | 1; remark-skipped; remark-skipped'],
   ['S1: 1 1\n │ │\nS2: 1\n | |\nS3: 1', '1 1 | 1 | 1; line-skipped; line-skipped'],
   ['S1: [1 add] [1 mov] [2 jmp]\nS2: [1 add] (slow)\nS3: -', '1 1 2 | 1 | -; remark-skipped'],
+  [',1,2\n,1,1\n,1,\n,1,3', '1 2 | 1 1 | 1 | 1 3; header-kept'],
+  ['S1: [1 2]\nS2: [23]\nS3: [1]', '1 2 | 23, | 1; read-as-one-term'],
+  ['现任领导者\n日志：1 1\n节点 2\n日志：1\n节点 3\n日志：1', 'not-a-log in line 1'],
+  ['崩溃：第二台\nS1: 1 1\nS2: 1\nS3: 1', 'unknown-server in line 1'],
+  ['1:add 1:cmp [behind]\n1:add 1:cmp\n-', 'unclear-commands in line 2'],
 ])('reads %j as %s', (text, expected) => {
   expect(read(text)).toBe(expected);
 });
@@ -49,6 +54,9 @@ it.each([
   'Ann: 1(add)',
   '(follower)',
   '⋮',
+  'S2: 1 ✓ then 2',
+  'The log of S2 is empty',
+  `S2: 1 (${'follower '.repeat(32)}3`,
   `S2: 1 ${'写入 '.repeat(32)}3`,
 ])('refuses the line %j, and quotes it as typed', (typed) => {
   const parsed = parseLogs(`S1: 1 1\n${typed}\nS3: 1`);

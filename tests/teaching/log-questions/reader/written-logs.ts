@@ -1,6 +1,7 @@
 /* Writes known logs in the notations of docs/reference/log-formats.md, with the words and marks that people add. */
 import * as fc from 'fast-check';
 import type {
+  LogParseNote,
   LogQuestion,
   ParsedLogs,
 } from '../../../../src/teaching/log-questions/log-question.js';
@@ -11,7 +12,7 @@ const sometimes = (choices: string, usual = '') =>
 
 /** None of these gives its server a role. */
 const REMARKS =
-  'slow¦longest log¦behind the leader¦same as the leader¦next to leader¦not leader¦never crashed¦not down¦will be leader¦slowed down¦leader unknown¦较慢¦最长¦落后于领导人¦落后于领导者¦与领导人一致¦和领导者相同¦未崩溃¦未宕机¦没有宕机¦不是领导人¦非领导者';
+  'slow¦longest log¦behind the leader¦same as the leader¦next to leader¦not leader¦never crashed¦not down¦will be leader¦slowed down¦leader unknown¦较慢¦最长¦落后于领导人¦落后于领导者¦与领导人一致¦和领导者相同¦未崩溃¦未宕机¦没有宕机¦不是领导人¦非领导者¦不能当选领导人¦崩溃后重启';
 
 /** In a form, # is a server's number and @ its letter. %T, %I and %C are an entry's term, index and command. */
 const styles = fc.record({
@@ -45,7 +46,7 @@ const styles = fc.record({
   ),
   rolePlace: oneOf('label¦end¦line¦setting¦name'),
   title: sometimes(
-    'Logs:¦Figure 7¦Leader election¦Server logs¦# notes¦Who can be elected?¦第3题¦日志：¦节点日志如下：¦服务器的日志：¦跟随者日志不一致¦领导者的日志最长¦领导人选举¦副本日志¦崩溃恢复¦谁能当选？',
+    'Logs:¦Figure 7¦Leader election¦Server logs¦# notes¦Who can be elected?¦第3题¦日志：¦节点日志如下：¦服务器的日志：¦跟随者日志不一致¦领导者的日志最长¦领导人选举¦副本日志¦崩溃恢复¦崩溃：之后¦Marks: 5 (2 each)¦谁能当选？',
   ),
   remark: sometimes(REMARKS),
   remarkForm: oneOf('label¦label¦line¦ (%)¦（%）¦ <- %¦ # %¦ %¦ ✗ %¦ [%]'),
@@ -99,6 +100,7 @@ function write(style: Style): WrittenLogs {
   ];
   return {
     text: lines.filter(Boolean).join('\n'),
+    otherReading: notesForOtherReading(style),
     question: {
       logs,
       ...(role !== '' && (isLeader(role) ? { leader: 0 } : { crashed: [0] })),
@@ -110,20 +112,21 @@ function write(style: Style): WrittenLogs {
 interface WrittenLogs {
   readonly text: string;
   readonly question: LogQuestion;
+  /** If the text has a second meaning, the notes that say that it was chosen. */
+  readonly otherReading: readonly LogParseNote['kind'][];
 }
 
-/**
- * Without names, a first row 1 2 3 4 is indexes, and bars and semicolons separate logs. `[23]` is one term. In
- * `跟随者 2 1`, nothing shows where the name ends.
- */
-const hasOneMeaning = ({ name, row, logs, whole }: Style): boolean =>
-  !(name === '' && String(logs[0]) === '1,2,3,4') &&
-  !(whole === 'digits' && row.includes('[')) &&
-  !(name === '' && /[|;]/.test(row)) &&
-  !(/^(?:跟随者|Follower|S) #/.test(name) && row.startsWith('~ ~'));
+/** An unnamed first row 1 2 3 4 may be indexes, `[23]` may be one term, and the 2 of `跟随者 2 1` may be a term. */
+function notesForOtherReading({ name, row, logs, whole }: Style): LogParseNote['kind'][] {
+  const kinds: LogParseNote['kind'][] = [];
+  if (name === '' && String(logs[0]) === '1,2,3,4') kinds.push('header-skipped');
+  if (whole === 'digits' && /[[|]/.test(row)) kinds.push('read-as-one-term');
+  if (name.endsWith(' #') && row.startsWith('~ ~')) kinds.push('first-column-as-terms');
+  return kinds;
+}
 
 export const writeLogs = (numRuns: number, seed: number): readonly WrittenLogs[] =>
-  fc.sample(styles.filter(hasOneMeaning), { numRuns, seed, unbiased: true }).map(write);
+  fc.sample(styles, { numRuns, seed, unbiased: true }).map(write);
 
 const meaningOf = ({
   logs,
@@ -136,8 +139,9 @@ const meaningOf = ({
 
 export function judgeReading(
   parsed: ParsedLogs,
-  meant: LogQuestion,
-): 'read' | 'refused' | 'misread' {
+  { question, otherReading }: WrittenLogs,
+): 'read' | 'noted' | 'refused' | 'misread' {
   if ('problem' in parsed) return 'refused';
-  return meaningOf(parsed.question) === meaningOf(meant) ? 'read' : 'misread';
+  if (meaningOf(parsed.question) === meaningOf(question)) return 'read';
+  return parsed.notes.some(({ kind }) => otherReading.includes(kind)) ? 'noted' : 'misread';
 }
