@@ -183,7 +183,8 @@ describe('raftarium check', () => {
       // The pipe stays open as long as the wrapper's child lives. Unlike a pid, it does not count zombies.
       const pipe = join(folder, 'pipe');
       const started = join(folder, 'started');
-      const wrapper = `(touch "${started}"; exec sleep 600) > "${pipe}" & wait`;
+      // The watchdog starts just after the program. This output blocks until the command reads it, which is later.
+      const wrapper = `head -c 2000000 /dev/zero; (touch "${started}"; exec sleep 600) > "${pipe}" & wait`;
       const reader = spawn('sh', ['-c', `mkfifo "${pipe}" && exec cat "${pipe}"`]);
       onTestFinished(() => void reader.kill());
       await expect.poll(() => existsSync(pipe)).toBe(true);
