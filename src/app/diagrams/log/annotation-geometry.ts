@@ -58,7 +58,7 @@ const MAX_JOINED_CHECKS = 3;
  * corner.
  */
 export const SIDE_BADGE_MIN_CELL_WIDTH_EM = 5;
-const BADGE_RADIUS_EM = { side: 0.56, corner: 0.46, dot: 0.22 } as const;
+const BADGE_RADIUS_EM = { side: 0.48, corner: 0.46, dot: 0.22 } as const;
 const BALLOT_WIDTH_EM = 2.1;
 
 /**
