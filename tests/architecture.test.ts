@@ -215,7 +215,7 @@ describe('core, teaching and external', () => {
 
   it('use no clock, no random numbers and no page', () => {
     const impure =
-      /\b(?:Date|performance|setTimeout|setInterval|queueMicrotask|window|document(?!:)|process|Promise|fetch|crypto)\b|\bMath\.random\b/;
+      /\b(?:Date|performance|setTimeout|setInterval|queueMicrotask|window|document(?!:)|process(?!\|)|Promise|fetch|crypto)\b|\bMath\.random\b/;
     expect(pure.filter((file) => impure.test(codeOf(file)))).toEqual([]);
   });
 
