@@ -169,7 +169,8 @@ test.describe('On a phone', () => {
   }) => {
     await page.setViewportSize({ width: 844, height: 340 });
     await app.open('/lesson/write/?speed=1');
-    await page.getByRole('button', { name: lessonActionLabel('write', 1) }).tap();
+    // Two quick taps on this spot would be a double tap, which the lesson ignores.
+    await page.getByRole('button', { name: lessonActionLabel('write', 1) }).press('Enter');
     await expect(page.locator('.lesson-card .seen')).toBeAttached();
     await page.getByRole('button', { name: words.lesson.next }).tap();
     await page.locator('.answers button').last().tap();
