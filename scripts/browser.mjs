@@ -47,7 +47,10 @@ export function findChromium() {
   );
 }
 
-/** Firefox and WebKit, each with the path of its driver (null if it is missing) and the Debian packages that contain it. */
+/**
+ * Firefox and WebKit, each with the path of its driver (null if it is missing) and the Debian packages that contain it.
+ * Any one group of packages will do. WebKit's driver has another name in Debian 12 and Ubuntu 24.04 than in later ones.
+ */
 export function findOtherBrowsers() {
   const hasXvfb = candidatesOnPath(['Xvfb']).some(existsSync);
   const drivers = candidatesOnPath(hasXvfb ? ['WebKitWebDriver'] : []);
@@ -55,12 +58,15 @@ export function findOtherBrowsers() {
     {
       name: 'Firefox',
       path: candidatesOnPath(['firefox-esr', 'firefox']).find(isWorkingBrowser) ?? null,
-      packages: ['firefox-esr'],
+      packageGroups: [['firefox-esr']],
     },
     {
       name: 'WebKit',
       path: drivers.find(existsSync) ?? null,
-      packages: ['webkit2gtk-driver', 'xvfb'],
+      packageGroups: [
+        ['webkitgtk-webdriver', 'xvfb'],
+        ['webkit2gtk-driver', 'xvfb'],
+      ],
     },
   ];
 }

@@ -52,7 +52,7 @@ function installMissingBrowsers() {
     env.CI === undefined ? [] : findOtherBrowsers().filter(({ path }) => path === null);
   installDebianPackages([
     ...(findChromium() === null ? [CHROMIUM_PACKAGES] : []),
-    ...missingBrowsers.map(({ packages }) => packages),
+    ...missingBrowsers.flatMap(({ packageGroups }) => packageGroups),
   ]);
   if (findChromium() === null) downloadChromium();
 }
@@ -64,6 +64,7 @@ if (findChromium() === null) {
   );
   exit(1);
 }
-for (const { name, path, packages } of findOtherBrowsers()) {
-  if (path === null) console.log(`To test in ${name} too, install ${packages.join(' and ')}.`);
+for (const { name, path, packageGroups } of findOtherBrowsers()) {
+  const choices = packageGroups.map((group) => group.join(' and '));
+  if (path === null) console.log(`To test in ${name} too, install ${choices.join(', or ')}.`);
 }

@@ -1,32 +1,49 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-/** How long `npm run test:all` takes on two cores, which is what GitHub gives a private repository. */
-const ALL_TESTS_MINUTES = 57;
+/** An upper bound for either the unit or the browser tests on two cores, which GitHub gives a private repository. */
+const LONGEST_STAGE_MINUTES = 40;
 
-/** The name and text of each job that runs tests. */
-const testJobs = readdirSync('.github/workflows').flatMap((file) => {
-  const [, jobs = ''] = readFileSync(`.github/workflows/${file}`, 'utf8').split(/^jobs:\n/m);
-  return jobs
+/** The package with WebKit's driver in each of GitHub's images. */
+const WEBKIT_PACKAGES: Record<string, string> = {
+  'ubuntu-24.04': 'webkit2gtk-driver',
+  'ubuntu-26.04': 'webkitgtk-webdriver',
+};
+
+const jobs = readdirSync('.github/workflows').flatMap((file) => {
+  const [, texts = ''] = readFileSync(`.github/workflows/${file}`, 'utf8').split(/^jobs:\n/m);
+  return texts
     .split(/^ {2}(?=[\w-]+:$)/m)
-    .filter((job) => /npm test|test:\w+|vitest/.test(job))
-    .map((job) => [`${job.split(':')[0]} in ${file}`, job] as const);
+    .map((text) => ({ name: `${text.split(':')[0]} in ${file}`, text }));
 });
 
-it('The jobs that run tests are found', () => {
-  expect(testJobs.map(([name]) => name)).toEqual(
-    expect.arrayContaining(['test in ci.yml', 'quick-test in ci.yml', 'publish in release.yml']),
-  );
+const jobsWith = (pattern: RegExp) => jobs.filter(({ text }) => pattern.test(text));
+const namesOfJobsWith = (pattern: RegExp) => jobsWith(pattern).map(({ name }) => name);
+
+it.each([
+  ['typecheck', 'types-and-lint'],
+  ['lint', 'types-and-lint'],
+  ['test:unit', 'unit-test'],
+  ['test:browser', 'browser-test'],
+])('`npm run %s` runs only in the job %s', (script, job) => {
+  expect(namesOfJobsWith(new RegExp(`npm run ${script}`))).toEqual([`${job} in ci.yml`]);
 });
 
-it.each(testJobs)('The job %s may take twice as long as all tests', (_, job) => {
-  const minutes = Number(/timeout-minutes: (\d+)/.exec(job)?.[1]);
-  expect(minutes).toBeGreaterThanOrEqual(2 * ALL_TESTS_MINUTES);
+it('The package is published only after those jobs', () => {
+  expect(namesOfJobsWith(/uses: \.\/\.github\/workflows\/ci\.yml/)).toEqual(['ci in release.yml']);
+  expect(jobsWith(/npm publish/)).toMatchObject([{ text: expect.stringContaining('needs: ci\n') }]);
 });
 
-it.each(testJobs.filter(([, job]) => job.includes('test:all')))(
-  'The job %s installs what the WebKit tests need',
-  (_, job) => {
-    expect(job).toMatch(/sudo apt-get install .* webkit2gtk-driver xvfb$/m);
-  },
-);
+it.each(jobsWith(/npm test|test:\w+/))('The job $name has twice the time it needs', ({ text }) => {
+  const minutes = Number(/timeout-minutes: (\d+)/.exec(text)?.[1]);
+  expect(minutes).toBeGreaterThanOrEqual(2 * LONGEST_STAGE_MINUTES);
+});
+
+it('Every job on Ubuntu names its version', () => {
+  expect(namesOfJobsWith(/ubuntu-(?!\d)/)).toEqual([]);
+});
+
+it.each(jobsWith(/test:browser/))('The job $name installs its image’s WebKit', ({ text }) => {
+  const [, image = ''] = /runs-on: (.+)/.exec(text) ?? [];
+  expect(text).toMatch(new RegExp(`apt-get install .* ${WEBKIT_PACKAGES[image]} xvfb$`, 'm'));
+});

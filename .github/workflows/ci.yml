@@ -3,22 +3,33 @@ on:
   push:
     branches: [main]
   pull_request:
+  # release.yml runs these jobs before it publishes.
+  workflow_call:
 
 permissions:
   contents: read
 
+# The version of Ubuntu is pinned, because the names of its packages change.
 jobs:
-  test:
-    runs-on: ubuntu-latest
-    # `test:all` takes about an hour on the two cores of a private repository's runner.
-    timeout-minutes: 120
+  types-and-lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run typecheck
+      - run: npm run lint
+
+  unit-test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     strategy:
       matrix:
-        # The page does not depend on the version of Node.js, so the browser tests run only once.
-        include:
-          - { node: 20, script: 'test:unit' }
-          - { node: 22, script: 'test:unit' }
-          - { node: 24, script: 'test:all' }
+        node: [20, 22, 24]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -31,15 +42,32 @@ jobs:
           cache: false
       # The tests with a real etcd are skipped without it.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
-      # The runner has Chromium and Firefox. The tests install WebKit only as root, and skip it if it is missing.
-      - if: matrix.script == 'test:all'
-        run: sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
-      - run: npm run ${{ matrix.script }}
+      - run: npm run test:unit
+
+  browser-test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      # The runner has Chromium and Firefox. Tests that need etcd or WebKit are skipped without them.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server webkit2gtk-driver xvfb
+      - run: npm ci
+      - run: npm run test:browser -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   quick-test:
+    # These systems do not hold up a release.
+    if: github.ref_type != 'tag'
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 120
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:

@@ -7,29 +7,25 @@ on:
 
 permissions:
   contents: read
-  id-token: write
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
   publish:
-    runs-on: ubuntu-latest
-    # `test:all` takes about an hour on the two cores of a private repository's runner.
-    timeout-minutes: 120
+    needs: ci
+    permissions:
+      contents: read
+      id-token: write
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm
-      - uses: actions/setup-go@v6
-        with:
-          go-version: stable
-          cache: false
-      # The tests with a real etcd are skipped without it.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
-      # The runner has Chromium and Firefox. The tests install WebKit only as root, and skip it if it is missing.
-      - run: sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
-      - run: npm run test:all
       - name: The tag is the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       # A provenance statement names the repository.
