@@ -1,21 +1,17 @@
 /** Sums up the reports of Vitest and Playwright. */
-import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { readReport } from './test-reports.mjs';
 
 const MAX_MESSAGE_LINES = 6;
-const VITEST_REPORTS = ['test-results/sample.json', 'test-results/unit.json'];
 
 /** @typedef {{ fullName: string, status: string, failureMessages: string[] }} UnitTest */
-
-/** Parses a JSON report. Returns an empty object if there is none, as when the test runner could not start. */
-function readReport(/** @type {string} */ path) {
-  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
-}
 
 /** Each failed unit test with the start of its error. Vitest's own list has scrolled away by the end of a run. */
 export function formatFailedUnitTests() {
   /** @type {{ name: string, assertionResults: UnitTest[] }[]} */
-  const files = VITEST_REPORTS.flatMap((path) => readReport(path).testResults ?? []);
+  const files = [readReport('test'), readReport('test:unit')].flatMap(
+    (report) => report.testResults ?? [],
+  );
   return files.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status === 'failed')
@@ -32,8 +28,8 @@ export function formatFailedUnitTests() {
  * `test:unit` repeats the tests of `npm test` at full size, so the latter counts only if it alone has failing tests.
  */
 export function formatTotals(/** @type {readonly string[]} */ failedScripts) {
-  const [sample, unit] = VITEST_REPORTS.map(readReport);
-  const browser = readReport('test-results/browser.json').stats ?? {};
+  const [sample, unit] = [readReport('test'), readReport('test:unit')];
+  const browser = readReport('test:browser').stats ?? {};
   /** @type {Record<string, number | undefined>} */
   const failedTests = {
     test: sample.numFailedTests,
