@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { latestAttempt } from '../../src/app/features/log-questions/exercise-attempts.js';
-import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
-import { createRaftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
@@ -17,8 +15,7 @@ import {
   parseScenario,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
-import { returningVisitorPreferences } from '../support/preferences.js';
-import { documentOf, installSamplesOf, progressIn } from './stored-samples.js';
+import { documentOf, installSamplesOf, openWithoutNotes, progressIn } from './stored-samples.js';
 
 /* Files, results and browser storage of release f4cce3b5. Every later release must read them in the same way. */
 
@@ -26,12 +23,8 @@ const readSample = installSamplesOf('f4cce3b5');
 const readFile = (name: string) => documentOf(parseRunFile(readSample(name), 0));
 const afterEqualsSign = (name: string) => readSample(name).trim().split('=')[1]!;
 
-function openingWorldOf(document: ScenarioDocument) {
-  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  expect(openRunDocument(page, document)).toEqual([]);
-  expect(page.store.getState().loadNotes).toBeNull();
-  return page.playhead().moment.world;
-}
+const openingWorldOf = (document: ScenarioDocument) =>
+  openWithoutNotes(document).playhead().moment.world;
 
 it.each([
   ['a file', () => readSample('run-version-7.json')],

@@ -1,15 +1,26 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, vi } from 'vitest';
+import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { loadLessonProgress } from '../../src/app/features/lesson/progress-storage.js';
 import { buildLessonResult } from '../../src/app/features/lesson/submit-result.js';
+import { openRunDocument } from '../../src/app/store/runs/run-document.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
 
 export function documentOf(read: ValidationResult<ScenarioDocument>): ScenarioDocument {
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value;
+}
+
+/** Opens a run on a new page, which must report no problem and no difference from the saved run. */
+export function openWithoutNotes(document: ScenarioDocument): Raftarium {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  expect(openRunDocument(page, document)).toEqual([]);
+  expect(page.store.getState().loadNotes).toBeNull();
+  return page;
 }
 
 export function progressIn(read: ValidationResult<ScenarioDocument>): object {

@@ -25,7 +25,8 @@ it.each(links)('the released link "%s" opens the state that it showed', async (_
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   expect(openRunDocument(raftarium, read.value)).toEqual([]);
   const { time, events, servers } = raftarium.playhead().moment.world;
-  expect({ time, events, servers: servers.map(summarizeServer) }).toEqual(link.must);
+  const values = 'values' in link.must ? servers.map(({ machine }) => machine) : undefined;
+  expect({ time, events, servers: servers.map(summarizeServer), values }).toEqual(link.must);
   expect(raftarium.store.getState().loadNotes).toBeNull();
 });
 
