@@ -6,6 +6,7 @@ import type { Origin } from '../../src/core/simulation/world.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import { parseCall, parseTranscripts } from '../compat/transcript.js';
 import { expect, test } from './support/fixtures.js';
+import { IS_SOAK } from './support/soak.js';
 
 /* `tests/compat` shows that the package plays each transcript as recorded. The element must answer each call alike. */
 
@@ -47,7 +48,10 @@ async function answersOfElement([link, calls]: readonly [string, readonly Call[]
   return { answers, servers: frame.raftarium.world().servers };
 }
 
-for (const file of ['commands', 'editable-lines']) {
+/** The element passes every edit on in the same way, so every sixth editable line is enough outside a soak. */
+const STRIDE_BY_FILE = { commands: 1, 'editable-lines': IS_SOAK ? 1 : 6 };
+
+for (const [file, stride] of Object.entries(STRIDE_BY_FILE)) {
   test(`With normal motion, the element answers the transcripts of ${file} as the package does`, async ({
     page,
   }) => {
@@ -57,7 +61,8 @@ for (const file of ['commands', 'editable-lines']) {
     );
     await page.goto('/course.html');
     const text = readFileSync(`tests/compat/transcripts/${file}.txt`, 'utf8');
-    for (const { subject, program } of parseTranscripts(text)) {
+    const transcripts = parseTranscripts(text).filter((_, i) => i % stride === 0);
+    for (const { subject, program } of transcripts) {
       const [start, ...calls] = program.map(parseCall);
       const link = await encodeRunLink({
         run: { origin: start!.fields as unknown as Origin, branches: [RUN_FILE_DEFAULTS.branch] },

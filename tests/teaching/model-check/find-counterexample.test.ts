@@ -223,9 +223,11 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     ['an empty heartbeat', { 'follower-commit': 'leaderCommit' }, 'early-beat'],
     ['a late reply, for any edited line', { 'newer-reply': 'term ≠ currentTerm' }, 'late'],
   ])('has a model that includes %s', (_, edits, what) => {
-    const { broken } = search({ edits });
-    expect(broken?.steps.map((step) => 'move' in step && step.move.action.what)).toContain(what);
-    expectValidCounterexample(broken);
+    const actionsIn = ({ broken }: ModelCheckResult): readonly string[] =>
+      broken?.steps.flatMap((step) => ('move' in step ? step.move.action.what : [])) ?? [];
+    const result = search({ edits }, (found) => actionsIn(found).includes(what));
+    expect(actionsIn(result)).toContain(what);
+    expectValidCounterexample(result.broken);
   });
 
   it('plays a second write while the first is in flight', () => {
