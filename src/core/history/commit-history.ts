@@ -114,3 +114,7 @@ export function findLastReplication(
     if (isWanted(history.at(position))) return history.at(position);
   return null;
 }
+
+/** Returns the record of the latest term in which a leader committed entries, or null. */
+export const findLastCommit = (history: CommitHistory): TermReplication | null =>
+  findLastReplication(history, ({ committedUpTo }) => committedUpTo > 0);

@@ -1,4 +1,5 @@
 import {
+  findLastCommit,
   findLastReplication,
   hasEntryAt,
   type TermReplication,
@@ -99,7 +100,7 @@ export function lastCommittedEntry({ safety, commits }: WorldWithCommitHistory):
   readonly entry: Entry | null;
 } {
   const { committed } = safety;
-  const latest = findLastReplication(commits, ({ committedUpTo }) => committedUpTo > 0);
+  const latest = findLastCommit(commits);
   const index = latest?.committedUpTo ?? 0;
   return index > committed.length && latest?.log.has(index) === true
     ? { index, entry: latest.log.at(index) }
@@ -109,7 +110,7 @@ export function lastCommittedEntry({ safety, commits }: WorldWithCommitHistory):
 /** Lists the committed entries of a simulated cluster, including those of which no running server knows. */
 export function committedEntriesOf({ safety, commits }: WorldWithCommitHistory): readonly Entry[] {
   const marked = Array.from(safety.committed, ({ entry }) => entry);
-  const latest = findLastReplication(commits, ({ committedUpTo }) => committedUpTo > 0);
+  const latest = findLastCommit(commits);
   const next = marked.length + 1;
   return latest?.log.has(next)
     ? [...marked, ...latest.log.slice(next, latest.committedUpTo)]

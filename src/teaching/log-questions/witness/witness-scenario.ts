@@ -17,7 +17,7 @@ import {
 } from '../term-logs.js';
 import type { CommandSource } from '../typed-commands.js';
 import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
-import { findLastReplication } from '../../../core/history/commit-history.js';
+import { findLastCommit } from '../../../core/history/commit-history.js';
 import { createFirstMoment, nextMoment } from '../../../core/history/moment.js';
 
 /** What a scenario that continues from the question's logs should demonstrate. */
@@ -277,8 +277,7 @@ export function freePlayFromRounds(
   player.playPast(rounds);
   let moment = createFirstMoment(player.script.origin);
   while (moment.world.events < player.script.world.events) moment = nextMoment(moment);
-  const { committedUpTo: committed = 0, term } =
-    findLastReplication(moment.commits, ({ committedUpTo }) => committedUpTo > 0) ?? {};
+  const { committedUpTo: committed = 0, term } = findLastCommit(moment.commits) ?? {};
   const disks = serversOf(question.logs).map((server): InitialDisk => {
     const { currentTerm, votedFor, log } = player.node(server);
     const hasCommitted = log.has(committed) && log.at(committed).term === term;
