@@ -1,7 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { useId, useRef } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
-import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useOnSaveInOtherTab } from '../../ui/use-other-tab-save.js';
@@ -13,7 +12,8 @@ import {
   loadLessonProgress,
   saveFreeTextAnswer,
 } from './progress-storage.js';
-import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js';
+import { answerLessonQuestion } from './lesson-runner.js';
+import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/state/app-state.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -28,11 +28,7 @@ export function LessonQuestion({
   current: { step, progress, lesson, isOutcomeShown, hasPlayedOn },
   runDescription,
   hidesFeedback,
-}: {
-  readonly hidesFeedback: boolean;
-  readonly current: ActiveLessonStep;
-  readonly runDescription: RunDescription;
-}) {
+}: StepProps & { readonly hidesFeedback: boolean }) {
   const words = useLessonWords();
   const localize = useLocalizer();
   const questionId = useId();

@@ -25,26 +25,29 @@ export function LessonStepMenu({ current, runDescription }: StepProps): Markup {
         </>
       }
     >
-      {(close) => (
-        <ol className="step-list" aria-label={words.steps}>
-          {Array.from({ length: stepCount }, (_, i) => (
-            <li key={i}>
-              <button
-                type="button"
-                aria-label={words.step(i + 1, stepCount)}
-                aria-current={i === current.progress.step ? 'step' : undefined}
-                disabled={i > furthestStepReached(runDescription) || !canGoToPreviousStep(current)}
-                onClick={() => {
-                  close();
-                  openLessonStep(raftarium, runDescription, i);
-                }}
-              >
-                {i + 1}
-              </button>
-            </li>
-          ))}
-        </ol>
-      )}
+      {(close) => {
+        const furthestStep = furthestStepReached(runDescription);
+        return (
+          <ol className="step-list" aria-label={words.steps}>
+            {Array.from({ length: stepCount }, (_, i) => (
+              <li key={i}>
+                <button
+                  type="button"
+                  aria-label={words.step(i + 1, stepCount)}
+                  aria-current={i === current.progress.step ? 'step' : undefined}
+                  disabled={i > furthestStep || !canGoToPreviousStep(current)}
+                  onClick={() => {
+                    close();
+                    openLessonStep(raftarium, runDescription, i);
+                  }}
+                >
+                  {i + 1}
+                </button>
+              </li>
+            ))}
+          </ol>
+        );
+      }}
     </MenuButton>
   );
 }
