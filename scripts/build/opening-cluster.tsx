@@ -1,6 +1,10 @@
 /*
  * A small script in the built HTML, which draws the servers of a first visit before the page's scripts have loaded. The
  * build cannot draw them, because their places depend on the size of the window.
+ *
+ * The greeting names a server, so that server must be visible with it. Keep the imports small and free of hooks.
+ * Captions and timer rings wait for the live page, because their code would delay every visit. Links and saved runs
+ * get no drawing, because their cluster is not known yet.
  */
 import type { ReactElement, ReactNode } from 'react';
 import { fitHeadline } from '../../src/app/diagrams/headline/fit-headline.js';

@@ -1,4 +1,9 @@
-/* The variables that all lines of a handler share. They are read from the step in progress. */
+/*
+ * The variables that all lines of a handler share. They are read from the step in progress.
+ *
+ * The node therefore does not have to pass everything that a line might use. In return, such a line can be evaluated
+ * only inside a step. Its rule passes by name any value that the step does not hold, such as a loop's index.
+ */
 import { isVoter, newestVoterSet } from '../raft/configuration.js';
 import { countDifferences, isChangingMembers } from '../raft/membership-change.js';
 import type {

@@ -31,7 +31,11 @@ export function ageOf(
   return now - at + MS_PER_EVENT_BY_HAND * (countUpTo(world.events) - countUpTo(event));
 }
 
-/** Returns the number of the last event that later deliveries by hand have made at least `ms` old, or 0. */
+/**
+ * Returns the number of the last event that later deliveries by hand have made at least `ms` old, or 0.
+ *
+ * One millisecond can hold a whole run, so limit any replay of the recent past with this or with a number of events.
+ */
 export function lastEventAgedByHand(
   { deliveries }: Pick<Present, 'deliveries'>,
   ms: number,

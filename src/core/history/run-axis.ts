@@ -7,6 +7,8 @@
  *     position = time in ms + SLOT_LENGTH × the number of events chosen by hand so far
  *
  * In a run that uses only the clock, a position is the same as a time. A position is never shown or saved.
+ *
+ * The axis is derived from the branch's actions, so it follows branches and Undo, and needs nothing in a link.
  */
 import { isForcedTimer } from '../simulation/command.js';
 import { binarySearch } from '../util/binary-search.js';

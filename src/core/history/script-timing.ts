@@ -2,6 +2,8 @@
  * A generated script decides who starts each election, so its run has election timeouts that do not expire in time. A
  * user who takes over such a run needs working timers. They are restored with ordinary commands, so the simulation and
  * saved runs need no special case.
+ *
+ * A generator that suppresses elections must take its settings from this file, and set `generated` in its origin.
  */
 import type { SimulationCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, type NumberRange } from '../simulation/settings.js';

@@ -69,7 +69,11 @@ export interface InstallSnapshotReply {
   readonly term: number;
 }
 
-/** The bodies of each RPC by its path. For a new one, the type check names each table that needs an entry. */
+/**
+ * The bodies of each RPC by its path. For a new one, the type check names each table that needs an entry.
+ *
+ * `raftarium judge` needs no entry, because it checks only the RPCs in Figures 2 and 13.
+ */
 export interface RpcBodies {
   readonly '/request_vote': { readonly request: RequestVote; readonly reply: RequestVoteReply };
   readonly '/append_entries': {

@@ -9,6 +9,8 @@ export type RunJudge<Finding> = (before: World, after: World) => Finding | null;
 /**
  * Records timed commands while running them in a simulation, so that each command can depend on the results of earlier
  * commands. If the recorder has a judge, the run stops for good at the judge's first finding.
+ *
+ * Every program that writes a script uses this class, and released links depend on the scripts that it produces.
  */
 export class ScriptRecorder<Finding = unknown> {
   /** The time of the next command in ms. Commands run first in their millisecond, before its other events. */

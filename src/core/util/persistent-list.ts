@@ -16,6 +16,9 @@ import {
  * Versions share an array with all items but their last. An item moves to the array when another is appended after it.
  * The array is only copied if a different item already has that place, which means that a branch begins. So appending,
  * truncating and replacing the last item take constant time, and an old version takes almost no memory.
+ *
+ * An immutable tree of small arrays would also share items, but it would need more code, and would copy several tree
+ * nodes on every append.
  */
 export class PersistentList<T> implements Iterable<T> {
   static readonly empty: PersistentList<never> = new PersistentList<never>([], 0, undefined);

@@ -24,6 +24,8 @@ const MAX_UNCROWDED_REQUESTS = 40;
 /**
  * Lists the requests of a branch in the order of their sending. The list is empty unless the user has sent a request or
  * a read was stale, because the requests of a script are otherwise not what the run is about.
+ *
+ * It covers the whole branch, so that the number of lanes in Space-time does not change while the user pans.
  */
 export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
   const { calls, world } = branch.tip;

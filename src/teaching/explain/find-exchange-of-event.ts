@@ -5,6 +5,8 @@ import type { World } from '../../core/simulation/world.js';
 /**
  * Returns the exchange whose message arrived, was lost, was held or timed out in an event. Returns null if the event
  * involved no message.
+ *
+ * Use this instead of testing `event.kind`, because a delivery by hand is a command.
  */
 export function findExchangeOfEvent(before: World, { event, time }: World): Exchange | null {
   // A message held for a paused process is delivered late, so replace its scheduled arrival time with the event's time.

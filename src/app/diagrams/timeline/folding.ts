@@ -2,7 +2,11 @@ import { scaleLinear, type ScaleLinear } from 'd3';
 import type { RunAxis } from '../../../core/history/run-axis.js';
 import type { Fold } from '../../store/playback/folds.js';
 
-/** Maps a position on the run's axis to its offset, which is its distance from the start in a folded drawing. */
+/**
+ * Maps a position on the run's axis to its offset, which is its distance from the start in a folded drawing.
+ *
+ * Folds never change the positions themselves, so a zoom or a clip's range stays valid while the run grows.
+ */
 export type Folding = ScaleLinear<number, number>;
 
 /** A range of positions that is drawn with a shorter length. */

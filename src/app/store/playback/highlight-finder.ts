@@ -79,7 +79,11 @@ function highlightOfSpan(
     : highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
 }
 
-/** Finds the span of events to explain at a playhead, and the annotations to show. The caches only avoid replays. */
+/**
+ * Finds the span of events to explain at a playhead, and the annotations to show. The caches only avoid replays.
+ *
+ * Annotations are recomputed from the last few events, because storing them would keep many old worlds in memory.
+ */
 export class HighlightFinder {
   readonly #past: BranchHistory;
   readonly #cache = new WeakMap<Moment, RecentEvents>();

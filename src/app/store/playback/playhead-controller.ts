@@ -43,6 +43,9 @@ type Wait =
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
  * store.
+ *
+ * A move ends every wait, such as a stop's reading time or a step's animation. An action must therefore start its wait
+ * after it sets the playhead, and must not keep a timer of its own.
  */
 export class PlayheadController {
   readonly store: StoreApi<AppState>;
