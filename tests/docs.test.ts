@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { RUN_FILE_VERSION } from '../src/core/history/run-versions.js';
 import { IS_FULL_SIZE } from './support/sample.js';
 
 const pages = [
@@ -107,6 +108,13 @@ it('The code names only docs that exist', () => {
       .map((path) => `${file}: ${path}`),
   );
   expect(missing).toEqual([]);
+});
+
+it('The reference says whether the newest file version is released', () => {
+  const page = readFileSync('docs/reference/run-file.md', 'utf8');
+  const releases = [...page.matchAll(/^\| `[\da-f]{7,}` +\| (\d+)/gm)];
+  const isReleased = releases.some(([, version]) => Number(version) === RUN_FILE_VERSION);
+  expect(page.includes(`Version ${RUN_FILE_VERSION} is not released`)).toBe(!isReleased);
 });
 
 describe.each(pages)('%s', (page) => {
