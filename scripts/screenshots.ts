@@ -1,4 +1,4 @@
-/** Regenerates the screenshots of the README, the manual and the getting-started guide from the built page. */
+/** Regenerates the pictures of the README, the manual and the getting-started guide from the built page. */
 import { chromium, type Locator } from '@playwright/test';
 import { preview } from 'vite';
 import {
@@ -7,10 +7,17 @@ import {
   watchIntroduction,
 } from '../tests/browser/support/getting-started-steps.js';
 import { RaftariumPage } from '../tests/browser/support/raftarium-page.js';
+import { words } from '../tests/support/words.js';
 import { findChromium, launchOptions } from './browser.mjs';
 
 /** The manual's `page.png` is a labelled copy of this picture. */
 const PICTURE_TO_LABEL = 'commit.png';
+
+/** The simulated ms between the actions in `space-time.png`. Each wait becomes a fold. */
+const WAIT_MS = 5000;
+
+/** The time in ms of the stop in Figure 8 at which x = 2 is overwritten. The clip leads up to that stop. */
+const OVERWRITTEN_AT = 684;
 
 const executablePath = findChromium();
 if (executablePath === null)
@@ -19,22 +26,64 @@ if (executablePath === null)
 const browser = await chromium.launch({ ...launchOptions, executablePath });
 const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
 try {
-  const page = await browser.newPage({
-    baseURL: server.resolvedUrls?.local[0] ?? '',
-    viewport: { width: 1200, height: 640 },
-    locale: 'en',
-    serviceWorkers: 'block',
-  });
-  const app = new RaftariumPage(page);
+  for (const save of [saveGuidePictures, saveSpaceTime, saveClip]) {
+    const page = await browser.newPage({
+      baseURL: server.resolvedUrls?.local[0] ?? '',
+      viewport: { width: 1200, height: 640 },
+      locale: 'en',
+      serviceWorkers: 'block',
+    });
+    await save(new RaftariumPage(page));
+    await page.close();
+  }
+} finally {
+  await browser.close();
+  await server.close();
+}
+
+async function saveGuidePictures(app: RaftariumPage): Promise<void> {
   await watchIntroduction(app);
   for (const step of GUIDE_STEPS) {
     await followStep(app, step);
     if (step.picture !== undefined) await saveScreenshot(app, step.picture);
     if (step.picture === PICTURE_TO_LABEL) await saveLabelledScreenshot(app);
   }
-} finally {
-  await browser.close();
-  await server.close();
+}
+
+/** Does the README's three things to try, with a long wait before each, and saves their Space-time diagram. */
+async function saveSpaceTime(app: RaftariumPage): Promise<void> {
+  await watchIntroduction(app);
+  await app.pauseButton.click();
+  await app.advance(WAIT_MS);
+  // Go to a fixed time, because the time of the click on Pause varies.
+  await app.seek(WAIT_MS);
+  await app.action('crashLeader').click();
+  await app.advance(WAIT_MS);
+  await app.sendCommand('SET y = 2');
+  await app.advance(WAIT_MS);
+  await app.action('restart').click();
+  await app.advance(WAIT_MS);
+  const menu = await app.openShare('picture');
+  await menu.getByLabel(words.export.subject).selectOption('space-time');
+  await saveDownload(menu.getByRole('button', { name: words.export.png }), 'space-time.png');
+}
+
+async function saveClip(app: RaftariumPage): Promise<void> {
+  await app.open('/#scenario=figure-8');
+  await app.advance(OVERWRITTEN_AT - (await app.time()));
+  const menu = await app.openShare('clip');
+  await saveDownload(menu.getByRole('button', { name: words.export.clip.make }), 'clip.gif');
+}
+
+/** Clicks a button, and saves the file that the page exports. */
+async function saveDownload(button: Locator, file: string): Promise<void> {
+  const path = `docs/images/${file}`;
+  const [download] = await Promise.all([
+    button.page().waitForEvent('download', { timeout: 300_000 }),
+    button.click(),
+  ]);
+  await download.saveAs(path);
+  console.log(path);
 }
 
 async function saveScreenshot({ page }: RaftariumPage, file: string): Promise<void> {
@@ -52,7 +101,7 @@ async function saveScreenshot({ page }: RaftariumPage, file: string): Promise<vo
 async function saveLabelledScreenshot(app: RaftariumPage): Promise<void> {
   const { page } = app;
   await labelArea(page.locator('.bar'), 'top bar', 'top: 5px; left: 47%');
-  await labelArea(app.headlineRegion, 'headline', 'top: 3px; right: 8px');
+  await labelArea(app.headlineRegion, 'headline', 'top: -5px; left: 65%');
   await labelArea(app.cluster.locator('..'), 'cluster', 'top: 6px; right: 8px');
   await labelArea(app.actions, 'actions', 'bottom: 100%; right: 8px');
   await labelArea(app.log.locator('..'), 'logs', 'top: 3px; left: 45%');
