@@ -37,6 +37,28 @@ for (const language of ['en', 'zh'])
     }
   });
 
+test('On a laptop, the steps of a write change neither the title’s size nor the diagrams’ place', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1200, height: 640 });
+  await app.openEmptyRun(7);
+  await app.advance(600);
+  await app.sendCommand('x = 1');
+  const measure = async () => ({
+    titleSize: await app.headline.evaluate((title) => getComputedStyle(title).fontSize),
+    diagram: await boundingBoxOf(page.locator('.main-view')),
+  });
+  const before = await measure();
+  await expect(async () => {
+    await page.getByRole('main').press('ArrowRight');
+    await app.waitForFrame();
+    expect(await app.headline.textContent()).toContain('commits');
+  }).toPass({ intervals: [100] });
+  await expect(page.locator('.headline[data-dense]')).toBeVisible();
+  expect(await measure()).toEqual(before);
+});
+
 test('A click on an entry changes the headline, and Restart stays Restart', async ({
   app,
   page,

@@ -9,12 +9,12 @@ const LINE_SHARE = 0.98;
 
 /**
  * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
- * still higher than its region's usual height, it is marked as dense.
+ * still higher than its region's usual height, the explanation is set more densely, and if necessary the title too.
  */
 export function fitHeadline(container: HTMLElement): void {
   const headline = container.querySelector('h1');
   if (headline === null) return;
-  container.toggleAttribute('data-dense', false);
+  container.removeAttribute('data-dense');
   headline.style.removeProperty('--title-size');
   headline.style.whiteSpace = 'nowrap';
   const scale = headline.clientWidth / headline.scrollWidth;
@@ -28,8 +28,7 @@ export function fitHeadline(container: HTMLElement): void {
   }
   headline.style.whiteSpace = '';
   const { minHeight } = getComputedStyle(container.parentElement ?? container);
-  container.toggleAttribute(
-    'data-dense',
-    container.offsetHeight > Number.parseFloat(minHeight) - 1,
-  );
+  const isTooHigh = (): boolean => container.offsetHeight > Number.parseFloat(minHeight) - 1;
+  if (isTooHigh()) container.setAttribute('data-dense', 'explanation');
+  if (isTooHigh()) container.setAttribute('data-dense', 'all');
 }
