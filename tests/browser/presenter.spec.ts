@@ -112,6 +112,24 @@ test('In a lecture, a detour from a lesson stays paused, shows its headline, and
   expect(await card.textContent()).not.toContain(words.lesson.skipped);
 });
 
+for (const [address, forms] of [
+  ['/lesson/write/?present=yes', 1],
+  ['/#class=lesson/write', 0],
+] as const) {
+  test(`A presented lesson can be handed in, except in a lecture: ${address}`, async ({
+    app,
+    page,
+  }) => {
+    await app.open(address);
+    await expect(async () => {
+      await page.keyboard.press('PageDown');
+      await app.waitForFrame();
+      expect(await page.locator('.lesson-summary').count()).toBe(1);
+    }).toPass({ intervals: [100] });
+    await expect(page.locator('.submit-form')).toHaveCount(forms);
+  });
+}
+
 test('A clicker advances to a lecture’s next item, and the lecture menu jumps to any item', async ({
   app,
   page,

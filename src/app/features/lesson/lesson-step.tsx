@@ -17,6 +17,7 @@ import { InlineQuorumQuiz } from '../members/lazy.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
 import type { StepProps } from './use-active-step.js';
+import { isInLecture } from '../../store/modes/lecture-item.js';
 
 const WrongAnswersReview = lazyComponent(
   async () => (await import('./wrong-answers-review.js')).WrongAnswersReview,
@@ -33,6 +34,7 @@ export function LessonStepContent({
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
   const presenting = useAppState((state) => state.presenting);
+  const inLecture = useAppState(isInLecture);
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Answers that may belong to another lesson get no feedback and cannot be handed in.
   const isInDoubt = !presenting && loadLessonProgress(runDescription).inherited === 'unconfirmed';
@@ -72,7 +74,7 @@ export function LessonStepContent({
         <InheritedAnswersPrompt runDescription={runDescription} onResolved={rerender} />
       )}
       {isDone && (
-        <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !presenting} />
+        <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !inLecture} />
       )}
       {isTestOver && !isInDoubt && (
         <Suspense>
