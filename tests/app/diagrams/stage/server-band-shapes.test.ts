@@ -7,7 +7,7 @@ import {
 } from '../../../../src/app/diagrams/stage/server-band-shapes.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { distanceToSegment } from '../../../support/distance-to-segment.js';
-import { IS_FULL_SIZE } from '../../../support/sample.js';
+import { sampleOf } from '../../../support/sample.js';
 
 function covers(polygon: readonly Point[], neck: number, point: Point): boolean {
   return (
@@ -33,7 +33,7 @@ describe.each([
   const bands = range(2, 10).flatMap((count) => {
     const ids = range(count).map((i) => `S${i + 1}`);
     const geometry = layOutStage(ids, size, 14);
-    return cross(range(1, 2 ** count - 1), [true, false], (bits, isLowest) => {
+    return cross(sampleOf(range(1, 2 ** count - 1)), [true, false], (bits, isLowest) => {
       const side = ids.filter((_, i) => (bits >> i) % 2 === 1);
       const others = geometry.spots.filter(({ id }) => !side.includes(id));
       const below = isLowest ? [] : [others.map(({ id }) => id)];
@@ -45,11 +45,11 @@ describe.each([
     });
   });
 
-  it.runIf(IS_FULL_SIZE)('is one connected shape', () => {
+  it('is one connected shape', () => {
     expect(bands.filter((band) => !isInOnePiece(band)).map(({ name }) => name)).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('lies under no server of the other side', () => {
+  it('lies under no server of the other side', () => {
     const faulty = bands.filter(({ polygons, others, neck }) =>
       cross(polygons, others).some(([polygon, spot]) => covers(polygon, neck, spot)),
     );

@@ -10,7 +10,7 @@ import { en } from '../../../../src/i18n/en/words.js';
 import { numberStops } from '../../../../src/teaching/story/scenario-outline.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleOf, sampleSize } from '../../../support/sample.js';
+import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 import { crash, isolate, restart } from '../../../support/short-runs.js';
 import {
   arbitraryTalk,
@@ -139,14 +139,12 @@ function watchingTimeAfterTalking({ origin, actions }: Talk, realMs: number): nu
   return watchingTimeOf(page);
 }
 
-it.each(
-  sampleOf(
-    Object.entries({
-      'a crash, a write and a restart': README_TALK,
-      'a leader in the minority': partitionTalk('S1', 'S2'),
-      'two followers in the minority': partitionTalk('S4', 'S5'),
-    }),
-  ),
+it.runIf(IS_FULL_SIZE).each(
+  Object.entries({
+    'a crash, a write and a restart': README_TALK,
+    'a leader in the minority': partitionTalk('S1', 'S2'),
+    'two followers in the minority': partitionTalk('S4', 'S5'),
+  }),
 )('Watching %s takes hardly longer with waits of five minutes than of 15 seconds', (_, talk) => {
   const [short, long] = [15_000, 300_000].map((ms) => watchingTimeAfterTalking(talk, ms));
 
