@@ -99,7 +99,7 @@ function confirmersOf(
 }
 
 function confirms({ path, request, reply }: Exchange, goal: LeaderGoal): boolean {
-  if (reply?.body == null) return false;
+  if (path === '/request' || reply?.body == null || reply.body.term > request.term) return false;
   if ('round' in goal) return 'readRound' in request && (request.readRound ?? 0) >= goal.round;
   return (
     path === '/append_entries' &&

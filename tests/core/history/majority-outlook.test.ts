@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import {
+  isMajorityOutOfReach,
   majorityOutlookOf,
   type MajorityOutlook,
 } from '../../../src/core/history/majority-outlook.js';
@@ -64,4 +66,72 @@ it('A split vote and a leader of an old term are refused, and not out of reach',
     playWithLeader([isolate('S1'), timeOut('S2'), 30, heal]),
   ];
   expect(runs.map(({ world }) => majorityOutlookOf(world, 'S1'))).toEqual(['refused', 'refused']);
+});
+
+const FIVE_WITH_READS = { nodes: 5, capabilities: ['no-op', 'read-index'] } as const;
+
+it('A majority is out of reach for a crashed or unknown server, but not for a follower', () => {
+  const { world } = playWithLeader([crash('S3')]);
+  expect(['S2', 'S3', 'S9'].map((id) => isMajorityOutOfReach(world, id))).toEqual([
+    false,
+    true,
+    true,
+  ]);
+});
+
+it.each<Partial<Pick<Exchange, 'from' | 'phase' | 'lost' | 'abandoned'>>>([
+  { from: 'S3' },
+  { phase: 'silent' },
+  { lost: 'cut' },
+  { abandoned: true },
+])('A reply does not count if its exchange has %j', (change) => {
+  const { world } = playWithLeader(withCrashesAfter(write(1), 15), { nodes: 5 });
+  const exchanges = world.exchanges.map((one) => ({ ...one, ...change }));
+  expect(majorityOutlookOf({ ...world, exchanges }, 'S1')).toBe('out-of-reach');
+});
+
+it('A refused connection does not count as a reply', () => {
+  const crashes = ['S2', 'S3', 'S4'].map(crash);
+  const runs = [
+    playMoves([...crashes, timeOut('S1'), 15], { nodes: 5 }),
+    playWithLeader([...crashes, write(1), READ, 15], FIVE_WITH_READS),
+  ];
+  for (const { world } of runs) expect(majorityOutlookOf(world, 'S1')).toBe('out-of-reach');
+});
+
+it.each([write(1, 'S1'), READ])('A rejection from a later term does not support %j', (request) => {
+  const moves = [isolate('S1'), timeOut('S2'), 30, heal, request, 15];
+  expect(majorityOutlookOf(playWithLeader(moves, FIVE_WITH_READS).world, 'S1')).toBe('refused');
+});
+
+it('A pre-vote in flight counts for the pre-vote, but not for the election after it', () => {
+  const origin = { capabilities: ['pre-vote'] } as const;
+  const slow = { do: 'link', from: 'S3', to: 'S1', latency: [50, 50], loss: null } as const;
+  const outlookAt = (ms: number) =>
+    majorityOutlookOf(
+      playMoves([slow, timeOut('S1'), ms, crash('S2'), crash('S3')], origin).world,
+      'S1',
+    );
+  expect([15, 25].map(outlookAt)).toEqual(['possible', 'out-of-reach']);
+});
+
+it.each([15, 25])('A confirmation does not count for a read that arrives %i ms later', (ms) => {
+  const { world } = playWithLeader([...withCrashesAfter(READ, ms), READ], FIVE_WITH_READS);
+  expect(majorityOutlookOf(world, 'S1', { round: 2 })).toBe('out-of-reach');
+});
+
+it('Copies of an entry from an earlier term do not bring a commit within reach', () => {
+  const disk = { currentTerm: 1, votedFor: null, log: [{ term: 1, command: 'SET x = 1' }] };
+  const { world } = playWithLeader([crash('S2'), crash('S3')], { disks: [disk, disk, disk] });
+  expect(majorityOutlookOf(world, 'S1')).toBe('out-of-reach');
+});
+
+it('A rejection by a follower whose log does not match is not a copy', () => {
+  const disk = { currentTerm: 1, votedFor: null, log: [{ term: 1, command: 'SET x = 1' }] };
+  const moves = [timeOut('S1'), 35, crash('S2'), crash('S3')];
+  const { world } = playMoves(moves, {
+    disks: [disk, { ...disk, log: [] }],
+    capabilities: ['no-op'],
+  });
+  expect(majorityOutlookOf(world, 'S1')).toBe('out-of-reach');
 });
