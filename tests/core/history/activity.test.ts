@@ -113,3 +113,44 @@ it('A follower that stores an entry is news, and one that gets it again is not',
   const start = [cut('S1'), crash('S2'), write(1)];
   expect([10, 280].map((ms) => playWithLeader([...start, ms]).activity.newsAt)).toEqual([60, 60]);
 });
+
+const periodsOf = (...moves: Move[]) => playWithLeader(moves).activity.periods.slice(2);
+
+describe('An active period', () => {
+  it.each([write(2), timeOut('S2')])('is followed at once by another for %j', (move) => {
+    expect(periodsOf(write(1), 5, move)).toMatchObject([{ from: 50 }, { from: 55 }]);
+  });
+
+  it('includes other news up to its very end', () => {
+    expect(periodsOf(write(1), 5, crash('S3'))).toMatchObject([{ from: 50, to: 60 }]);
+    expect(periodsOf(crash('S2'), crash('S3'))).toMatchObject([{ from: 50, to: 50 }]);
+  });
+
+  it('does not wait for heartbeats that were already in flight', () => {
+    expect(periodsOf(75, cut('S2'))).toMatchObject([{ from: 125, to: 125 }]);
+  });
+
+  it('delays a quiet stretch until its slowest message arrives', () => {
+    const slow = { do: 'link', from: 'S1', to: 'S3', latency: [400, 400], loss: null } as const;
+    expect(stretchesOf([slow, crash('S2'), crash('S3'), write(1)])).toMatchObject([{ from: 450 }]);
+  });
+});
+
+it('A run does not begin with news, but its first action is news', () => {
+  expect([[], [crash('S1')]].map((moves) => isAtNews(playMoves(moves)))).toEqual([false, true]);
+});
+
+it('The election timer of a frozen server does not prevent a quiet stretch', () => {
+  expect(stretchesOf([{ do: 'freeze', node: 'S3' }, 300])).toMatchObject([{ to: Infinity }]);
+});
+
+it('A run repeats itself from the first timer after the news', () => {
+  expect(playWithLeader([isolate('S3'), 300]).activity.repeatedAt).toBe(120);
+  expect(playWithLeader([]).activity.repeatedAt).toBe(Infinity);
+});
+
+it('Failed elections are still counted when they are no news', () => {
+  expect(playWithLeader([isolate('S3'), 800], TIMEOUTS).activity.repetitions.elections['S3']).toBe(
+    4,
+  );
+});

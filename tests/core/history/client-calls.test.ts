@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { recentCalls } from '../../../src/core/history/client-calls.js';
+import type { Fact, FactOfKind } from '../../../src/core/simulation/facts.js';
+import {
+  hasFailed,
+  isUnanswered,
+  NO_CLIENT_CALLS,
+  recentCalls,
+  withClientFact,
+} from '../../../src/core/history/client-calls.js';
 import {
   crash,
   isolate,
+  playMoves,
   playWithLeader,
   timeOut,
   write,
@@ -78,4 +86,109 @@ it('A forwarded call names the leader, and ends when the follower replies', () =
     forwardedTo: 'S1',
     end: { at: 90 },
   });
+});
+
+it('Only the forwarded call names the leader', () => {
+  const { open } = playWithLeader([write(1), write(2, 'S2')]).calls;
+  expect(open.map(({ forwardedTo }) => forwardedTo)).toEqual([null, 'S1']);
+});
+
+type Answer = FactOfKind<'client-answered'>['answer'];
+/** A fact, or a number of ms that pass. */
+type Step = (Fact & { readonly isAutomatic?: boolean }) | number;
+
+const ask = (command: string, more = {}): Step => ({
+  kind: 'client-asked',
+  call: 0,
+  node: 'S1',
+  command,
+  ...more,
+});
+const reply = (answer: Answer, call = 0): Step => ({
+  kind: 'client-answered',
+  call,
+  node: 'S1',
+  command: '',
+  answer,
+});
+const ok = (index: number, result: string | null, call = 0) =>
+  reply({ index, term: 1, result }, call);
+const [SET, REFUSAL, TIMEOUT] = [
+  ask('SET x = 1'),
+  reply({ error: 'no-leader' }),
+  reply({ failure: 'timed-out' }),
+];
+const AUTOMATIC = { isAutomatic: true };
+const reads = (count: number) =>
+  Array.from({ length: count }, () => [ask('GET y'), ok(1, null)]).flat();
+
+/** The recent calls in a cluster with sessions, if each fact is an event of its own. */
+function callsAfter(...steps: readonly Step[]) {
+  const { world, deliveries } = playMoves([], SESSIONS);
+  let [calls, time] = [NO_CLIENT_CALLS, 0];
+  for (const [events, step] of steps.entries()) {
+    const now = { world: { ...world, time, events }, deliveries };
+    if (typeof step === 'number') time += step;
+    else calls = withClientFact(calls, step, now, step.isAutomatic ?? false);
+  }
+  return recentCalls(calls);
+}
+
+it.each<[string, boolean, boolean, Step]>([
+  ['is open', false, false, 0],
+  ['has a result', false, false, ok(1, '1')],
+  ['was refused', true, false, REFUSAL],
+  ['timed out', true, true, TIMEOUT],
+  ['has an unknown outcome', true, true, reply({ error: 'outcome-unknown' })],
+  ['did not hear from the leader', true, true, reply({ error: 'unreachable' })],
+])('A call that %s has failed: %s, and is unanswered: %s', (_, failed, unanswered, end) => {
+  const call = callsAfter(SET, end)[0]!;
+  expect([hasFailed(call), isUnanswered(call)]).toEqual([failed, unanswered]);
+});
+
+it('An answer to an unknown call is ignored', () => {
+  expect(callsAfter(REFUSAL)).toEqual([]);
+});
+
+it('Only the last 100 calls that ended are recent', () => {
+  expect(callsAfter(...reads(102))).toHaveLength(100);
+});
+
+it.each([{}, AUTOMATIC])(
+  'With sessions, a retry has the number of its first attempt: %j',
+  (more) => {
+    const requests = [1, 2, 1].map((sequence) => ask('DEL x', { ...by('Ann', sequence), ...more }));
+    expect(callsAfter(...requests).map(({ number }) => number)).toEqual([0, 1, 0]);
+  },
+);
+
+it.each<[string, boolean, readonly Step[]]>([
+  ['after a success', false, [ok(1, '1'), SET]],
+  ['1500 ms after a refusal', true, [REFUSAL, 1500, SET]],
+  ['1501 ms after a refusal', false, [REFUSAL, 1501, SET]],
+  ['long after a refused retry', true, [TIMEOUT, SET, REFUSAL, 9000, SET]],
+  ['long after a timeout and 99 reads', true, [TIMEOUT, ...reads(99), 9000, SET]],
+  ['automatically', false, [TIMEOUT, ask('SET x = 1', AUTOMATIC)]],
+])('A command that is sent again %s is a retry: %s', (_, isRetry, steps) => {
+  expect(callsAfter(SET, ...steps).at(-1)?.retryOf !== null).toBe(isRetry);
+});
+
+it.each<[string, boolean, readonly Step[]]>([
+  ['a later read', false, [ask('GET x'), ok(2, '2')]],
+  ['an ADD that changed nothing', false, [ask('ADD x 1'), ok(2, null)]],
+  ['a write and then a failure', true, [ask('SET x = 2'), ok(2, '2'), SET, TIMEOUT]],
+  ['a late reply to an older write', false, [ask('GET y'), ok(3, null), ask('DEL x'), ok(0, null)]],
+])('A read of the first write after %s is stale: %s', (_, isStale, steps) => {
+  expect(callsAfter(...steps, ask('GET x'), ok(1, '1')).at(-1)?.end?.isStale).toBe(isStale);
+});
+
+it('Neither a read nor a write is stale if they overlap', () => {
+  const calls = callsAfter(ask('GET x', { call: 1 }), SET, ok(1, '1'), ok(0, null, 1));
+  expect(calls.map(({ end }) => end?.isStale)).toEqual([false, false]);
+});
+
+it('A read that finds nothing is not stale after a DEL', () => {
+  expect(callsAfter(ask('DEL x'), ok(2, '1'), ask('GET x'), ok(0, null))[1]?.end?.isStale).toBe(
+    false,
+  );
 });

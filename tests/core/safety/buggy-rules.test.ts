@@ -275,8 +275,7 @@ describe('a run that is safe with correct Raft', () => {
   });
 });
 
-describe('a leader in a minority (§5.2, §5.3)', () => {
-  const ALL = ['S1', 'S2', 'S3', 'S4', 'S5'];
+function splitCluster(): ManualCluster {
   const cluster = new ManualCluster(createFollowers(5));
   elect(cluster, 'S1', 'S2', 'S3', 'S4', 'S5');
   cluster.command('S1', 'SET x = lost');
@@ -284,14 +283,21 @@ describe('a leader in a minority (§5.2, §5.3)', () => {
   elect(cluster, 'S3', 'S4', 'S5');
   cluster.command('S3', 'SET x = kept');
   cluster.deliverAllAmong('S3', 'S4', 'S5');
+  return cluster;
+}
+
+describe('a leader in a minority (§5.2, §5.3)', () => {
+  const ALL = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
   it('stays leader of its term, but commits nothing', () => {
+    const cluster = splitCluster();
     expect(roleOf(cluster.node('S1'))).toBe('leader');
     expect(cluster.node('S1')).toMatchObject({ currentTerm: 1, commitIndex: 0 });
     expect(cluster.node('S3')).toMatchObject({ currentTerm: 2, commitIndex: 1 });
   });
 
   it('steps down on the first reply with a later term', () => {
+    const cluster = splitCluster();
     cluster.heartbeat('S1');
     cluster.deliverAllAmong('S1', 'S4');
     expect(roleOf(cluster.node('S1'))).toBe('follower');
@@ -299,6 +305,7 @@ describe('a leader in a minority (§5.2, §5.3)', () => {
   });
 
   it('replaces its uncommitted entry with the new leader’s', () => {
+    const cluster = splitCluster();
     for (const _ of ['what is missing', 'what is committed']) {
       cluster.heartbeat('S3');
       cluster.deliverAllAmong(...ALL);

@@ -54,6 +54,21 @@ describe('disks that correct Raft cannot produce', () => {
     expect(problemsIn([{ log: [1], committed: 1 }], cluster)).toEqual([]);
   });
 
+  it('does not count a copy on a server that is no member', () => {
+    const cluster = { capabilities: ['joint-consensus'], members: ['S1', 'S2'] };
+    const disks = [{ log: [1], committed: 1 }, { currentTerm: 1 }, { log: [1] }];
+    expect(problemsIn(disks, cluster)).toMatchObject([{ kind: 'committed-without-majority' }]);
+  });
+
+  it('do not include a single empty disk', () => {
+    expect(problemsIn([{ currentTerm: 1 }])).toEqual([]);
+  });
+
+  it('include logs that differ only in an earlier term', () => {
+    const disks = [1, 2].map((term) => ({ currentTerm: 3, log: [entry(term), entry(3)] }));
+    expect(problemsIn(disks)).toMatchObject([{ kind: 'logs-differ', index: 1 }]);
+  });
+
   it('open with a warning that locates the problem, until the cluster is replaced', () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
     const document = documentWith([{ currentTerm: 3 }, { log: [1, 3, 2] }]);

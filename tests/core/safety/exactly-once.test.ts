@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { Log } from '../../../src/core/raft/log.js';
+import { PersistentMap } from '../../../src/core/util/persistent-map.js';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
-import { checkSafety, initialSafetyState } from '../../../src/core/safety/check-safety.js';
-import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
-import type { SimulationCommand, TimedCommand } from '../../../src/core/simulation/command.js';
-import { createWorld, type Origin, type World } from '../../../src/core/simulation/world.js';
-import { Dice } from '../../../src/teaching/model-check/dice.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { ledByS1 } from '../../support/led-cluster.js';
-import { sampleSize } from '../../support/sample.js';
-import { SEED } from '../../support/seed.js';
+import { applied, checkEvents, compacted, type HandMadeEvent } from './hand-made-events.js';
 
 const write = (command: string, sequence?: number, client = 'C1'): SimulationCommand => ({
   do: 'request',
@@ -63,71 +60,76 @@ describe('the exactly-once check', () => {
   });
 });
 
-const OPERANDS = ['lastSequence', 'lastSequence + 1', 'lastSequence - 1', '2'];
+const add = (sequence: number, command = 'ADD x 1') => ({
+  term: 1,
+  command,
+  session: { client: 'C1', sequence },
+});
+const adds = (...sequences: number[]) => Log.of(sequences.map((sequence) => add(sequence)));
+const sessionAt = (index: number) =>
+  PersistentMap.of({ C1: { sequence: 1, index, term: 1, result: null } });
+const violations = (...events: HandMadeEvent[]) => checkEvents(events, ['sessions']).violations;
 
-function randomCondition(dice: Dice): string {
-  const comparison = `sequence ${dice.pick(['<', '≤', '=', '≠', '≥', '>'])} ${dice.pick(OPERANDS)}`;
-  const forms = ['true', 'false', 'isLeader', `isLeader and ${comparison}`];
-  return dice.chance(0.7) ? comparison : dice.pick(forms)!;
-}
+describe('A retry that a server does not report as skipped', () => {
+  it.each<[string, readonly HandMadeEvent[], Log]>([
+    ['at the start of the log', [applied('S1', Log.empty, '0')], adds(1, 1, 2)],
+    ['after its own earlier event', [applied('S1', adds(1), '1')], adds(1, 1, 2)],
+    ['after another server’s event', [applied('S2', adds(1), '1')], adds(1, 1, 2)],
+    ['after an overtaken request', [applied('S1', adds(2, 1), '1')], adds(2, 1, 2, 3)],
+    [
+      'after an unseen snapshot',
+      [applied('S1', compacted(1, 1), '1')],
+      compacted(1, 1, [add(1), add(1)]),
+    ],
+    [
+      'after a write without a session',
+      [applied('S1', Log.of([{ term: 1, command: 'ADD x 1' }]), '1')],
+      Log.of([{ term: 1, command: 'ADD x 1' }, add(1), add(1)]),
+    ],
+  ])('is judged by the server’s values %s', (_, earlier, log) => {
+    expect(violations(...earlier, applied('S1', log, '2'))).toEqual([]);
+    expect(violations(...earlier, applied('S1', log, '3'))).toMatchObject([
+      { property: 'exactly-once' },
+    ]);
+  });
 
-/**
- * Generates a mistake, and bursts of requests between restarts. Each request adds its own power of ten to `x`, so each
- * digit of `x` counts the executions of one request.
- */
-function randomRun(seed: number): Origin {
-  const dice = new Dice(seed);
-  const nodes = dice.pick([1, 3, 3, 3, 5]);
-  const edits = {
-    ...(dice.chance(0.6) && { duplicate: randomCondition(dice) }),
-    ...(dice.chance(0.6) && { 'records-session': randomCondition(dice) }),
-    ...(dice.chance(0.1) && { 'snapshot-sessions': 'false' }),
-  };
-  const agenda: TimedCommand[] = [];
-  for (let burst = 0; burst < 6; burst++) {
-    const at = 500 + 300 * burst;
-    for (let count = 1 + dice.below(5); count > 0; count--) {
-      const [client, sequence] = [dice.below(2), 1 + dice.below(2 + burst)];
-      const add = write(`ADD x ${10n ** BigInt(8 * client + sequence)}`, sequence, `C${client}`);
-      agenda.push({ at, command: dice.chance(0.3) ? write(`SET a = ${count}`) : add });
-    }
-    const node = `S${1 + dice.below(nodes)}`;
-    if (dice.chance(0.3))
-      agenda.push(
-        { at: at + 30, command: { do: 'kill', node } },
-        { at: at + 90, command: { do: 'restart', node } },
-      );
-  }
-  const settings = { snapshotAfter: dice.pick([0, 0, 4]) };
-  return { seed, nodes, capabilities: ['sessions', 'snapshots'], edits, settings, agenda };
-}
+  it('is reported with both servers if only the session shows its execution', () => {
+    const second = { ...applied('S2', adds(1, 1), '1'), sessions: sessionAt(2) };
+    expect(violations(applied('S1', adds(1), '1'), second)).toMatchObject([
+      { nodes: ['S1', 'S2'], first: 1, index: 2 },
+    ]);
+  });
 
-const hasExecutedTwice = ({ servers }: World): boolean =>
-  servers.some(({ machine }) => /[2-9]/.test(machine.get('x') ?? ''));
+  it.each([
+    ['another server skips it', 'duplicate-skipped', 'S2'],
+    ['another fact has its index', 'client-registered', 'S1'],
+  ] as const)('is reported although %s', (_, kind, node) => {
+    const fact = {
+      kind,
+      node,
+      rule: 'sessions',
+      client: 'C1',
+      sequence: 1,
+      index: 2,
+      command: 'ADD x 1',
+      first: 1,
+    } as const;
+    expect(
+      violations(applied('S1', adds(1), '1'), { ...applied('S1', adds(1, 1), '2'), facts: [fact] }),
+    ).toHaveLength(1);
+  });
 
-type Outcome = 'clean' | 'found' | 'missed' | 'accused';
-
-/** Compares the checks with the digits. A follower that alone executes a retry violates State Machine Safety. */
-function judge(origin: Origin): Outcome {
-  let world = createWorld(origin);
-  let safety = initialSafetyState(world);
-  let isGuilty = false;
-  while (world.time < 3000 && safety.violations.length === 0) {
-    const before = world;
-    world = advanceWorldOneEvent(before);
-    safety = checkSafety(safety, before, world);
-    isGuilty ||= hasExecutedTwice(world);
-  }
-  const [violation] = safety.violations;
-  if (isGuilty) return violation === undefined ? 'missed' : 'found';
-  return violation?.property === 'exactly-once' ? 'accused' : 'clean';
-}
-
-it('agrees with a count of executions on generated mistakes', { timeout: 120_000 }, () => {
-  const seeds = Array.from({ length: sampleSize(1000) }, (_, i) => 10_000 * SEED + i);
-  const byOutcome: Record<Outcome, number[]> = { clean: [], found: [], missed: [], accused: [] };
-  for (const seed of seeds) byOutcome[judge(randomRun(seed))].push(seed);
-  const { clean, found, ...wrong } = byOutcome;
-  expect(wrong).toEqual({ missed: [], accused: [] });
-  expect(Math.min(clean.length, found.length)).toBeGreaterThan(seeds.length / 5);
+  it.each<[string, readonly HandMadeEvent[]]>([
+    ['the earlier values are unknown', [applied('S1', adds(1)), applied('S1', adds(1, 2, 2), '9')]],
+    [
+      'earlier entries are unknown',
+      [applied('S1', adds(1), '1'), applied('S1', compacted(2, 1, [add(1)]), '9')],
+    ],
+    [
+      'its command is for another state machine',
+      [applied('S1', Log.of([add(1, 'jump'), add(1, 'jump')]), '9')],
+    ],
+  ])('is not reported if %s', (_, events) => {
+    expect(violations(...events)).toEqual([]);
+  });
 });

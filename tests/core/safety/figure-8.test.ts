@@ -45,14 +45,14 @@ describe('Figure 8 (§5.4.2)', () => {
   });
 
   describe('when entries from older terms are committed by counting replicas', () => {
-    const cluster = playFigure8ToC(countsOldTerms);
-
     it('commits the entry from term 2 in (c)', () => {
+      const cluster = playFigure8ToC(countsOldTerms);
       expect(cluster.node('S1').commitIndex).toBe(2);
       expect(cluster.brokenProperties).toEqual([]);
     });
 
     it('breaks Leader Completeness with S5 as leader, in (d), and State Machine Safety after it', () => {
+      const cluster = playFigure8ToC(countsOldTerms);
       playFigure8D(cluster);
       expect(roleOf(cluster.node('S5'))).toBe('leader');
       expect(cluster.safety.violations).toMatchObject([

@@ -6,8 +6,8 @@ import type { TestRun } from '../../support/test-run.js';
 const RETRY = { do: 'request', to: 'S1', command: 'ADD x 1', client: 'C1', sequence: 1 } as const;
 
 /** Commits a request, its retry and ten other additions. */
-function withRetry(edits: LineEdits): TestRun {
-  const run = ledByS1({ capabilities: ['sessions', 'snapshots'], edits });
+function withRetry(edits: LineEdits, uneditedReplay = false): TestRun {
+  const run = ledByS1({ capabilities: ['sessions', 'snapshots'], edits, uneditedReplay });
   run.do(RETRY);
   run.do(RETRY);
   return commitAdds(run.pass(100), 10).pass(200);
@@ -40,7 +40,7 @@ it('crashes on the empty entry at the start of a long log if the edit does not s
   const run = commitAdds(ledByS1({ capabilities: ['no-op'] }), 10).pass(200);
   run.do({ do: 'mistake', mistake: 'no-op-not-understood', node: 'S2' });
   expect(restart(run).factsOfKind('panicked')).toMatchObject([
-    { node: 'S2', cause: { during: 'apply-no-op', index: 1 } },
+    { node: 'S2', message: 'empty command', cause: { during: 'apply-no-op', index: 1 } },
   ]);
 });
 
@@ -49,4 +49,30 @@ it('reports the same facts if the line for the empty entry is edited and the log
     (edits) => restart(withRetry(edits)).facts,
   );
   expect(edited).toEqual(original);
+});
+
+it.each([
+  ['S1', 1],
+  ['S2', 2],
+])(
+  'applies and replays a retry by the role of %s if only leaders skip retries',
+  (node, executions) => {
+    const run = withRetry({ duplicate: 'isLeader' });
+    expect(run.server(node).machine.get('x')).toBe(`${10 + executions}`);
+    run.do({ do: 'compact', node, index: 2 });
+    expect(run.node(node).log.snapshot?.data).toMatchObject({ machine: { x: `${executions}` } });
+  },
+);
+
+it('ignores edits when it replays its log in a run from before file version 8', () => {
+  const run = withRetry({ duplicate: 'false' }, true);
+  run.do({ do: 'compact', node: 'S1', index: 2 });
+  expect(run.node('S1').log.snapshot?.data).toMatchObject({ machine: { x: '1' } });
+  expect(restart(run).server('S2').machine.get('x')).toBe('11');
+});
+
+it('saves its present values without a replay', () => {
+  const run = withRetry({ duplicate: 'false' }, true);
+  run.do({ do: 'compact', node: 'S1' });
+  expect(run.node('S1').log.snapshot?.data).toMatchObject({ machine: { x: '12' } });
 });

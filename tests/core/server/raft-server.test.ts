@@ -4,6 +4,14 @@ import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.
 import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   crashServer,
+  dropNewestEntries,
+  findDiskLosses,
+  isFieldKnown,
+  isServerRunning,
+  mayBeUp,
+  removeWaitingClient,
+  wipeServer,
+  withServerStatus,
   wasNeverReached,
   createRaftServer,
   roleOrStatusOf,
@@ -23,6 +31,8 @@ import {
   nodeWith,
   requestVote,
 } from '../../support/nodes.js';
+import { ledByS1 } from '../../support/led-cluster.js';
+import { toPlainState } from '../../../src/core/server/state-machine-state.js';
 import { PersistentMap } from '../../../src/core/util/persistent-map.js';
 
 function serverWith(node: RaftNode, changes: Partial<RaftServer> = {}): RaftServer {
@@ -224,5 +234,91 @@ describe('a process', () => {
     const again = startRaftServer(crashServer(voted, rules), AT, rules);
     const { reply } = stepServer(again, requestVote({ candidateId: 'S3' }), AT, rules);
     expect(reply).toEqual({ term: 1, voteGranted });
+  });
+});
+
+describe('what is known of a process', () => {
+  it.each([
+    ['up', 'follower', true, true],
+    ['paused', 'follower', true, false],
+    ['down', 'down', false, false],
+    ['unreachable', 'unreachable', false, true],
+  ] as const)('if it is %s: shown as %s, running: %s, may be up: %s', (status, ...expected) => {
+    const server = serverWith(nodeWith(), { status });
+    expect([roleOrStatusOf(server), isServerRunning(server), mayBeUp(server)]).toEqual(expected);
+  });
+
+  it('does not take a missing server to be up', () => {
+    expect(mayBeUp(undefined)).toBe(false);
+  });
+
+  it.each<[Partial<RaftServer>, boolean]>([
+    [{}, true],
+    [{ status: 'unreachable' }, false],
+    [{ unrecorded: ['votedFor'] }, false],
+  ])('includes the vote of a new server with %j: %s', (changes, isKnown) => {
+    expect(isFieldKnown(serverWith(nodeWith(), changes), 'votedFor')).toBe(isKnown);
+  });
+});
+
+describe('the losses of a disk', () => {
+  const server = serverWith(nodeWith({ currentTerm: 1, votedFor: 'S2', log: logOf(1, 1, 1) }));
+  const lossesIn = ({ node }: RaftServer) => findDiskLosses(server.node, node);
+
+  it('are none after a pause', () => {
+    expect(lossesIn(withServerStatus(server, 'paused'))).toEqual([]);
+  });
+
+  it('count the entries that were not saved', () => {
+    expect(lossesIn(dropNewestEntries(server, 2))).toEqual([{ newest: 2 }]);
+  });
+
+  it('include every field after a wipe', () => {
+    expect(lossesIn(wipeServer(server))).toEqual(['currentTerm', 'votedFor', 'log']);
+  });
+});
+
+describe('a server that starts', () => {
+  it('assumes that a lease is running, unless it has never seen a term', () => {
+    const rules = { ...FIGURE_2_RULES, assumesLeaderAfterRestart: () => true };
+    const heardAt = (currentTerm: number) =>
+      startRaftServer(serverWith(nodeWith({ currentTerm })), AT, rules).node.leaderHeardAt;
+    expect([0, 1].map(heardAt)).toEqual([nodeWith().leaderHeardAt, AT.now]);
+  });
+
+  it('has no election timer if it is no voter', () => {
+    const server = createRaftServer('S1', ['S2'], undefined, { voters: [['S2']], learners: [] });
+    expect(startRaftServer(server, AT, FIGURE_2_RULES).node.electionTimer).toBeNull();
+  });
+
+  it('takes its values and sessions from a snapshot on disk, unless a bug skips that', () => {
+    const data = { machine: { x: '1' }, sessions: { C1: { sequence: 1 } } };
+    const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1, lastConfig: null, data };
+    const server = createRaftServer('S1', [], {
+      currentTerm: 1,
+      votedFor: null,
+      log: [],
+      snapshot,
+    });
+    expect(toPlainState(startRaftServer(server, AT, FIGURE_2_RULES))).toEqual(data);
+    const buggy = { ...FIGURE_2_RULES, restoresState: () => false };
+    expect(startRaftServer(server, AT, buggy).machine.size).toBe(0);
+  });
+});
+
+describe('a client that stops waiting', () => {
+  it.each([nodeWith(), leaderWith()])('is the only one to be removed (%#)', (node) => {
+    const waiting = [1, 2].map((call) => ({ call, index: call, term: 1 }));
+    expect(removeWaitingClient(serverWith(node, { waiting }), 1).waiting).toEqual([waiting[1]]);
+  });
+
+  it('has its pending read removed', () => {
+    const run = ledByS1({ capabilities: ['no-op', 'read-index'] });
+    for (const command of ['GET x', 'GET y']) run.do({ do: 'request', to: 'S1', command });
+    const { node } = removeWaitingClient(
+      run.server('S1'),
+      run.factsOfKind('client-asked')[0]!.call,
+    );
+    expect(node.leadership?.beyond?.reads).toMatchObject([{ command: 'GET y' }]);
   });
 });

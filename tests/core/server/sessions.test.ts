@@ -51,3 +51,19 @@ describe('a retry', () => {
     expect(send(run.untilLeader(), 1)).toEqual(first);
   });
 });
+
+it('A client is registered once, and only its last request has a known first attempt', () => {
+  const run = ledByS1({ nodes: 1, capabilities: ['sessions'] });
+  const replies = [1, 2, 2, 1].map((sequence) => send(run, sequence));
+  expect(replies[2]).toEqual({ index: 2, term: 1, result: '2' });
+  expect(run.factsOfKind('client-registered')).toMatchObject([{ index: 1 }]);
+  expect(run.factsOfKind('duplicate-skipped')).toMatchObject([{ first: 2 }, { first: null }]);
+});
+
+it('A client is registered only once an edited rule records its session', () => {
+  const edits = { 'records-session': 'sequence = lastSequence + 2' };
+  const run = ledByS1({ nodes: 1, capabilities: ['sessions'], edits });
+  for (const sequence of [1, 2, 4]) send(run, sequence);
+  expect(run.factsOfKind('client-registered')).toMatchObject([{ sequence: 2 }]);
+  expect(run.server('S1').sessions.get('C1')?.sequence).toBe(4);
+});

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { Log } from '../../../src/core/raft/log.js';
+import { stateMachineStateAt } from '../../../src/core/server/state-machine-at-index.js';
 import type { Entry } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES } from '../../../src/core/raft/rules.js';
 import { stepServer } from '../../../src/core/server/step-server.js';
@@ -60,4 +62,18 @@ it('A checkpoint is not used for a log that differs in an earlier entry', () => 
   const { machine } = afterFullCommit(startedServer(entries));
   expect(afterFullCommit(startedServer(other)).machine).toEqual(machine.set('other', '1'));
   expect(afterFullCommit(startedServer(entries)).machine).toEqual(machine);
+});
+
+it('A checkpoint is not used for the same entries after another snapshot', () => {
+  const { entries } = countedEntries();
+  const valueAfter = (x: string) => {
+    const snapshot = {
+      lastIncludedIndex: 1,
+      lastIncludedTerm: 1,
+      lastConfig: null,
+      data: { machine: { x } },
+    };
+    return stateMachineStateAt(Log.of(entries, snapshot), 20).machine.get('x');
+  };
+  expect(['1', '2'].map(valueAfter)).toEqual(['1', '2']);
 });
