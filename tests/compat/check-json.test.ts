@@ -29,7 +29,7 @@ const CASE_NAMES = `
   saves-term saves-vote saves-log saves-own-vote saves-command vote-resets-timer follower-requests
   candidate-requests leader-requests reply-terms timer-resets commands-need-leader reply-orders
   saves-every-change keeps-commands repairs-conflict own-seed equal-commands commits-older-entries
-  longer-follower next-index-reset
+  longer-follower next-index-reset silent-leader half-votes half-commit
 `
   .trim()
   .split(/\s+/);

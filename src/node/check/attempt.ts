@@ -13,6 +13,7 @@ import { SentRequestInterceptor } from './cases/sent-requests.js';
 import { TestedNode } from './cases/tested-node.js';
 import { checkTexts } from './check-texts.js';
 import { findWrongMessage, type WrongMessage } from './messages/judge-messages.js';
+import { ProgramError } from './node-process.js';
 import { NoReplyError, type NodeUnderTest, type StartNode } from './node-under-test.js';
 
 /** The longest delay, in ms, that a busy machine can explain. */
@@ -21,7 +22,7 @@ export const LONGEST_STALL = 10_000;
 const OWN_WORK_MS = 50;
 const EXCHANGES_IN_REPORT = 8;
 
-export interface AttemptPlan extends Pick<Case, 'servers' | 'dependsOnTiming'> {
+export interface AttemptPlan extends Pick<Case, 'servers' | 'isSizeOptional' | 'dependsOnTiming'> {
   readonly play: Play;
 }
 
@@ -47,6 +48,21 @@ const STALLED: Judgement = {
 
 /** Runs a play once on a fresh node, and judges both the play's own checks and every message. */
 export async function playAttempt(
+  start: StartNode,
+  plan: AttemptPlan,
+  electionTimeouts: readonly number[],
+  followerTimeouts: readonly number[] | null,
+): Promise<Attempt> {
+  try {
+    return await startAndPlay(start, plan, electionTimeouts, followerTimeouts);
+  } catch (error) {
+    if (!(plan.isSizeOptional && error instanceof ProgramError)) throw error;
+    const outcome = withoutVerdict(error.message);
+    return { outcome, isFinal: true, duration: 0, hasStalled: false, timeouts: undefined };
+  }
+}
+
+async function startAndPlay(
   start: StartNode,
   plan: AttemptPlan,
   electionTimeouts: readonly number[],

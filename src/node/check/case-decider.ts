@@ -3,6 +3,7 @@ import { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
 import { measureFollowerTimeout } from './cases/follower-timeouts.js';
+import { checkTexts } from './check-texts.js';
 import type { StartNode } from './node-under-test.js';
 import { RetryBudget } from './retry-budget.js';
 
@@ -42,7 +43,7 @@ export class TestCaseRunner {
    * Runs the plays of a case, several at a time, until one fails. Returns the outcome of the first play that failed, or
    * else of the first that was undecided.
    */
-  async decide(testCase: Pick<Case, 'servers' | 'dependsOnTiming' | 'play'>): Promise<CaseOutcome> {
+  async decide(testCase: Pick<Case, keyof AttemptPlan>): Promise<CaseOutcome> {
     const plays = playsOf(testCase);
     const outcomes: (CaseOutcome | undefined)[] = [];
     const firstThatIs = (verdict: CaseOutcome['verdict']) =>
@@ -58,7 +59,8 @@ export class TestCaseRunner {
       }
     };
     await runCopies(this.#concurrency, playInTurn);
-    return firstThatIs('broken') ?? firstThatIs('undecided') ?? { verdict: 'passed' };
+    const outcome = firstThatIs('broken') ?? firstThatIs('undecided') ?? { verdict: 'passed' };
+    return testCase.isSizeOptional ? excuseSize(testCase.servers, outcome) : outcome;
   }
 
   /**
@@ -131,6 +133,19 @@ export class TestCaseRunner {
     this.#budget.record(last, attempt);
     return attempt;
   }
+}
+
+/** Leaves a case out if its outcome may only mean that the program does not support this number of servers. */
+function excuseSize(servers: number, outcome: CaseOutcome): CaseOutcome {
+  const hasWrongMessage = outcome.verdict === 'broken' && outcome.step !== undefined;
+  const hasStalled = outcome.verdict === 'undecided' && outcome.isDueToStall;
+  if (outcome.verdict === 'passed' || hasWrongMessage || hasStalled) return outcome;
+  const observed = outcome.verdict === 'broken' ? outcome.observed : outcome.reason;
+  return {
+    verdict: 'undecided',
+    reason: checkTexts.optionalSize(servers, observed),
+    isLeftOut: true,
+  };
 }
 
 /** Runs a task several times at once. Waits for all of them even after an error, so that no node is left running. */

@@ -64,7 +64,7 @@ export type CaseOutcome =
       readonly verdict: 'undecided';
       /** A sentence that says why the case is undecided, such as a missing option or a failed prerequisite case. */
       readonly reason: string;
-      /** True if the case needs an option that was not given, or a part of the node's format that the checker cannot read. */
+      /** True if the case needs an option that was not given, a format that the checker can read, or an optional cluster size. */
       readonly isLeftOut?: true;
       /** True if the checker's own stalls are the reason, which says nothing about the node. */
       readonly isDueToStall?: true;

@@ -4,6 +4,7 @@ import { COMMIT_CASES } from './cases/commit-cases.js';
 import { CONFLICT_REPAIR_CASE } from './cases/conflict-repair-case.js';
 import { DISK_CASES } from './cases/disk-cases.js';
 import { STARTS_ELECTION_CASE } from './cases/first-case.js';
+import { HALF_COMMIT_CASE, HALF_VOTES_CASE } from './cases/four-server-cases.js';
 import { LEADER_CASES } from './cases/leader-cases.js';
 import { LOG_CASES } from './cases/log-cases.js';
 import { SEED_CASE } from './cases/seed-case.js';
@@ -16,12 +17,14 @@ export const CASES: readonly Case[] = [
   STARTS_ELECTION_CASE,
   ...VOTE_CASES,
   SEED_CASE,
+  HALF_VOTES_CASE,
   ...LOG_CASES,
   ...UP_TO_DATE_CASES,
   ...LEADER_CASES,
   CONFLICT_REPAIR_CASE,
   COMMAND_CASE,
   ...COMMIT_CASES,
+  HALF_COMMIT_CASE,
   ...TABLE_CASES,
   ...DISK_CASES,
   TABLE_DISK_CASE,

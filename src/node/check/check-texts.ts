@@ -107,6 +107,8 @@ docs/your-own-run.md shows the requests and replies.`,
     'The cases wait for your node’s elections, so the check takes longer with long timeouts or on a busy machine.',
   waitsForPeer: (peer: string) =>
     `Your node seems to wait for a peer: it sent nothing while ${peer}’s reply was late. Call each peer separately, and keep your timers running meanwhile.`,
+  optionalSize: (servers: number, observed: string) =>
+    `Left out, because a node need not run in a cluster of ${servers}. ${observed}`,
   stalled:
     'This machine was so busy that the checker itself kept stalling. Longer election timeouts make that matter less.',
   alsoFoundIn: (titles: readonly string[]) =>

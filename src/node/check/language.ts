@@ -11,6 +11,13 @@ import {
 import type { NodeTraits } from './node-under-test.js';
 import { NO_EXTRA_REPLY_FIELDS, type ExtraReplyFieldsBuilder } from './reply-extras.js';
 
+/** How a program's own heartbeats differ from an AppendEntries with an empty list of entries. */
+export interface HeartbeatForm {
+  readonly route: string;
+  /** The fields that replace the usual ones. Those that are undefined are not sent. */
+  readonly fields: JsonObject;
+}
+
 /** A program's wire protocol: its routes, JSON format and extra fields. */
 export interface Language extends NodeTraits {
   readonly dialect: Dialect;
@@ -19,6 +26,8 @@ export interface Language extends NodeTraits {
   readonly appendRoute: string;
   /** The separate route for heartbeats, or null if they use `appendRoute`. */
   readonly heartbeatRoute: string | null;
+  /** The form of all heartbeats, if it is special and must still check the log (`heartbeat-probes.ts`). */
+  readonly heartbeatForm: HeartbeatForm | null;
   /** Constant fields beyond Figure 2, such as `"preVote": false` or `"type": "AppendEntries"`. */
   readonly voteTags: JsonObject;
   readonly appendTags: JsonObject;
@@ -40,6 +49,7 @@ export const DEFAULT_WIRE_PROTOCOL: Language = {
   voteRoute: '/request_vote',
   appendRoute: '/append_entries',
   heartbeatRoute: null,
+  heartbeatForm: null,
   voteTags: {},
   appendTags: {},
   voteExtras: NO_EXTRA_REPLY_FIELDS,
@@ -48,21 +58,27 @@ export const DEFAULT_WIRE_PROTOCOL: Language = {
 };
 
 /**
- * Returns the route for a request. A heartbeat route may ignore the log, so it is used only for requests with no
- * entries and a prevLogIndex of 0.
+ * Returns the route for a request. Without a `heartbeatForm`, a heartbeat route may ignore the log, so it is used only
+ * with a prevLogIndex of 0.
  */
 export function routeForRequest(request: RequestVote | AppendEntries, language: Language): string {
   if (!('entries' in request)) return language.voteRoute;
-  const concernsLog = request.entries.length > 0 || request.prevLogIndex > 0;
-  return concernsLog ? language.appendRoute : (language.heartbeatRoute ?? language.appendRoute);
+  const { appendRoute, heartbeatRoute, heartbeatForm } = language;
+  if (request.entries.length > 0) return appendRoute;
+  if (heartbeatForm !== null) return heartbeatForm.route;
+  return request.prevLogIndex > 0 ? appendRoute : (heartbeatRoute ?? appendRoute);
 }
 
 export function encodeRequestBody(
   request: RequestVote | AppendEntries,
-  { dialect, entries, voteTags, appendTags }: Language,
+  { dialect, entries, voteTags, appendTags, heartbeatForm }: Language,
   addresses: readonly string[],
 ): JsonObject {
   return 'entries' in request
-    ? { ...appendTags, ...writeAppendEntries(request, dialect, addresses, entries) }
+    ? {
+        ...appendTags,
+        ...writeAppendEntries(request, dialect, addresses, entries),
+        ...(request.entries.length === 0 && heartbeatForm?.fields),
+      }
     : { ...voteTags, ...writeRequestVote(request, dialect, addresses) };
 }

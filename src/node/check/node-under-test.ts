@@ -61,7 +61,7 @@ export interface NodeUnderTest {
  * without calling `onCall`.
  */
 export type StartNode = (
-  servers: 3 | 5,
+  servers: number,
   onCall: (call: RpcFromTestedNode) => void,
 ) => Promise<NodeUnderTest>;
 

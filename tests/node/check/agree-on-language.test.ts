@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import type { ProgramUnderTest } from '../../../src/node/check/program-under-test.js';
-import { OTHER_LANGUAGES, type Edit } from './example-node.js';
+import { NO_OP, OTHER_LANGUAGES, type Edit } from './example-node.js';
 import { agreeWith, decideCase, programOf } from './example-program.js';
 import { simulatedNodes } from './simulated-node.js';
 
@@ -36,10 +36,10 @@ async function answersOf(program: ProgramUnderTest) {
   ];
 }
 
-/** The example's timers would interrupt the requests above on a busy machine. */
+/** The example's timers would interrupt the requests above on a busy machine. Only the last probe needs them. */
 const ONE_ELECTION: Edit = [
   'setTimer(startElection, MIN',
-  'if (currentTerm > 50) clearTimeout(timer); else setTimer(startElection, MIN',
+  'if (currentTerm > 50 && currentTerm < 3000) clearTimeout(timer); else setTimer(startElection, MIN',
 ];
 
 const refusing = (condition: string): Edit => [
@@ -88,6 +88,65 @@ describe.concurrent('a node that has understood the probes', () => {
     await hearLeaderAfter(0);
     await node.appendEntries(append(0, 2));
     await expect(hearLeaderAfter(200)).rejects.toMatchObject({ reason: 'not-understood' });
+  });
+});
+
+/** Lets the example send heartbeats in a special form, and run `code` instead of its usual check of the log. */
+function withHeartbeats(form: 'route' | 'null', code: string): Edit[] {
+  const heartbeat =
+    form === 'route' ? "'/heartbeat', body" : "'/append_entries', { ...body, entries: null }";
+  return [
+    [
+      "call(peer, '/append_entries', body)",
+      `(body.entries.length ? $& : call(peer, ${heartbeat}))`,
+    ],
+    [
+      "['/submit',",
+      "['/heartbeat', (body) => handleAppendEntries({ ...body, entries: null })], $&",
+    ],
+    [
+      '  if (log[prevLogIndex]?.term',
+      `if (!entries) { ${code}; return { term, success: true }; } $&`,
+    ],
+  ];
+}
+
+describe.concurrent('a node’s own form of heartbeats', () => {
+  const COMMITS = 'commitUpTo(Math.min(leaderCommit, prevLogIndex, lastIndex()))';
+  const MATCHES = 'log[prevLogIndex]?.term === prevLogTerm';
+  const AS_ETCD: Edit = [
+    'leaderCommit: commitIndex',
+    'leaderCommit: Math.min(commitIndex, matchIndex[peer])',
+  ];
+  const BEATS_BESIDE_ENTRIES: Edit = [
+    '  const reply = await (body',
+    "void call(peer, '/heartbeat', { ...body, entries: [] }); $&",
+  ];
+
+  it.for<readonly [string, readonly Edit[]]>([
+    ['on a route', withHeartbeats('route', COMMITS)],
+    [
+      'on a route, beside a no-op',
+      [...withHeartbeats('route', COMMITS), NO_OP, BEATS_BESIDE_ENTRIES],
+    ],
+    ['with null as entries', withHeartbeats('null', COMMITS)],
+  ])('fails if it commits without a check %s', async ([, edits], test) => {
+    const { program } = await agreeWith(test, edits);
+    expect(await decideCase(program, 'gap')).toMatchObject({
+      observed: expect.stringContaining('accepted a heartbeat'),
+    });
+  });
+
+  it.for<readonly [string, readonly Edit[]]>([
+    ['commits nothing', withHeartbeats('route', '')],
+    [
+      'commits only after a match, but always succeeds',
+      withHeartbeats('route', `if (${MATCHES}) ${COMMITS}`),
+    ],
+    ['carries only a confirmed leaderCommit', [...withHeartbeats('route', COMMITS), AS_ETCD]],
+  ])('passes if it %s', async ([, edits], test) => {
+    const { program } = await agreeWith(test, edits);
+    expect(await decideCase(program, 'gap')).toEqual({ verdict: 'passed' });
   });
 });
 

@@ -22,6 +22,23 @@ import { simulatedNodes, type SimulatedNodeOptions } from './simulated-node.js';
 const check = (start: StartNode, options: Partial<CheckOptions> = {}) =>
   checkNode(start, { canSubmit: true, isDurable: true, concurrency: 1, ...options });
 
+/** Runs only the first case and the named ones. */
+const checkOnly = (names: readonly string[], start: StartNode) =>
+  check(start, { only: ['starts-elections', ...names] });
+
+const resultsByBug = new Map<BugName, Promise<CaseResult[]>>();
+
+/** Checks each bug once, however many tests read the results. */
+function checkBug(bug: BugName): Promise<CaseResult[]> {
+  if (!resultsByBug.has(bug))
+    resultsByBug.set(bug, check(simulatedNodes({ rules: withBug(FIGURE_2_RULES, bug) })));
+  return resultsByBug.get(bug)!;
+}
+
+const NAMES = CASES.map(({ name }) => name);
+/** No other case restarts the node. */
+const DISK_NAMES = CASES.filter(({ stage }) => stage === 'disk').map(({ name }) => name);
+
 const decide = (name: string, start: StartNode, electionTimeouts: readonly number[]) =>
   new TestCaseRunner(start, 1, electionTimeouts).decide(
     CASES.find((one) => one.name === name) as Case,
@@ -149,12 +166,14 @@ describe('checkNode', () => {
       if (candidacy) return { votedFor: null };
       return leadership ? { log: log.truncate(commitIndex) } : {};
     });
-    const results = await check(simulatedNodes({ rules }));
+    const results = await checkOnly(DISK_NAMES, simulatedNodes({ rules }));
     expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
   });
 
   it.each(Object.entries(DISK_BUGS_BY_CASE))('fails only %s with its bug', async (name, rules) => {
-    expect(namesOf(await check(simulatedNodes({ rules })), 'broken')).toEqual([name]);
+    expect(namesOf(await checkOnly(DISK_NAMES, simulatedNodes({ rules })), 'broken')).toEqual([
+      name,
+    ]);
   });
 
   it('does not fail a follower that remembers leaderCommit until its log matches', async () => {
@@ -176,36 +195,36 @@ describe('checkNode', () => {
   });
 
   it.each(FIGURE_2_BUG_NAMES)('reports %s in its own case, and no other mistake', async (bug) => {
-    const results = await check(simulatedNodes({ rules: withBug(FIGURE_2_RULES, bug) }));
+    const results = await checkBug(bug);
     expect(namesOf(results, 'broken')).toEqual(FAILURES_BY_BUG[bug] ?? [ONLY_FAILURE_BY_BUG[bug]]);
   });
 
-  it.each<readonly [string, Rules]>([
-    [
-      'follower-commit',
-      withEdits(FIGURE_2_RULES, {
-        'follower-commit': 'max(commitIndex, min(leaderCommit, lastLogIndex))',
-      }),
-    ],
-    ['late-vote', withBug(FIGURE_2_RULES, 'late-votes-counted')],
-    ['heartbeats', withBug(FIGURE_2_RULES, 'one-timer')],
-  ])('decides all other cases if none relies on the mistake in %s', async (name, rules) => {
-    const results = await check(simulatedNodes({ rules }));
+  const commitsToEndOfLog = withEdits(FIGURE_2_RULES, {
+    'follower-commit': 'max(commitIndex, min(leaderCommit, lastLogIndex))',
+  });
+
+  it.each([
+    ['follower-commit', () => check(simulatedNodes({ rules: commitsToEndOfLog }))],
+    ['late-vote', () => checkBug('late-votes-counted')],
+    ['heartbeats', () => checkBug('one-timer')],
+  ])('decides all other cases if none relies on the mistake in %s', async (name, run) => {
+    const results = await run();
     expect(results.filter(({ verdict }) => verdict !== 'passed')).toMatchObject([
       { name, verdict: 'broken' },
     ]);
   });
 
   it('gives one explanation for a mistake that shows in several cases, and decides the others', async () => {
-    const results = await check(
-      simulatedNodes({ rules: withBug(FIGURE_2_RULES, 'commits-old-terms') }),
-    );
+    const results = await checkBug('commits-old-terms');
     expect(new Set(results.flatMap((one) => ('correct' in one ? one.correct : []))).size).toBe(1);
     expect(namesOf(results, 'undecided')).toEqual([]);
   });
 
   it.each(Object.entries(EDITS_BY_CASE))('fails %s first with %o', async (name, edits) => {
-    const results = await check(simulatedNodes({ rules: withEdits(FIGURE_2_RULES, edits) }));
+    const results = await checkOnly(
+      NAMES.slice(0, NAMES.indexOf(name) + 1),
+      simulatedNodes({ rules: withEdits(FIGURE_2_RULES, edits) }),
+    );
     expect(namesOf(results, 'broken')[0]).toBe(name);
   });
 
@@ -251,7 +270,9 @@ describe('checkNode', () => {
       simulatedNodes({ electionTimeout: [1e6, 2e6] }),
       [150, 300],
     );
-    expect(outcome).toMatchObject({ reason: expect.stringContaining('waits as a follower') });
+    expect(outcome).toMatchObject({
+      reason: expect.stringContaining('nor after they had stopped'),
+    });
   });
 
   it('reports only the fixed delay of a candidate that retries quickly', async () => {
@@ -320,7 +341,7 @@ describe('checkNode', () => {
     ['ignores its votes', '/request_vote'],
   ] as const)('reports a node that %s', async (_, path) => {
     const startWhole = simulatedNodes();
-    const results = await check((servers, onCall) =>
+    const results = await checkOnly(['wins-election'], (servers, onCall) =>
       startWhole(servers, (call) => {
         if (call.path !== path) return onCall(call);
         if (call.path === '/request_vote') onCall({ ...call, reply: () => true });
@@ -435,11 +456,20 @@ describe('checkNode', () => {
 
     it('goes on to the cases that need a stalled one', async () => {
       const start = simulatedNodes({ rules: withBug(FIGURE_2_RULES, 'tail-kept') });
-      expect(namesOf(await check(stalling(start, Infinity, true)), 'broken')).toEqual(['conflict']);
+      expect(
+        namesOf(
+          await checkOnly(
+            ['accepts-heartbeat', 'stores-entries', 'conflict'],
+            stalling(start, Infinity, true),
+          ),
+          'broken',
+        ),
+      ).toEqual(['conflict']);
     });
 
     it('blames the machine, and not the node, if it could check no reply', async () => {
-      const results = await check(stalling(simulatedNodes(), Infinity, true));
+      const ofReplies = CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name);
+      const results = await checkOnly(ofReplies, stalling(simulatedNodes(), Infinity, true));
       expect(whyCheckIsInconclusive(results, { isStrict: false })).toContain(
         'machine was too busy',
       );
@@ -488,7 +518,7 @@ describe('checkNode', () => {
 
   it('does not pass a node that rejects the late request', async () => {
     const startWhole = simulatedNodes();
-    const results = await check(async (servers, onCall) => {
+    const results = await checkOnly(['late-request'], async (servers, onCall) => {
       const node = await startWhole(servers, onCall);
       const appendEntries = node.appendEntries.bind(node);
       let hasEntries = false;
@@ -506,7 +536,7 @@ describe('checkNode', () => {
 
   it('does not fail a node whose votes arrive in time only in its tenth election', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [300, 400] });
-    const results = await check((servers, onCall) =>
+    const results = await checkOnly(['wins-election'], (servers, onCall) =>
       startWhole(servers, (call) => {
         const isLate = call.path === '/request_vote' && call.request.term < 10;
         onCall(isLate ? { ...call, reply: () => true } : call);

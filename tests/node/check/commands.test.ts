@@ -1,10 +1,12 @@
 import { describe, expect, it, type TestContext } from 'vitest';
-import type { Edit } from './example-node.js';
+import { NO_OP, type Edit } from './example-node.js';
 import { agreeWith, decideCase } from './example-program.js';
+import { decideVirtually } from './mutants/check-program.js';
 
-async function decide(test: TestContext, name: string, edits: readonly Edit[]) {
+/** Probes the edited example once, and returns a function that plays a case on it. */
+async function casesOn(test: TestContext, edits: readonly Edit[]) {
   const { program } = await agreeWith(test, edits, { routes: { submit: '/submit' } });
-  return decideCase(program, name);
+  return (name: string) => decideCase(program, name);
 }
 
 const encodedAs = (expression: string): Edit => [
@@ -17,10 +19,6 @@ const MIX_UP: Edit = [
   'log.push({ term, command })',
   'log.push({ term, command: entries.at(-1).command })',
 ];
-const NO_OP: Edit = [
-  "role = 'leader';",
-  "role = 'leader'; log.push({ term: currentTerm }); persist();",
-];
 
 describe.concurrent('commands', () => {
   it.for<readonly [string, Edit]>([
@@ -31,9 +29,11 @@ describe.concurrent('commands', () => {
       encodedAs('{ kind: 1, data: btoa(JSON.stringify({ command })) }'),
     ],
   ])('are compared if they are %s', async ([, edit], test) => {
-    expect(await decide(test, 'keeps-commands', [edit])).toEqual({ verdict: 'passed' });
-    expect(await decide(test, 'repairs-follower', [edit])).toEqual({ verdict: 'passed' });
-    expect(await decide(test, 'repairs-follower', [edit, MIX_UP])).toMatchObject({
+    const decide = await casesOn(test, [edit]);
+    expect(await decide('keeps-commands')).toEqual({ verdict: 'passed' });
+    expect(await decide('repairs-follower')).toEqual({ verdict: 'passed' });
+    const decideWithMixUp = await casesOn(test, [edit, MIX_UP]);
+    expect(await decideWithMixUp('repairs-follower')).toMatchObject({
       observed: expect.stringContaining('with the command "SET c = 1" from entry 3, although'),
     });
   });
@@ -49,37 +49,40 @@ describe.concurrent('commands', () => {
       [CHECKSUM, ['!== prevLogTerm', `!== prevLogTerm || entries.some(${IS_DAMAGED})`]],
     ],
   ])('are left out, with a reason, if they are %s', async ([, edits], test) => {
-    expect(await decide(test, 'repairs-follower', edits)).toEqual({ verdict: 'passed' });
-    expect(await decide(test, 'keeps-commands', edits)).toMatchObject({
+    const decide = await casesOn(test, edits);
+    expect(await decide('repairs-follower')).toEqual({ verdict: 'passed' });
+    expect(await decide('keeps-commands')).toMatchObject({
       reason: expect.stringContaining('Commands were not compared'),
       isLeftOut: true,
     });
   });
 
   it('do not pass --strict if the entries have none', async (test) => {
-    expect(await decide(test, 'keeps-commands', [encodedAs('undefined')])).toEqual({
+    const decide = await casesOn(test, [encodedAs('undefined')]);
+    expect(await decide('keeps-commands')).toEqual({
       verdict: 'undecided',
       reason: expect.stringContaining('entries have no command'),
     });
   });
 
-  it.for(['reply-orders', 'match-index'])(
-    'leave %s undecided if the server has no such route',
-    async (name, test) => {
-      expect(await decide(test, name, [["'/submit'", "'/command'"]])).toMatchObject({
+  it('leave their cases undecided if the server has no such route', async (test) => {
+    const edits: Edit[] = [["'/submit'", "'/command'"]];
+    const { program } = await agreeWith(test, edits, { routes: { submit: '/submit' } });
+    const { language } = program.translator;
+    for (const name of ['reply-orders', 'match-index'])
+      expect(await decideVirtually(name, edits, { language })).toMatchObject({
         reason: expect.stringContaining('no new entry after a command'),
       });
-    },
-  );
+  });
 
   it('are varied in a sample entry, which may have one of the checker’s own commands', async (test) => {
     const { program } = await agreeWith(test, [], { sampleEntry: { command: 'SET a = 1' } });
     expect(await decideCase(program, 'repairs-follower')).toEqual({ verdict: 'passed' });
   });
 
-  it('must all be appended', async (test) => {
+  it('must all be appended', async () => {
     expect(
-      await decide(test, 'keeps-commands', [encodedAs('log[1]?.command ?? command')]),
+      await decideVirtually('keeps-commands', [encodedAs('log[1]?.command ?? command')]),
     ).toMatchObject({
       observed: expect.stringContaining('none of its entries has "SET x = 2"'),
     });

@@ -19,16 +19,35 @@ const LESS_WAITING: readonly Edit[] = [
   ['MIN_ELECTION_MS', '(resets++ === 0 ? 10 : 150)'],
 ];
 
-/** The command that starts a copy of the example node, with each text replaced by the other of its pair. */
-export function editedExampleCommand(...edits: readonly Edit[]): string[] {
+export const NO_OP: Edit = [
+  "role = 'leader';",
+  "role = 'leader'; log.push({ term: currentTerm }); persist();",
+];
+
+/** The source of the example node, with each text replaced by the other of its pair. */
+export function editedExample(edits: readonly Edit[]): string {
   let source = readFileSync('examples/node.mjs', 'utf8');
-  for (const [text, replacement] of [...edits, ...LESS_WAITING]) {
+  for (const [text, replacement] of edits) {
     if (!source.includes(text)) throw new Error(`The example does not contain "${text}".`);
     source = source.replaceAll(text, replacement);
   }
+  return source;
+}
+
+/** A check starts many processes, and loading extra certificates would double the time that each needs to start. */
+export const nodeCommand = (file: string): string[] => [
+  'env',
+  '-u',
+  'NODE_EXTRA_CA_CERTS',
+  process.execPath,
+  file,
+];
+
+/** The command that starts an edited copy of the example node. */
+export function editedExampleCommand(...edits: readonly Edit[]): string[] {
   const file = join(mkdtempSync(join(folder, 'node-')), 'node.mjs');
-  writeFileSync(file, source);
-  return [process.execPath, file];
+  writeFileSync(file, editedExample([...edits, ...LESS_WAITING]));
+  return nodeCommand(file);
 }
 
 const OMIT_ZEROS = `

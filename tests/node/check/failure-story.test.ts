@@ -67,6 +67,9 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
   return requests;
 }
 
+/** The plays of a case share most expectations, and each is tried once. */
+const triedEndings = new Set<string>();
+
 describe.each(sampleOf(PLAYS))(
   'the failure scenario for play $i of $name',
   ({ testCase, i, ...plan }) => {
@@ -77,6 +80,7 @@ describe.each(sampleOf(PLAYS))(
         testCase.name !== 'repairs-conflict' && inCheck.some(repeatsEntries),
       );
       if (story === null) return;
+      expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
       const delivered = new Map<number, Request>();
       const problems: unknown[] = [];
       playScenario(
@@ -109,6 +113,9 @@ describe.each(sampleOf(PLAYS))(
             ? []
             : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
         for (const [correct, at] of ends) {
+          const ending = `${testCase.name} ${correct}`;
+          if (triedEndings.has(ending)) continue;
+          triedEndings.add(ending);
           const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
           expect(story.runDescription?.end).toMatchObject({
             at,

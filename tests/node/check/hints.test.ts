@@ -1,23 +1,28 @@
 import { describe, expect, it, type TestContext } from 'vitest';
+import type { Edit } from './example-node.js';
 import { agreeWith, decideCase } from './example-program.js';
+import { decideVirtually } from './mutants/check-program.js';
 
 /** The fields that a follower adds to a rejection, and the nextIndex that a leader derives from them. */
 type Hints = readonly [fields: string, nextIndex: string];
 
-async function decide(test: TestContext, [fields, nextIndex]: Hints, name = 'repairs-conflict') {
-  const { program } = await agreeWith(test, [
-    [
-      'prevLogTerm) return { term: currentTerm,',
-      `prevLogTerm) return { ${fields}, term: currentTerm,`,
-    ],
-    ['Math.min(nextIndex[peer], prevLogIndex)', `Math.min(log.length, ${nextIndex})`],
-    [
-      '// Receivers',
-      `const firstOf = (term) => log.findIndex((entry) => entry.term === term);
+const editsFor = ([fields, nextIndex]: Hints): Edit[] => [
+  [
+    'prevLogTerm) return { term: currentTerm,',
+    `prevLogTerm) return { ${fields}, term: currentTerm,`,
+  ],
+  ['Math.min(nextIndex[peer], prevLogIndex)', `Math.min(log.length, ${nextIndex})`],
+  [
+    '// Receivers',
+    `const firstOf = (term) => log.findIndex((entry) => entry.term === term);
       const lastOf = (term) => log.findLastIndex((entry) => entry.term === term);`,
-    ],
-  ]);
-  return decideCase(program, name);
+  ],
+];
+
+/** Probes a real process, and then plays the case without waiting, on a virtual clock. */
+async function decide(test: TestContext, hints: Hints, name = 'repairs-conflict') {
+  const { program } = await agreeWith(test, editsFor(hints));
+  return decideVirtually(name, editsFor(hints), { language: program.translator.language });
 }
 
 const TERM_HINTS =
@@ -49,11 +54,6 @@ describe.concurrent('hints for fast backup', () => {
 
   it.for<readonly [string, Hints, string]>([
     [
-      'the follower always names the end of its log',
-      ['end: log.length', 'reply.end'],
-      'is shorter',
-    ],
-    [
       'the leader continues too far into a term that it has',
       [TERM_HINTS, BY_TERM.replace('+ 1', '+ 2')],
       'has more entries',
@@ -66,6 +66,13 @@ describe.concurrent('hints for fast backup', () => {
   ])('fail if %s', async ([, hints, log], test) => {
     expect(await decide(test, hints)).toMatchObject({
       observed: expect.stringContaining(`never repaired S2’s log, which ${log}`),
+    });
+  });
+
+  it('fail in real processes if the follower always names the end of its log', async (test) => {
+    const { program } = await agreeWith(test, editsFor(['end: log.length', 'reply.end']));
+    expect(await decideCase(program, 'repairs-conflict')).toMatchObject({
+      observed: expect.stringContaining('never repaired S2’s log, which is shorter'),
     });
   });
 

@@ -13,6 +13,7 @@ const TIMEOUTS: Record<string, Timeout> = {
   'a narrow range': (random) => 150 + 50 * random,
   seconds: (random) => 1000 + 1000 * random,
   'a backoff': (random, election) => 150 * (1 + election + random),
+  'a limited backoff': (random, election) => 150 * Math.min(2 ** election, 4) + 100 * random,
   'two values': (random) => (random < 0.5 ? 1000 : 2000),
 };
 
@@ -38,6 +39,15 @@ it.each(sampleOf(['the usual range', 'seconds', 'a backoff']))(
     expect(countMatches(TIMEOUTS[name]!, true)).toBeGreaterThan(1980);
   },
 );
+
+it('recognizes one seed in a node that polls its deadline every 10 ms on a busy machine', () => {
+  // Python's numbers after `random.seed(42)`, from the second on.
+  const drawn = [0.025, 0.275, 0.223, 0.736, 0.677, 0.892, 0.087, 0.422, 0.03, 0.219];
+  const random = seededRandom(5);
+  const measure = () => drawn.map((value) => 150 + 150 * value + 10 * random() + 16 * random());
+  const matches = Array.from({ length: 200 }, () => areSameTimeouts(measure(), measure()));
+  expect(matches.filter(Boolean).length).toBeGreaterThan(196);
+});
 
 /** Starts nodes on a simulated clock. A node with another id replaces the first, and its clock begins again. */
 const seededBy =

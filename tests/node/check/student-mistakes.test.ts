@@ -1,6 +1,7 @@
 import { describe, expect, it, type TestContext } from 'vitest';
 import type { Edit } from './example-node.js';
 import { agreeWith, decideCase } from './example-program.js';
+import { decideVirtually } from './mutants/check-program.js';
 
 async function decide(test: TestContext, name: string, edits: readonly Edit[]) {
   const { program } = await agreeWith(test, edits, { routes: { submit: '/submit' } });
@@ -53,9 +54,9 @@ const KEEPS_INDEXES: readonly Edit[] = [
   ['  matchIndex = Object', '  matchIndex ??= Object'],
 ];
 /** An exception ends only its own task, as it would end only one thread. */
-const SURVIVES_ERRORS: Edit = [
-  '// All servers',
-  "process.on('unhandledRejection', console.error);",
+const SURVIVES_ERRORS: readonly Edit[] = [
+  ['async function replicateTo(peer) {', '$& try {'],
+  ['}\n\n/** Counts replicas', '} catch {} $&'],
 ];
 
 describe.concurrent('raftarium check', () => {
@@ -85,7 +86,7 @@ describe.concurrent('raftarium check', () => {
     [
       'a leader that keeps its indexes',
       'next-index-reset',
-      [...KEEPS_INDEXES, SURVIVES_ERRORS],
+      [...KEEPS_INDEXES, ...SURVIVES_ERRORS],
       'shorter log than before, and then sent no AppendEntries',
     ],
     [
@@ -93,38 +94,38 @@ describe.concurrent('raftarium check', () => {
       'next-index-reset',
       [
         ['[peer, lastIndex() + 1]', '[peer, Math.max(matchIndex?.[peer] ?? 0, lastIndex()) + 1]'],
-        SURVIVES_ERRORS,
+        ...SURVIVES_ERRORS,
       ],
       'sent nothing to S2',
     ],
     [
       'a silent leader in any case',
       'match-index-reset',
-      [...KEEPS_INDEXES, SURVIVES_ERRORS],
+      [...KEEPS_INDEXES, ...SURVIVES_ERRORS],
       'votes from a majority, and then sent nothing',
     ],
-  ])('names the mistake of %s', async ([, name, edits, observed], test) => {
-    expect(await decide(test, name, edits)).toMatchObject(saying(observed));
+  ])('names the mistake of %s', async ([, name, edits, observed]) => {
+    expect(await decideVirtually(name, edits)).toMatchObject(saying(observed));
   });
 
-  it('shows the node’s own RequestVote when it says that the node voted for itself', async (test) => {
+  it('shows the node’s own RequestVote when it says that the node voted for itself', async () => {
     const forgets: Edit = [
       "  role = 'follower';\n  resetElectionTimer();",
       "  role = 'follower'; votedFor = null; resetElectionTimer();",
     ];
-    expect(await decide(test, 'yields', [forgets])).toMatchObject({
+    expect(await decideVirtually('yields', [forgets])).toMatchObject({
       ...saying('both itself and S5'),
       exchanges: [{ from: 'S1', path: '/request_vote' }, { from: 'S2' }, { from: 'S5' }],
     });
   });
 
-  it('blames slow replies on the node, and not on the machine', async (test) => {
+  it('blames slow replies on the node, and not on the machine', async () => {
     const slow: Edit = [
       '  if (!handle || !body)',
       '  await new Promise((done) => setTimeout(done, 320));\n  if (!handle || !body)',
     ];
-    expect(await decide(test, 'vote-resets-timer', [slow])).toMatchObject({
-      reason: expect.stringMatching(/may hold a lock.*\nIts slowest reply took \d+ ms/),
+    expect(await decideVirtually('vote-resets-timer', [slow])).toMatchObject({
+      reason: expect.stringMatching(/replies arrived too late.*\nIts slowest reply took \d+ ms/),
     });
   });
 

@@ -7,7 +7,7 @@ import { checkTexts } from '../../../src/node/check/check-texts.js';
 import { runCheckCommand } from '../../../src/node/cli/check-command.js';
 import { runWatchCommand } from '../../../src/node/cli/watch-command.js';
 import { buildCli } from '../../support/real-processes.js';
-import { editedExampleCommand } from '../check/example-node.js';
+import { editedExampleCommand, nodeCommand } from '../check/example-node.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 
 // The stories outlast the command.
@@ -36,7 +36,7 @@ async function check(...args: readonly string[]) {
 
 describe.concurrent('raftarium check (slow tests with a real node)', () => {
   it('finds no broken rule in the example node', async () => {
-    const command = [process.execPath, 'examples/node.mjs'];
+    const command = nodeCommand('examples/node.mjs');
     const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
     expect(out).toContain('No rule is broken');
     expect(code).toBe(0);
@@ -57,7 +57,7 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
       ['leaderId', 'leader_id'],
       ['leaderCommit', 'leader_commit'],
     );
-    const { code, out } = await check('--', ...command);
+    const { code, out } = await check('--only', 'one-vote', '--', ...command);
     expect(out).toMatch(/^First failure: .*RequestVote 2/);
     expect(out).toMatch(/S3 → S1 .*"candidate_id":2.*\n.*"vote_granted":true/);
     expect(existsSync(/Story: (.*)/.exec(out)?.[1] ?? '')).toBe(true);
@@ -65,12 +65,12 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
   });
 
   it('never reports a run with --only as a full pass', async () => {
-    const args = ['--only', 'ONE CANDIDATE', '--', ...editedExampleCommand()];
-    const [text, json, strict] = [
-      await check(...args),
-      await check('--json', ...args),
-      await check('--strict', ...args),
-    ];
+    const args = ['--only', 'ONE CANDIDATE', '--', ...editedExampleCommand(NO_APPEND_ROUTE)];
+    const [text, json, strict] = await Promise.all([
+      check(...args),
+      check('--json', ...args),
+      check('--strict', ...args),
+    ]);
     expect(text.out).toContain('This is not a full check: only 2 of');
     expect(text.out).not.toContain('No rule is broken');
     expect(JSON.parse(json.out)).toMatchObject({
@@ -87,13 +87,21 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
     ['', 'No case matches'],
     ['disk', 'None of the chosen cases was decided'],
   ] as const)('exits with 2 if --only %j decides nothing', async ([text, sentence]) => {
-    const { code, out, err } = await check('--only', text, '--', ...editedExampleCommand());
+    const { code, out, err } = await check(
+      '--only',
+      text,
+      '--',
+      ...editedExampleCommand(NO_APPEND_ROUTE, QUICK_RETRIES),
+    );
     expect(out + err).toContain(sentence);
     expect(code).toBe(2);
   });
 
   it('stops at the first broken case with --fail-fast', async () => {
-    const command = editedExampleCommand(['votedFor === null || votedFor === candidateId', 'true']);
+    const command = editedExampleCommand(NO_APPEND_ROUTE, [
+      'votedFor === null || votedFor === candidateId',
+      'true',
+    ]);
     const { code, out } = await check('--fail-fast', '--json', '--', ...command);
     const { cases, ...report } = JSON.parse(out) as { cases: readonly object[] };
     expect(cases.at(-1)).toMatchObject({ name: 'one-vote', verdict: 'broken' });

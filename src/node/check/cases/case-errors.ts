@@ -41,4 +41,7 @@ export class UnexpectedStepDownError extends RetryableCaseError {
   }
 }
 
+export const HANGS_UP =
+  'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.';
+
 export const NO_NEW_ENTRY = 'Your node sent no new entry after a command to the --submit route.';

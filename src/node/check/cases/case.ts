@@ -7,7 +7,12 @@ import type { TestedNode } from './tested-node.js';
  * in the simulator, so a case cannot describe an impossible history.
  */
 export interface Case extends CaseDescription {
-  readonly servers: 3 | 5;
+  readonly servers: 3 | 4 | 5;
+  /**
+   * True if a correct program need not run with this many servers. Only a wrong message then fails the case. If anything
+   * else goes wrong, the case is left out.
+   */
+  readonly isSizeOptional?: true;
   /**
    * The names of prerequisite cases. If one of them fails, this case is skipped, because it would only show the
    * consequences. List only the rules that this case relies on.

@@ -34,6 +34,52 @@ export async function awaitAcknowledgement(
     throw new RetryableCaseError('Your node did not replicate the entries that this case needs.');
 }
 
+/** Elects the node, lets only S2 confirm a command, and gives the node time to commit it. */
+export async function replicateToOneFollower(node: TestedNode): Promise<void> {
+  const term = await node.lead(deliverOnlyTo('S2'));
+  await awaitAcknowledgement(node, term, lastIndexOf(await node.submit(term, 0)));
+  await node.announcedCommit(term);
+}
+
+const ADOPTS_COMMIT_INDEX =
+  'A follower raises commitIndex to leaderCommit, up to the last entry of the request. It never lowers it.';
+
+/**
+ * Judges the leaderCommit with which the leader of `term` first sent its no-op, because committing the no-op repairs a
+ * commitIndex below `index`. A correct leader may hold its commitIndex back until a follower has replied. So a low value
+ * is wrong only if the node sends a higher one after another election.
+ */
+async function expectCommitIndexWithNoOp(
+  node: TestedNode,
+  others: SimulatedPeers,
+  term: number,
+  index: number,
+): Promise<void> {
+  const requestsWithNoOp = (ownTerm: number) =>
+    node.sent
+      .appends(ownTerm)
+      .filter(({ request }) => (request.entries.at(-1)?.term ?? request.prevLogTerm) === ownTerm);
+  const [first] = requestsWithNoOp(term);
+  if (first === undefined || first.request.leaderCommit >= index) return;
+  const received = node.sent.shown.filter(({ from }) => from !== first.from);
+  node.sent.actionFor = () => 'drop';
+  others.elect('S2', node.freshTerm());
+  await node.receive(others.heartbeat('S2'));
+  const nextTerm = await node.lead(() => 'drop');
+  const isLikeFirst = ({ request }: SentAppendEntries) =>
+    request.entries.length === first.request.entries.length;
+  const second = await node.waitFor(
+    () => requestsWithNoOp(nextTerm).find(isLikeFirst),
+    node.longestTimeout,
+  );
+  node.sent.showOnly([...received, first]);
+  node.expect(
+    second === undefined || second.request.leaderCommit < index,
+    `Your node was told that its ${index} entries are committed, but it began its term as leader with leaderCommit ${first.request.leaderCommit}.`,
+    ADOPTS_COMMIT_INDEX,
+  );
+}
+
 /** Elects the node, delays its first AppendEntries to S2, and drops all others. */
 async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppendEntries> {
   const firstToS2 = () => node.sent.all.filter(isSentAppendEntries).find(({ to }) => to === 'S2');
@@ -146,13 +192,14 @@ export const COMMIT_CASES: readonly Case[] = [
       node.expect(
         await announcesCommitIndex(node, term, 2),
         'Your node was told that its 2 entries are committed, but as leader it sends a lower leaderCommit.',
-        'A follower raises commitIndex to leaderCommit, up to the last entry of the request. It never lowers it.',
+        ADOPTS_COMMIT_INDEX,
       );
       await expectIdleHeartbeats(
         node,
         term,
         'Your node stopped sending heartbeats once S2 had all its entries and its commitIndex.',
       );
+      await expectCommitIndexWithNoOp(node, others, term, 2);
     },
   },
   {
@@ -233,11 +280,7 @@ export const COMMIT_CASES: readonly Case[] = [
     servers: 5,
     needs: ['heartbeats'],
     options: ['--submit'],
-    async play(node) {
-      const term = await node.lead(deliverOnlyTo('S2'));
-      await awaitAcknowledgement(node, term, lastIndexOf(await node.submit(term, 0)));
-      await node.announcedCommit(term);
-    },
+    play: replicateToOneFollower,
   },
   {
     name: 'match-index',

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { FIGURE_2_RULES, type LastLogIndexAndTerm as LastEntry } from '../../../core/raft/rules.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
 import { RetryableCaseError, UndecidedCaseError, UnexpectedStepDownError } from './case-errors.js';
+import { awaitElectionInSilence } from './follower-timeouts.js';
 import {
   isSentAppendEntries,
   isVoteRequest,
@@ -129,11 +130,17 @@ export function announcesCommitIndex(
   );
 }
 
-/** Says who caused most of a delay. The time has its own line, because cases with the same first line are grouped. */
-const explainSilence = (delay: number, slowestReply: number): string =>
-  slowestReply < delay / 3
-    ? 'This machine was too busy to send requests in time.'
-    : `Your node replied too slowly for this case. Unless this machine is busy, it may hold a lock while it waits for other servers.\nIts slowest reply took ${Math.round(slowestReply)} ms.`;
+/**
+ * Says why the time between two requests was too long for the node's shortest timeout. Times have their own line, because
+ * cases with the same first line are grouped.
+ */
+function explainSilence(node: TestedNode, delay: number, slowestReply: number): string {
+  if (delay < node.longestTimeout / 8)
+    return `Some of your node’s elections follow each other too closely for this case.\nThey were as little as ${Math.round(node.shortestTimeout)} ms apart.`;
+  return slowestReply < delay / 3
+    ? 'The checker could not send its requests in time.'
+    : `Your node’s replies arrived too late for this case.\nIts slowest reply took ${Math.round(slowestReply)} ms, and its shortest timeout was ${Math.round(node.shortestTimeout)} ms.`;
+}
 
 /** True if the node starts an election although requests keep arriving, for `timeouts` of its longest timeouts. */
 async function timesOutDespite(
@@ -159,7 +166,7 @@ async function timesOutDespite(
     if (node.sent.highestTerm > firstTerm || reply.term > Math.max(firstTerm, next.request.term)) {
       // After a long silence, a node times out whether or not the requests reset its timer.
       if (longestSilence > node.shortestTimeout / 2)
-        throw new RetryableCaseError(explainSilence(longestSilence - interval, slowestReply));
+        throw new RetryableCaseError(explainSilence(node, longestSilence - interval, slowestReply));
       return true;
     }
     await node.sleep(interval);
@@ -167,15 +174,19 @@ async function timesOutDespite(
   return false;
 }
 
+const TIMER_RESETS =
+  'A server resets its election timer when it grants a vote, and for every AppendEntries from the current leader, even one that is empty or does not match its log. A reset cancels the previous timeout.';
+
 export async function expectTimerReset(
   node: TestedNode,
   nextRequest: () => RequestToNode,
   requests: string,
+  correct = TIMER_RESETS,
 ): Promise<void> {
   node.expect(
     !(await timesOutDespite(node, nextRequest, 2)),
     `Your node started an election although it kept ${requests}.`,
-    'A server resets its election timer when it grants a vote, and for every AppendEntries from the current leader, even one that is empty or does not match its log. A reset cancels the previous timeout.',
+    correct,
   );
 }
 
@@ -184,8 +195,14 @@ export async function expectNoTimerReset(
   nextRequest: () => RequestToNode,
   requests: string,
 ): Promise<void> {
+  const hasTimedOut = await timesOutDespite(node, nextRequest, 5);
+  // The requests are to blame only if the node times out without them.
+  if (!hasTimedOut && !(await awaitElectionInSilence(node, node.term)))
+    throw new UndecidedCaseError(
+      'Your node started no election, neither while the requests of this case arrived nor after they had stopped.',
+    );
   node.expect(
-    await timesOutDespite(node, nextRequest, 5),
+    hasTimedOut,
     `Your node started no election for as long as it kept ${requests}.`,
     'Only a granted vote or the current leader resets the election timer. Otherwise a server that cannot lead delays those that can.',
   );

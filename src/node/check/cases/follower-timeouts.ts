@@ -1,5 +1,5 @@
 import { RetryableCaseError, UndecidedCaseError } from './case-errors.js';
-import { isVoteRequest } from './node-link.js';
+import { isVoteRequest, type SentVoteRequest } from './node-link.js';
 import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
@@ -8,6 +8,14 @@ import type { TestedNode } from './tested-node.js';
  * be much shorter.
  */
 const LONGEST_WAIT = 15_000;
+
+/** Sends the node nothing, and resolves with its first election after `term`, or with undefined if it starts none. */
+export const awaitElectionInSilence = (
+  node: TestedNode,
+  term: number,
+  ms = LONGEST_WAIT,
+): Promise<SentVoteRequest | undefined> =>
+  node.waitFor(() => node.sent.firstAfter(term, isVoteRequest), Math.max(ms, node.patience));
 
 /**
  * Measures the time in ms from a leader's heartbeat to the node's next election. Needs three servers. It takes only one
@@ -18,10 +26,7 @@ export async function measureFollowerTimeout(
   others: SimulatedPeers,
 ): Promise<number[]> {
   const electionAfter = async (term: number) => {
-    const election = await node.waitFor(
-      () => node.sent.firstAfter(term, isVoteRequest),
-      Math.max(LONGEST_WAIT, node.patience),
-    );
+    const election = await awaitElectionInSilence(node, term);
     if (election === undefined)
       throw new UndecidedCaseError('As a follower, your node did not time out.');
     return election;

@@ -45,7 +45,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Sends heartbeats before followers time out',
     rule: 'Leaders 1; §5.6',
     servers: 3,
-    needs: ['wins-election'],
+    needs: ['wins-election', 'silent-leader'],
     dependsOnTiming: true,
     play: ['S2', 'S3'].map((follower) => async (node, others) => {
       const timeouts = node.requireFollowerTimeouts();
@@ -133,7 +133,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Steps down when it hears from a newer leader',
     rule: 'All servers 2',
     servers: 3,
-    needs: ['wins-election'],
+    needs: ['wins-election', 'silent-leader'],
     dependsOnTiming: true,
     async play(node, others) {
       await node.lead(() => 'drop');

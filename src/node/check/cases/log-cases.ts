@@ -1,8 +1,12 @@
 import { UndecidedCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { expectNoTimerReset, expectTimerReset } from './expectations.js';
+import { awaitElectionInSilence } from './follower-timeouts.js';
 import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
+
+/** How long a leader stays silent, at least. If that is too short, the retries allow for the follower's measured timeouts. */
+const SILENCE_MS = 10_000;
 
 /** Elects S2, which replicates `count` entries to the tested node only. */
 export async function startWithEntries(
@@ -35,6 +39,25 @@ export const LOG_CASES: readonly Case[] = [
       others.elect('S2', node.freshTerm());
       await node.receive(others.heartbeat('S2'));
     },
+  },
+  {
+    name: 'silent-leader',
+    stage: 'log',
+    title: 'Starts an election when its leader falls silent',
+    rule: 'Followers 2',
+    servers: 3,
+    needs: ['accepts-heartbeat'],
+    dependsOnTiming: true,
+    play: ['follower', 'candidate'].map((role) => async (node, others) => {
+      if (role === 'candidate') await node.timeOut();
+      others.elect('S2', node.freshTerm());
+      const { term } = await node.receive(others.heartbeat('S2'));
+      node.expect(
+        (await awaitElectionInSilence(node, term, SILENCE_MS)) !== undefined,
+        'Your node got one heartbeat and then heard nothing more, but started no election.',
+        'A follower starts an election when its timer runs out. The timer must still run after a reset, and after a candidate has become a follower.',
+      );
+    }),
   },
   {
     name: 'stores-entries',
@@ -188,7 +211,7 @@ export const LOG_CASES: readonly Case[] = [
     title: 'Does not reset its timer for an outdated leader',
     rule: 'Followers 2',
     servers: 5,
-    needs: ['old-leader'],
+    needs: ['old-leader', 'silent-leader'],
     dependsOnTiming: true,
     async play(node, others) {
       node.requireFollowerTimeouts();

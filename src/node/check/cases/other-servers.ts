@@ -25,7 +25,7 @@ const TICK = LATENCY / 3;
 const FOREVER = 60_000;
 export const SIMULATED_ELECTION_TIMEOUT = [400, 500] as const;
 
-/** The most terms by which a simulated server may be advanced at once. Each term costs one simulated timeout. */
+/** The most terms by which a simulated server may be advanced at once. */
 const MAX_TIMEOUTS = 500;
 
 /** A description of an event in a case. It can become a stop in the scenario that explains a failure. */
@@ -48,11 +48,11 @@ export class SimulatedPeers {
   readonly hintsToCopy = new Map<NodeId, readonly Rejection[]>();
   /** The exchanges that have been delivered, dropped or delayed. */
   readonly #routed = new Set<number>();
-  readonly #onNodeRequest: (exchange: Exchange) => void;
+  readonly #onNodeRequest: ((exchange: Exchange) => void) | undefined;
   #commandCount = 0;
 
   /** `onNodeRequest` decides what happens to a simulated S1's requests. */
-  constructor(servers: number, onNodeRequest: (exchange: Exchange) => void = () => {}) {
+  constructor(servers: number, onNodeRequest?: (exchange: Exchange) => void) {
     this.#onNodeRequest = onNodeRequest;
     this.script = new ScriptRecorder({
       seed: 1,
@@ -187,7 +187,7 @@ export class SimulatedPeers {
     for (const exchange of this.script.world.exchanges) {
       if (exchange.phase !== 'request' || this.#routed.has(exchange.id)) continue;
       const isRpcOfNode = exchange.from === TESTED_SERVER && exchange.path !== '/request';
-      if (isRpcOfNode) this.#onNodeRequest(exchange);
+      if (isRpcOfNode) this.#onNodeRequest?.(exchange);
       else this.script.do({ do: 'drop', exchange: exchange.id });
       this.#routed.add(exchange.id);
     }
@@ -227,6 +227,11 @@ export class SimulatedPeers {
     if (leadership !== null) {
       this.script.do({ do: 'kill', node: id });
       this.script.do({ do: 'restart', node: id });
+    }
+    // Only a run with a simulated S1 is replayed. Any other skips the timeouts in between, which are slow to simulate.
+    if (this.#onNodeRequest === undefined && currentTerm < term - 1) {
+      const body = { term: term - 1, candidateId: id, lastLogIndex: 0, lastLogTerm: 0 };
+      this.inject(id, { kind: 'request', path: '/request_vote', body });
     }
     while (this.stateOf(id).currentTerm < term - 1) this.script.do({ do: 'time-out', node: id });
     return this.#requestsAfter({ do: 'time-out', node: id });

@@ -28,7 +28,7 @@ type RecordMessage = (kind: MessageEvent['kind'], exchange: CaseExchange) => voi
 /** Starts a node outside the simulation, and carries and records the messages between it and the simulated servers. */
 export async function startAndConnectRealNode(
   start: StartNode,
-  servers: 3 | 5,
+  servers: number,
   others: SimulatedPeers,
   onRequest: (sent: SentRequest) => void,
 ): Promise<RealNodeConnection> {

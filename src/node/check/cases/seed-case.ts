@@ -2,7 +2,7 @@ import { RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { isVoteRequest } from './node-link.js';
 import type { TestedNode } from './tested-node.js';
-import { msBetweenCalls, quantile } from './timing.js';
+import { msBetweenCalls, quantile, rankCorrelation } from './timing.js';
 
 /** The number of timeouts that are compared, and the number that must agree. */
 const [COMPARED, AGREEING] = [10, 8];
@@ -10,10 +10,13 @@ const [COMPARED, AGREEING] = [10, 8];
 const MAX_CHANCE = 0.3;
 /** Without this limit, timeouts that grow with each election would agree despite their random part. */
 const MAX_TOLERANCE_MS = 12;
+/** The rank correlations from which two sequences rise and fall together, and from which one sequence grows. */
+const [CORRELATED, GROWING] = [0.8, 0.5];
 
 /**
  * True if two processes drew the same timeouts in the same order. Two timeouts agree if they are much closer than two
- * unrelated ones usually are, so that the test fits any range.
+ * unrelated ones usually are, so that the test fits any range. A node that polls its deadline blurs its timeouts, so the
+ * tolerance is doubled if they rise and fall together.
  */
 export function areSameTimeouts(first: readonly number[], second: readonly number[]): boolean {
   const distances = (isPair: (i: number, j: number) => boolean): number[] =>
@@ -23,8 +26,26 @@ export function areSameTimeouts(first: readonly number[], second: readonly numbe
   const countClose = (all: readonly number[]): number =>
     all.filter((distance) => distance <= tolerance).length;
   return (
-    countClose(distances((i, j) => i === j)) >= AGREEING &&
+    (countClose(distances((i, j) => i === j)) >= AGREEING ||
+      areCorrelated(first, second, 2 * tolerance)) &&
     countClose(unrelated) < MAX_CHANCE * unrelated.length
+  );
+}
+
+/** True if enough timeouts agree, and those rise and fall together without simply growing with each election. */
+function areCorrelated(
+  first: readonly number[],
+  second: readonly number[],
+  tolerance: number,
+): boolean {
+  const agrees = first.map(
+    (timeout, i) => Math.abs(timeout - (second[i] ?? Infinity)) <= tolerance,
+  );
+  const agreeing = (timeouts: readonly number[]) => timeouts.filter((_, i) => agrees[i]);
+  return (
+    agreeing(first).length >= AGREEING &&
+    rankCorrelation(agreeing(first), agreeing(second)) >= CORRELATED &&
+    [first, second].every((timeouts) => rankCorrelation(timeouts, [...timeouts.keys()]) < GROWING)
   );
 }
 

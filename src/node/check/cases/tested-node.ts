@@ -7,6 +7,7 @@ import type { CaseExchange } from '../case-result.js';
 import { TESTED_SERVER, type NodeTraits } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
+  HANGS_UP,
   NO_NEW_ENTRY,
   RuleViolationError,
   RetryableCaseError,
@@ -194,9 +195,7 @@ export class TestedNode {
     if ('voteGranted' in reply && reply.voteGranted) this.#termOfLastVote = reply.term;
     this.#others.note(...describeExchange(exchange as CaseExchange));
     if (reply.term > this.#expectedTerm && !mayTimeOut)
-      throw new RetryableCaseError(
-        'Your node kept starting elections in the middle of the case. This machine may be too busy.',
-      );
+      throw new RetryableCaseError('Your node kept starting elections in the middle of the case.');
     return reply as ReplyTo<Request>;
   }
 
@@ -226,15 +225,14 @@ export class TestedNode {
   // The node as a candidate
 
   /**
-   * Waits for the node's next election and returns its RequestVote, which shows where the node's log ends. After this
-   * timeout, the node no longer ignores candidates on account of a recent leader (§6).
+   * Waits for the node's first election after `term` and returns its RequestVote, which shows where the node's log ends.
+   * After this timeout, the node no longer ignores candidates on account of a recent leader (§6).
    */
-  async timeOut(): Promise<SentVoteRequest> {
+  async timeOut(term = this.term): Promise<SentVoteRequest> {
     if (this.electionTimeouts.length === 0)
       throw new UndecidedCaseError(
         'Its replies were right, but the rest of the case needs elections.',
       );
-    const { term } = this;
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
     if (sent === undefined)
       throw new RetryableCaseError('Your node did not start another election.');
@@ -254,10 +252,7 @@ export class TestedNode {
 
   /** Delivers a request that was delayed, in a case that needs the reply. */
   release(sent: SentRequest): void {
-    if (!this.releaseIfAwaited(sent))
-      throw new RetryableCaseError(
-        'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.',
-      );
+    if (!this.releaseIfAwaited(sent)) throw new RetryableCaseError(HANGS_UP);
   }
 
   /** Delivers a request that was delayed. Returns false if the node no longer waits for the reply. */

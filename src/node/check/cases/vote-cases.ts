@@ -1,11 +1,14 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { RetryableCaseError } from './case-errors.js';
+import { HANGS_UP, RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { msBetweenCalls, quantile } from './timing.js';
 import { expectNoTimerReset, expectTimerReset } from './expectations.js';
-import { isSentAppendEntries, isVoteRequest, type SentRequest } from './node-link.js';
+import { isSentAppendEntries, isVoteRequest } from './node-link.js';
 import type { SimulatedPeers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
+
+/** The number of elections with a late vote. A node's first election may run in other code than those after it. */
+const LATE_ELECTIONS = 5;
 
 export const VOTE_CASES: readonly Case[] = [
   {
@@ -78,7 +81,11 @@ export const VOTE_CASES: readonly Case[] = [
         new Set(node.sent.all.flatMap(({ request, reply }) => (reply ? request.term : [])));
       const isDecided = () => node.term > term || refusedTerms().size > 4;
       if (!(await node.waitFor(isDecided, 2 * node.patience)))
-        throw new RetryableCaseError('Your node did not wait for S2’s replies.');
+        throw new RetryableCaseError(
+          refusedTerms().size > 0
+            ? 'After S2 had replied with a higher term, your node started no election above that term.'
+            : 'Your node sent no request that S2 could reply to.',
+        );
       node.expect(
         node.term > term,
         'Your node kept counting up its own term, although S2’s replies had a much higher one.',
@@ -126,16 +133,7 @@ export const VOTE_CASES: readonly Case[] = [
     title: 'Ignores a vote from an earlier election',
     rule: 'Candidates 2; §5.1',
     servers: 3,
-    async play(node) {
-      const late = await delayElection(node);
-      await node.timeOut();
-      node.release(late);
-      node.expect(
-        !(await leadsAfter(node, late.request.term)),
-        'Your node became leader with a vote that was cast in an earlier term.',
-        'A candidate ignores the reply to a request that it sent in an earlier term.',
-      );
-    },
+    play: playLateVotes,
   },
   {
     name: 'lost-election',
@@ -217,7 +215,7 @@ export const VOTE_CASES: readonly Case[] = [
 ];
 
 /** Gives the node the vote of only one server in each of two elections, and gives it time to lead. */
-async function electWithOneVoter(
+export async function electWithOneVoter(
   node: TestedNode,
   voterIn: (term: number) => NodeId | undefined,
 ): Promise<void> {
@@ -229,7 +227,7 @@ async function electWithOneVoter(
         .flatMap(({ request, reply }) => (reply?.voteGranted ? request.term : [])),
     );
   if (!(await node.waitFor(() => termsWithVote().size > 1)))
-    throw new RetryableCaseError('Your node did not wait for the votes.');
+    throw new RetryableCaseError('The checker could not give your node a vote in two elections.');
   await leadsAfter(node, 0);
 }
 
@@ -246,14 +244,30 @@ async function measureJitter(node: TestedNode, others: SimulatedPeers): Promise<
   return quantile(replyTimes, 0.9) - quantile(replyTimes, 0.1);
 }
 
-/** Delays a request to S2 in the node's next election, and drops all others. */
-async function delayElection(node: TestedNode): Promise<SentRequest> {
+/** Delivers S2's vote in each election only when the next election has started. All other requests are dropped. */
+async function playLateVotes(node: TestedNode): Promise<void> {
+  const { delayed } = node.sent;
   const { term } = node;
-  const find = () => node.sent.all.find(({ to, request }) => to === 'S2' && request.term > term);
-  node.sent.actionFor = (sent) => (sent === find() ? 'delay' : 'drop');
-  const delayed = await node.waitFor(find);
-  if (delayed === undefined) throw new RetryableCaseError('Your node did not ask S2 for its vote.');
-  return delayed;
+  node.sent.actionFor = ({ to, request }) =>
+    to === 'S2' && request.term > (delayed.at(-1)?.request.term ?? term) ? 'delay' : 'drop';
+  const hasLed = () => node.sent.all.some(isSentAppendEntries);
+  const hasGotVote = () => delayed.some(({ reply }) => reply !== null);
+  for (let i = 0; i < LATE_ELECTIONS; i++) {
+    await node.waitFor(() => hasLed() || delayed[i]);
+    const late = delayed[i];
+    const isOver = late && (await node.waitFor(() => hasLed() || node.term > late.request.term));
+    if (hasLed() || (!isOver && hasGotVote())) break;
+    if (late === undefined) throw new RetryableCaseError('Your node did not ask S2 for its vote.');
+    if (!isOver) throw new RetryableCaseError('Your node did not start another election.');
+    await node.timeOut(late.request.term);
+    node.releaseIfAwaited(late);
+  }
+  if (!hasGotVote()) throw new RetryableCaseError(HANGS_UP);
+  node.expect(
+    !(await leadsAfter(node, delayed[0]?.request.term ?? term)),
+    'Your node became leader with a vote that was cast in an earlier term.',
+    'A candidate ignores the reply to a request that it sent in an earlier term.',
+  );
 }
 
 /** True if the node soon sends AppendEntries in a term after `term`. */

@@ -41,6 +41,8 @@ export class LogAndLeaderJudge {
   readonly #commands: EntryCommands;
   #record = newTermRecord(0);
   #highestLeaderCommit = 0;
+  /** True once a server has rejected one of the node's AppendEntries. */
+  #wasRejected = false;
   /** The highest index that the node can know to be committed. It survives a restart, because a server may save it. */
   #maxCommitIndex = 0;
 
@@ -133,7 +135,9 @@ export class LogAndLeaderJudge {
     if (newer.some((request) => request.leaderCommit >= leaderCommit))
       return LEADER_VIOLATIONS.mixedState('commitIndex');
     if (this.#record.matchIndex.size === 0)
-      return LEADER_VIOLATIONS.commitBeforeReplies(leaderCommit, this.#maxCommitIndex);
+      return this.#wasRejected
+        ? LEADER_VIOLATIONS.commitAfterRejection(leaderCommit, this.#maxCommitIndex)
+        : LEADER_VIOLATIONS.commitBeforeReplies(leaderCommit, this.#maxCommitIndex);
     const copies = countEntryReplicas(leaderCommit, this.#matches);
     return copies < this.#majority
       ? LEADER_VIOLATIONS.minorityCommit(leaderCommit, Math.max(1, copies), this.#servers)
@@ -147,6 +151,7 @@ export class LogAndLeaderJudge {
       if (isAccepted(exchange)) voters.add(to);
       return;
     }
+    this.#wasRejected ||= !isAccepted(exchange);
     const confirmed = isAccepted(exchange) ? this.#lastIndex(exchange.request) : 0;
     matchIndex.set(to, Math.max(confirmed, matchIndex.get(to) ?? 0));
     const matches = this.#matches;

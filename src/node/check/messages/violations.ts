@@ -258,6 +258,12 @@ export const LEADER_VIOLATIONS = {
       `As a new leader, your node sent leaderCommit ${said} before any follower had replied. It knew only of commits up to index ${allowed}.`,
       'A follower raises commitIndex only when it accepts a request, and at most to the lower of leaderCommit and the request’s last index. An election or a restart does not raise it.',
     ),
+  commitAfterRejection: (said: number, allowed: number) =>
+    violation(
+      { ...RULES.leaderCommit, rule: 'Leaders 3 and 4; AppendEntries 5' },
+      `Your node got a rejection as leader, and began a later term with leaderCommit ${said}. It knew only of commits up to index ${allowed}.`,
+      'When a leader counts replies, a rejection confirms nothing, even if its higher term ends the leadership. As a follower, a server commits only what a leader has confirmed.',
+    ),
   minorityCommit: (index: number, copies: number, servers: number) =>
     violation(
       RULES.leaderCommit,

@@ -1,16 +1,14 @@
 import { fieldOf, type JsonObject } from '../../dialect/dialect.js';
 import { withoutQuery } from '../../dialect/routes.js';
-import { HttpNode, type HttpNodeContext } from '../http-node.js';
+import type { HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
-import type { RpcFromTestedNode } from '../node-under-test.js';
 import { detectAppendEntriesFormat } from './append-probes.js';
+import { acknowledge, electNode } from './elect-node.js';
 import { hasProbeCommand, PROBE_COMMAND } from './entry-guesses.js';
+import { detectHeartbeatForm } from './heartbeat-probes.js';
 import { probeTexts } from './probe-texts.js';
 import { isProbeFailure, catchProbeFailure, type WithFreshNode } from './probe.js';
-import { detectRequestVoteFormat, ELECTION_WAIT_MS } from './vote-probes.js';
-
-/** The time limit in ms for a candidate to act on its votes, and for a leader to send a client's command. */
-const WAIT_FOR_LEADER = 3000;
+import { detectRequestVoteFormat } from './vote-probes.js';
 
 /**
  * Determines the program's remaining routes and JSON format, and verifies them with probe requests. The probes are
@@ -53,6 +51,8 @@ export async function agreeOnLanguage(
   const refusesCommands =
     routes.submit !== undefined && context.notes.has(withoutQuery(routes.submit));
   translator.adopt({ ...language, refusesCommands });
+  const heartbeatForm = await catchProbeFailure(detectHeartbeatForm(withFreshNode, context));
+  if (!isProbeFailure(heartbeatForm)) translator.adopt({ ...translator.language, heartbeatForm });
 }
 
 /** Elects the node, so that the translator can record its AppendEntries. Adds the entries that it sends to `entries`. */
@@ -61,24 +61,12 @@ async function listenToLeader(
   context: HttpNodeContext,
   entries: JsonObject[],
 ): Promise<void> {
-  const { translator } = context;
-  const { heard } = translator;
-  const calls: RpcFromTestedNode[] = [];
-  const node = new HttpNode(process, context, (call) => {
-    const { term } = call.request;
-    calls.push(call);
+  const { translator, routes } = context;
+  const leader = await electNode(process, context, (call) => {
     entries.push(...((fieldOf(translator.bodyOf(call.request), 'entries') ?? []) as JsonObject[]));
-    if (call.path === '/request_vote') call.reply({ term, voteGranted: true });
-    else call.reply({ term, success: true });
+    acknowledge(call);
   });
-  const waitUntil = async (isDone: () => boolean, ms: number) => {
-    const until = node.now() + ms;
-    while (!isDone() && node.now() < until) await node.waitForCall(until - node.now());
-    return isDone();
-  };
-  const leads = () => (heard.heartbeat ?? heard.entries) !== undefined;
-  if (!(await waitUntil(() => calls.length > 0, ELECTION_WAIT_MS))) return;
-  if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || !context.routes.submit) return;
-  node.submit(PROBE_COMMAND);
-  await waitUntil(() => entries.some(hasProbeCommand), WAIT_FOR_LEADER);
+  if (leader === null || !routes.submit) return;
+  leader.submit(PROBE_COMMAND);
+  await leader.waitUntil(() => entries.some(hasProbeCommand));
 }

@@ -50,7 +50,7 @@ type Heard = RpcBodyTranslator['heard'];
 /** No follower in a case rejects a request with a higher prevLogIndex. */
 const MAX_REJECTED_INDEX = 10;
 
-const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
+export const appendIn = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
   term,
   leaderId: 'S2',
   prevLogIndex,

@@ -127,14 +127,19 @@ export function playRequest(situation: RequestSituation, ending: Ending): Play {
   };
 }
 
+const CANDIDATE_YIELDS =
+  'A candidate that hears from the leader of its own term becomes a follower. It stops any loop that retries its election, and resets its election timer.';
+
 /** Repeats a request, which must reset the election timer only if it comes from the current leader. */
 export function playRepeatedRequest(situation: RequestSituation): Play {
   return async (node, others) => {
     node.requireFollowerTimeouts();
     const { nextRequest } = await setUpRequest(node, others, situation);
     const isFromLeader = situation.request.path === '/append_entries' && situation.term !== 'lower';
-    const expectation = isFromLeader ? expectTimerReset : expectNoTimerReset;
-    await expectation(node, nextRequest, 'getting that request');
+    const requests = 'getting that request';
+    if (!isFromLeader) return expectNoTimerReset(node, nextRequest, requests);
+    const correct = situation.role === 'candidate' ? CANDIDATE_YIELDS : undefined;
+    return expectTimerReset(node, nextRequest, requests, correct);
   };
 }
 

@@ -1,6 +1,9 @@
 import type { AppendEntries, RequestVote } from '../../../../src/core/raft/messages.js';
+import { TestCaseRunner } from '../../../../src/node/check/case-decider.js';
 import type { CaseResult, FailedCaseResult } from '../../../../src/node/check/case-result.js';
+import { CASES } from '../../../../src/node/check/cases.js';
 import { checkNode } from '../../../../src/node/check/check-node.js';
+import type { Language } from '../../../../src/node/check/language.js';
 import { whyCheckIsInconclusive } from '../../../../src/node/check/missing-evidence.js';
 import { ProgramError } from '../../../../src/node/check/node-process.js';
 import {
@@ -8,6 +11,7 @@ import {
   NoReplyError,
   type NodeTraits,
   type NodeUnderTest,
+  type Replier,
   type RpcFromTestedNode,
   type StartNode,
 } from '../../../../src/node/check/node-under-test.js';
@@ -25,9 +29,11 @@ import {
   UnreadableBodyError,
   type JsonObject,
 } from '../../../../src/node/dialect/dialect.js';
+import { editedExample, type Edit } from '../example-node.js';
 import { seededRandom, VirtualClock } from './virtual-clock.js';
 import {
   addressOf,
+  compileProgram,
   VirtualProcess,
   type HttpResponse,
   type Machine,
@@ -43,6 +49,10 @@ export type StrictVerdict =
 
 export interface VirtualCheckOptions {
   readonly seed?: number;
+  /** The names of the cases to run. The default is all. */
+  readonly only?: readonly string[];
+  /** What the probes have learned from a real process of the same program. */
+  readonly language?: Language;
   readonly env?: Machine['env'];
   /** The chance that a message is late, and the longest such delay in ms. */
   readonly stalls?: readonly [chance: number, longest: number];
@@ -57,9 +67,20 @@ export async function virtualNodes(
 ): Promise<StartNode> {
   const random = seededRandom(options.seed ?? 1);
   const shared = { program, env: options.env, random, translator: new RpcBodyTranslator() };
-  const traits = await probeTraits({ ...shared, servers: 3 });
+  if (options.language) shared.translator.adopt(options.language);
+  const traits = options.language ?? (await probeTraits({ ...shared, servers: 3 }));
   return (servers, onCall) =>
     new VirtualNode({ ...options, ...shared, servers, traits, onCall }).start();
+}
+
+/** Plays one case on an edited copy of the example node, in virtual processes. */
+export async function decideVirtually(
+  name: string,
+  edits: readonly Edit[],
+  options?: VirtualCheckOptions,
+) {
+  const start = await virtualNodes(compileProgram(editedExample(edits)), options);
+  return new TestCaseRunner(start, 1, [150, 300]).decide(CASES.find((one) => one.name === name)!);
 }
 
 /** Runs the checker's cases on a program in virtual processes. */
@@ -77,7 +98,13 @@ export async function checkProgram(
         if (findFailure()) throw new CheckIsDecided();
         return start(servers, onCall);
       },
-      { canSubmit: true, isDurable: true, concurrency: 1, onResult: (one) => results.push(one) },
+      {
+        canSubmit: true,
+        isDurable: true,
+        concurrency: 1,
+        ...(options.only && { only: options.only }),
+        onResult: (one) => results.push(one),
+      },
     );
     problem = whyCheckIsInconclusive(results, { isStrict: true });
   } catch (error) {
@@ -187,7 +214,7 @@ class VirtualNode implements NodeUnderTest {
     if (hasFailed()) throw new NoReplyError('failed', `It crashed: ${this.#process.ending}`);
   }
 
-  async #call<Reply>(
+  async #call<Reply extends object>(
     request: RequestVote | AppendEntries,
     read: (body: JsonObject, mayOmitFalse: boolean) => Reply,
   ): Promise<Reply> {
@@ -200,7 +227,8 @@ class VirtualNode implements NodeUnderTest {
     if (response === undefined) throw new NoReplyError('timed-out', 'It did not reply.');
     if (response.status !== 200) throw new NoReplyError('no-route', `Status ${response.status}`);
     try {
-      return read(parseBody(response.text), true);
+      const reply = parseBody(response.text);
+      return this.#plan.translator.remember(read(reply, true), reply);
     } catch (error) {
       if (!(error instanceof UnreadableBodyError)) throw error;
       throw new NoReplyError('failed', `Its reply ${error.message}.`);
@@ -231,8 +259,8 @@ class VirtualNode implements NodeUnderTest {
       this.#later(() => call.finish(text));
       return (isAnswered = true);
     };
-    const reply = (body: never) =>
-      finish(JSON.stringify(translator.writeReply(body, request, to, this.#addresses)));
+    const reply = (body: never, replier?: Replier) =>
+      finish(JSON.stringify(translator.writeReply(body, request, to, this.#addresses, replier)));
     this.#calls++;
     onCall({
       path,

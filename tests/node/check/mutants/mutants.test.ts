@@ -12,6 +12,12 @@ import { compileProgram } from './virtual-process.js';
 const SERVER_NAMES = Object.keys(SERVERS) as ServerName[];
 const originalOf = (server: ServerName) => compileProgram(readFileSync(SERVERS[server], 'utf8'));
 
+const MUTANTS = { example: mutantsOf('example'), student: mutantsOf('student') };
+
+const wholeChecks: Partial<Record<ServerName, ReturnType<typeof checkAndMeasure>>> = {};
+const checkOriginal = (server: ServerName) =>
+  (wholeChecks[server] ??= virtualNodes(originalOf(server)).then(checkAndMeasure));
+
 /** Mistakes on paths that only a generated case plays, with the case and the words that name the mistake. */
 const PATH_MISTAKES: Record<string, readonly [name: string, observed: RegExp]> = {
   "onRequestVote: role = 'follower'; → ;": [
@@ -61,7 +67,8 @@ const PATH_MISTAKES: Record<string, readonly [name: string, observed: RegExp]> =
 
 describe('raftarium check on mutants', () => {
   it.each(SERVER_NAMES)('passes the %s server, also with late messages', async (server) => {
-    expect(await checkProgram(originalOf(server))).toEqual({ exitCode: 0 });
+    const { results } = await checkOriginal(server);
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
     const { exitCode } = await checkProgram(originalOf(server), { stalls: [0.05, 300] });
     expect(exitCode).not.toBe(1);
   });
@@ -69,8 +76,10 @@ describe('raftarium check on mutants', () => {
   it.each(Object.entries(PATH_MISTAKES))(
     'names the mistake in %s',
     async (name, [caseName, observed]) => {
-      const mutant = mutantsOf('student').find((one) => one.name === `student ${name}`)!;
-      expect(await checkProgram(compileProgram(mutant.source))).toMatchObject({
+      const mutant = MUTANTS.student.find((one) => one.name === `student ${name}`)!;
+      expect(
+        await checkProgram(compileProgram(mutant.source), { only: ['starts-elections', caseName] }),
+      ).toMatchObject({
         failure: { name: caseName, observed: expect.stringMatching(observed) },
       });
     },
@@ -80,7 +89,7 @@ describe('raftarium check on mutants', () => {
     'passes no visible mistake in every 20th mutant of the %s server',
     async (server) => {
       const listed = SURVIVING_MUTANTS.flatMap(({ mutants }) => mutants);
-      const sample = mutantsOf(server).filter(
+      const sample = MUTANTS[server].filter(
         ({ name }, i) => i % 20 === 0 && !listed.includes(name),
       );
       const isVisible = await compareWith(originalOf(server));
@@ -103,15 +112,17 @@ describe('raftarium check on mutants', () => {
     ['student', 'onSubmit: log.push({ term: currentTerm, command }); → ;', 'reply-orders'],
     ['example', 'setTimer: clearTimeout(timer); → ;', 'vote-resets-timer'],
   ] as const)('takes at most twice the simulated time for %s %s', async (server, name, failure) => {
-    const { source } = mutantsOf(server).find((one) => one.name === `${server} ${name}`)!;
-    const correct = await checkAndMeasure(await virtualNodes(originalOf(server)));
+    const { source } = MUTANTS[server].find((one) => one.name === `${server} ${name}`)!;
+    const correct = await checkOriginal(server);
     const { results, duration } = await checkAndMeasure(await virtualNodes(compileProgram(source)));
     expect(results.find(({ verdict }) => verdict === 'broken')?.name).toBe(failure);
     expect(duration).toBeLessThan(2 * correct.duration);
   });
 
   it('lists only survivors that exist', () => {
-    const names = SERVER_NAMES.flatMap(mutantsOf).map(({ name }) => name);
+    const names = Object.values(MUTANTS)
+      .flat()
+      .map(({ name }) => name);
     const listed = SURVIVING_MUTANTS.flatMap(({ mutants }) => mutants);
     expect(listed.filter((name) => !names.includes(name))).toEqual([]);
   });

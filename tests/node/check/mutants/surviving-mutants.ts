@@ -1,5 +1,5 @@
 export interface SurvivorGroup {
-  readonly verdict: 'correct' | 'liveness miss' | 'safety miss in even clusters' | 'command miss';
+  readonly verdict: 'correct' | 'liveness miss' | 'command miss';
   readonly reason: string;
   readonly mutants: readonly string[];
 }
@@ -101,15 +101,5 @@ export const SURVIVING_MUTANTS: readonly SurvivorGroup[] = [
     reason:
       'The first heartbeat waits for the heartbeat timer. A busy machine can delay it as long.',
     mutants: ['student onVoteReply: sendHeartbeats(); → ;'],
-  },
-  {
-    verdict: 'safety miss in even clusters',
-    reason:
-      'Half of the servers count as a majority. The check runs only clusters of three and five.',
-    mutants: [
-      'example top: count > (peers.length + 1) / 2 → count >= ((peers.length + 1) / 2)',
-      'example top: peers.length + 1 → 1 to 0',
-      'student top: peers.length + 1 → 1 to 0',
-    ],
   },
 ];

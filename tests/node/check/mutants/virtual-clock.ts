@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { nextTick } from 'node:process';
 
 interface Task {
   readonly at: number;
@@ -13,8 +13,13 @@ export class VirtualClock {
 
   after(ms: number, run: () => void): void {
     const at = this.now + ms;
-    const position = this.#tasks.findLastIndex((task) => task.at > at);
-    this.#tasks.splice(position + 1, 0, { at, run });
+    let [low, high] = [0, this.#tasks.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.#tasks[middle]!.at > at) low = middle + 1;
+      else high = middle;
+    }
+    this.#tasks.splice(low, 0, { at, run });
   }
 
   /** Runs tasks for `ms`, or until `isDone`. After each task, all promises that it has settled run too. */
@@ -26,7 +31,8 @@ export class VirtualClock {
       this.#tasks.pop();
       this.now = next.at;
       next.run();
-      await setImmediate();
+      // Within a promise's callback, the next tick comes after all other such callbacks.
+      await new Promise((resolve) => nextTick(resolve));
     }
   }
 }

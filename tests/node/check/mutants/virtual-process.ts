@@ -77,6 +77,9 @@ const MAX_LOOP_TURNS = 100_000;
 /** A server that schedules more than this has timers that multiply, and would run out of memory. */
 const MAX_PENDING_TIMERS = 500;
 
+/** All calls share one error, because capturing a stack is slow. */
+const CLOSED = new Error('closed');
+
 export const addressOf = (id: number) => `127.0.0.1:${FIRST_PORT + id}`;
 
 export class VirtualProcess {
@@ -208,9 +211,7 @@ export class VirtualProcess {
     const finish = (reply: string | null) => {
       if (!isOpen()) return;
       isFinished = true;
-      this.#run(() =>
-        reply === null ? onError(new Error('closed')) : onResponse({ text: reply }),
-      );
+      this.#run(() => (reply === null ? onError(CLOSED) : onResponse({ text: reply })));
     };
     const outgoing = {
       on: (_event: 'error', listener: typeof onError) => ((onError = listener), outgoing),
