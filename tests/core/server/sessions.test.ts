@@ -54,8 +54,8 @@ describe('a retry', () => {
 
 it('A client is registered once, and only its last request has a known first attempt', () => {
   const run = ledByS1({ nodes: 1, capabilities: ['sessions'] });
-  const replies = [1, 2, 2, 1].map((sequence) => send(run, sequence));
-  expect(replies[2]).toEqual({ index: 2, term: 1, result: '2' });
+  for (const sequence of [1, 2, 2, 1]) send(run, sequence);
+  expect(run.answers[2]).toEqual({ index: 2, term: 1, result: '2' });
   expect(run.factsOfKind('client-registered')).toMatchObject([{ index: 1 }]);
   expect(run.factsOfKind('duplicate-skipped')).toMatchObject([{ first: 2 }, { first: null }]);
 });
