@@ -48,6 +48,9 @@ function search(
 
 const isUnsafe = (found: ModelCheckResult) => verdictOf(found) === 'unsafe';
 
+const actionsIn = ({ broken }: ModelCheckResult): readonly string[] =>
+  broken?.steps.flatMap((step) => ('move' in step ? step.move.action.what : [])) ?? [];
+
 /** Checks that the edit causes the violation, and that each step matches its description. */
 function expectValidCounterexample(broken: Counterexample | null): void {
   if (broken === null) throw new Error('nothing was found');
@@ -223,8 +226,6 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     ['an empty heartbeat', { 'follower-commit': 'leaderCommit' }, 'early-beat'],
     ['a late reply, for any edited line', { 'newer-reply': 'term ≠ currentTerm' }, 'late'],
   ])('has a model that includes %s', (_, edits, what) => {
-    const actionsIn = ({ broken }: ModelCheckResult): readonly string[] =>
-      broken?.steps.flatMap((step) => ('move' in step ? step.move.action.what : [])) ?? [];
     const result = search({ edits }, (found) => actionsIn(found).includes(what));
     expect(actionsIn(result)).toContain(what);
     expectValidCounterexample(result.broken);
