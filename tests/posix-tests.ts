@@ -7,6 +7,7 @@ export const POSIX_TESTS: readonly string[] = [
   'tests/build-pictures.test.ts',
   'tests/node/check/agree-on-language.test.ts',
   'tests/node/check/commands.test.ts',
+  'tests/node/check/fair-verdicts.test.ts',
   'tests/node/check/hints.test.ts',
   'tests/node/check/mutants/mutants.test.ts',
   'tests/node/check/program-under-test.test.ts',

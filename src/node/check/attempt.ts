@@ -13,8 +13,12 @@ import { SentRequestInterceptor } from './cases/sent-requests.js';
 import { TestedNode } from './cases/tested-node.js';
 import { checkTexts } from './check-texts.js';
 import { findWrongMessage, type WrongMessage } from './messages/judge-messages.js';
-import { ProgramError } from './node-process.js';
-import { NoReplyError, type NodeUnderTest, type StartNode } from './node-under-test.js';
+import {
+  NoReplyError,
+  ProgramError,
+  type NodeUnderTest,
+  type StartNode,
+} from './node-under-test.js';
 
 /** The longest delay, in ms, that a busy machine can explain. */
 export const LONGEST_STALL = 10_000;

@@ -16,13 +16,14 @@ import {
   type JsonObject,
 } from '../dialect/dialect.js';
 import { kindOfRequest, withoutQuery, type UserSpecifiedRoutes } from '../dialect/routes.js';
-import { ProgramError, type NodeProcess } from './node-process.js';
+import type { NodeProcess } from './node-process.js';
 import {
   NoReplyError,
-  type RpcFromTestedNode,
+  ProgramError,
   type NodeTraits,
   type NodeUnderTest,
   type Replier,
+  type RpcFromTestedNode,
 } from './node-under-test.js';
 import type { PeerRequest } from './peer-listeners.js';
 import type { RpcBodyTranslator } from './translator.js';

@@ -10,11 +10,8 @@ import {
 } from '../processes/user-program.js';
 import { checkTexts } from './check-texts.js';
 import { parseBody, UnreadableBodyError, type JsonObject } from '../dialect/dialect.js';
-import { NoReplyError } from './node-under-test.js';
+import { NoReplyError, ProgramError } from './node-under-test.js';
 import { PeerListeners, type PeerRequest } from './peer-listeners.js';
-
-/** Thrown to end the check when the program does not meet the checker's requirements. The message says which. */
-export class ProgramError extends Error {}
 
 /** The time limit for starting the program. It allows for compilation, as with `go run`. */
 const START_TIMEOUT_MS = 60_000;

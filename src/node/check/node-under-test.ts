@@ -96,6 +96,9 @@ export type AppendCall = Call<'/append_entries', AppendEntries, AppendReply>;
 /** A request from the node to another server. */
 export type RpcFromTestedNode = VoteCall | AppendCall;
 
+/** Thrown when the program does not meet the checker's requirements. The message says which. */
+export class ProgramError extends Error {}
+
 /** The node gave no usable reply. The message is a whole sentence. Any other error ends the check. */
 export class NoReplyError extends Error {
   /**

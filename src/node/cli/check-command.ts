@@ -8,7 +8,7 @@ import { checkNode } from '../check/check-node.js';
 import { checkTexts } from '../check/check-texts.js';
 import { buildFailedCaseScenario } from '../check/failure-story.js';
 import { whyCheckIsInconclusive } from '../check/missing-evidence.js';
-import { ProgramError } from '../check/node-process.js';
+import { ProgramError } from '../check/node-under-test.js';
 import { ProgramUnderTest, type WireProtocolHints } from '../check/program-under-test.js';
 import { CheckProgress } from '../check/progress.js';
 import {

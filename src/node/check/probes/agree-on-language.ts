@@ -1,7 +1,8 @@
 import { fieldOf, type JsonObject } from '../../dialect/dialect.js';
 import { withoutQuery } from '../../dialect/routes.js';
 import type { HttpNodeContext } from '../http-node.js';
-import { ProgramError, type NodeProcess } from '../node-process.js';
+import type { NodeProcess } from '../node-process.js';
+import { ProgramError } from '../node-under-test.js';
 import { detectAppendEntriesFormat } from './append-probes.js';
 import { acknowledge, electNode } from './elect-node.js';
 import { hasProbeCommand, PROBE_COMMAND } from './entry-guesses.js';

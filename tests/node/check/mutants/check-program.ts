@@ -5,10 +5,10 @@ import { CASES } from '../../../../src/node/check/cases.js';
 import { checkNode } from '../../../../src/node/check/check-node.js';
 import type { Language } from '../../../../src/node/check/language.js';
 import { whyCheckIsInconclusive } from '../../../../src/node/check/missing-evidence.js';
-import { ProgramError } from '../../../../src/node/check/node-process.js';
 import {
   FULLY_UNDERSTOOD,
   NoReplyError,
+  ProgramError,
   type NodeTraits,
   type NodeUnderTest,
   type Replier,
