@@ -43,9 +43,10 @@ export function unfoldedRangesOf(state: FoldingState): readonly TimeRange[] {
 
 const NO_FOLDS: readonly Fold[] = [];
 
+/** The lists are held weakly. A run keeps many past moments, and would otherwise keep a whole list for each of them. */
 const cache = new WeakMap<
   Activity['quietStretches'],
-  { readonly bounds: readonly number[]; readonly folds: readonly Fold[] }
+  { readonly bounds: readonly number[]; readonly folds: WeakRef<readonly Fold[]> }
 >();
 
 /** Lists the folds of the current branch in order. The list is the same object until a fold begins or ends. */
@@ -54,13 +55,14 @@ export function foldsOf(state: FoldingState): readonly Fold[] {
   if (quietStretches.length === 0) return NO_FOLDS;
   const ranges = unfoldedRangesOf(state);
   const [cached, bounds] = [cache.get(quietStretches), ranges.flat()];
-  if (cached !== undefined && shallow(cached.bounds, bounds)) return cached.folds;
+  const known = cached?.folds.deref();
+  if (known !== undefined && shallow(cached?.bounds, bounds)) return known;
   const parts = ranges.reduce(
     (rest, range) => rest.flatMap((fold) => partsOutside(range, fold)),
     [...quietStretches],
   );
   const folds = parts.length === 0 ? NO_FOLDS : parts;
-  cache.set(quietStretches, { bounds, folds });
+  cache.set(quietStretches, { bounds, folds: new WeakRef(folds) });
   return folds;
 }
 
