@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
+import { sampleOf } from '../../support/sample.js';
 import {
   actionPattern as action,
   factPattern,
@@ -67,7 +68,7 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
 };
 
 describe('The headline of a playing run', () => {
-  it.each(Object.entries(EPISODE_RUNS))(
+  it.each(sampleOf(Object.entries(EPISODE_RUNS)))(
     'shows the expected sequence of titles: %s',
     (name, run) => {
       expect(titlesOf(run)).toEqual(matching(TITLES[name as keyof typeof TITLES]));

@@ -25,7 +25,7 @@ import {
 } from '../../../src/app/features/presenter/lecture-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { lessonProgressOf } from '../../../src/app/store/state/app-state.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
+import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { encodeRunLink } from '../../../src/formats/run-link.js';
@@ -274,41 +274,40 @@ describe('A lecture', () => {
     expect(currentItem(raftarium)).toEqual([0, 'leader']);
   });
 
-  describe.each(['scenario/figure-8', 'lesson/leader', 'comparison/pre-vote', 'logs/T/1~2f1~2f1'])(
-    'at %s',
-    (item) => {
-      it.each(
-        Object.entries({
-          'a scenario': (raftarium: Raftarium) => openScenario(raftarium, 'split-vote'),
-          'a new cluster': (raftarium: Raftarium) => {
-            raftarium.toggleSheet(null);
-            raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
-            raftarium.dispatch({ do: 'kill', node: 'S2' });
-          },
-        }),
-      )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
-        const raftarium = newPage();
-        const ownRun = raftarium.run();
-        await openLectureFromHash(
-          raftarium,
-          `#class=scenario/replication,${item},scenario/replication&at=2`,
-        );
-        if (raftarium.store.getState().runDescription !== null)
-          for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
-        raftarium.pause();
-        const before = placeInLecture(raftarium);
-        open(raftarium);
-        const detour = raftarium.run();
-        for (const direction of [-1, 1] as const)
-          for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
-        expect(raftarium.run() === detour).toBe(true);
-        raftarium.exit();
-        expect(placeInLecture(raftarium)).toEqual(before);
-        raftarium.exitAll();
-        expect(raftarium.run() === ownRun).toBe(true);
-      });
-    },
-  );
+  describe.each(
+    sampleOf(['scenario/figure-8', 'lesson/leader', 'comparison/pre-vote', 'logs/T/1~2f1~2f1']),
+  )('at %s', (item) => {
+    it.each(
+      Object.entries({
+        'a scenario': (raftarium: Raftarium) => openScenario(raftarium, 'split-vote'),
+        'a new cluster': (raftarium: Raftarium) => {
+          raftarium.toggleSheet(null);
+          raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
+          raftarium.dispatch({ do: 'kill', node: 'S2' });
+        },
+      }),
+    )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
+      const raftarium = newPage();
+      const ownRun = raftarium.run();
+      await openLectureFromHash(
+        raftarium,
+        `#class=scenario/replication,${item},scenario/replication&at=2`,
+      );
+      if (raftarium.store.getState().runDescription !== null)
+        for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
+      raftarium.pause();
+      const before = placeInLecture(raftarium);
+      open(raftarium);
+      const detour = raftarium.run();
+      for (const direction of [-1, 1] as const)
+        for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
+      expect(raftarium.run() === detour).toBe(true);
+      raftarium.exit();
+      expect(placeInLecture(raftarium)).toEqual(before);
+      raftarium.exitAll();
+      expect(raftarium.run() === ownRun).toBe(true);
+    });
+  });
 
   it('keeps any characters in the title and link of a pasted item', () => {
     const items = [
