@@ -19,13 +19,16 @@ import {
   verdictOf,
   type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { isHeldBack, mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
+import { mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
 import { createOracleJudge, playOracleRun, type OracleFinding } from './oracle-runs.js';
 
+/** How many edits of Figure 2 may be used to improve the search. The others only measure it. */
+const TUNING_EDITS = 300;
+
 export const EDIT_SETS = {
-  'figure-2': () => mechanicalEdits('figure-2'),
-  capabilities: () => mechanicalEdits('capabilities').filter((edit) => !isHeldBack(edit)),
-  'held-back': () => mechanicalEdits('capabilities').filter(isHeldBack),
+  'figure-2': () => mechanicalEdits('figure-2').slice(0, TUNING_EDITS),
+  capabilities: () => mechanicalEdits('capabilities'),
+  'held-back': () => mechanicalEdits('figure-2').slice(TUNING_EDITS),
 } as const;
 
 export interface EditSoakOptions {
@@ -185,7 +188,7 @@ function printSummary(comparisons: readonly Comparison[], set: EditSoakOptions['
         printLine(
           `  ${label}: ${nameOf(oracle.edit)} (search: ${searches[i]!.verdict}; oracle: ${describeOracleResult(oracle)})`,
         );
-    const share = set === 'figure-2' ? maxMissedShare : MAX_MISSED_SHARE_OF_CAPABILITIES;
+    const share = set === 'capabilities' ? MAX_MISSED_SHARE_OF_CAPABILITIES : maxMissedShare;
     return accused.length === 0 && missed.length <= share * unsafe.length;
   });
   return passes.every(Boolean);

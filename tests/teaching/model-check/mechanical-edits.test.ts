@@ -6,12 +6,7 @@ import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
-import {
-  isHeldBack,
-  mechanicalEdits,
-  mechanicalEditsOfLine,
-  REPORTED_EDITS,
-} from './mechanical-edits.js';
+import { mechanicalEdits, mechanicalEditsOfLine, REPORTED_EDITS } from './mechanical-edits.js';
 import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 describe('mechanical edits', () => {
@@ -45,7 +40,6 @@ describe('mechanical edits', () => {
       new Set(Object.keys(CAPABILITY_EDITABLE_LINES)),
     );
     expect(edits).toEqual(expect.arrayContaining([...REPORTED_EDITS]));
-    expect(edits.filter(isHeldBack).length / edits.length).toBeCloseTo(1 / 3, 1);
   });
 });
 

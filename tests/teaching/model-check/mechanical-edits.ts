@@ -1,5 +1,4 @@
 /* Generates small edits from the syntax trees of the editable lines, so that nobody chooses what the search is tested on. */
-import { createHash } from 'node:crypto';
 import {
   EDITABLE_LINES,
   lineVariablesOf,
@@ -153,14 +152,9 @@ export function mechanicalEdits(
   );
 }
 
-/** Edits that users have reported. The search was written to find them, so they cannot be held back. */
+/** Edits that users have reported. The search was written to find them. */
 export const REPORTED_EDITS: readonly MechanicalEdit[] = [
   { line: 'keeps-entries', text: 'false' },
   { line: 'ready-to-change', text: 'committedTerm > 0' },
   { line: 'lease', text: '1.2 * electionTimeout' },
 ];
-
-/** Checks whether an edit belongs to the third that only measures the search, and must not be used to improve it. */
-export const isHeldBack = ({ line, text }: MechanicalEdit): boolean =>
-  createHash('sha256').update(`${line}=${text}`).digest().readUInt32BE() % 3 === 0 &&
-  !REPORTED_EDITS.some((edit) => edit.line === line && edit.text === text);

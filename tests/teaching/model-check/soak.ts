@@ -25,8 +25,8 @@ import { answerOf, EXAM_EDITS } from './exam-edits.js';
  * The argument `edits` compares the search with a long random search (the oracle) on generated edits, which takes hours.
  * The argument `oracle` runs only the oracle. Both take these options:
  *
- *   --set NAME      `figure-2` (the default), `capabilities` or `held-back`. The last is a third of the edits of
- *                   capabilities. Use it only to measure a finished search.
+ *   --set NAME      `figure-2` (the default), `capabilities` or `held-back`. The last has further edits of
+ *                   Figure 2. Use it only to measure a finished search.
  *   --count N       The number of edits. The default is 300.
  *   --scale X       Multiplies the number of the oracle's runs.
  *   --part I/N      Takes every Nth edit, starting with the Ith, so that N processes can share the work.
