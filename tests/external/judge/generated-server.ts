@@ -3,7 +3,7 @@
  * each handler, and shares no code with `src`. One trait changes its behaviour: a mistake, or an unusual correct design.
  */
 
-/** Mistakes in which a server fails to act, uses an extension's allowance, or restarts with too much. */
+/** Mistakes in which a server fails to act, refuses or steps down without cause, or restarts with wrong state. */
 export const OMISSIONS = [
   'needs-all-votes',
   'never-leads',
