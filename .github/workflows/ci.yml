@@ -59,7 +59,8 @@ jobs:
           node-version: 24
           cache: npm
       # The runner has Chromium and Firefox. Tests that need etcd or WebKit are skipped without them.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server webkit2gtk-driver xvfb
+      # It has no Chinese font. Without one, Chinese text is too narrow for the tests of overflow to fail.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server fonts-wqy-microhei webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm run test:browser -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 

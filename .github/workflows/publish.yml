@@ -26,6 +26,8 @@ jobs:
         with:
           node-version: 22
           cache: npm
+      # The build takes preview pictures in a browser, and the runner has no Chinese font.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-wqy-microhei
       - run: npm ci
       - id: pages
         uses: actions/configure-pages@v6
