@@ -17,6 +17,7 @@ import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 import { replaceAddress, replaceHash } from '../store/util/browser-address.js';
+import { presentedLecture } from '../store/modes/lecture-item.js';
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
@@ -39,8 +40,8 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
         if (isEmbedded()) return;
         offerLiveClusterFromHash(raftarium, url.hash);
         // A link that is entered during a lecture is a detour, so a reload must still find the lecture.
-        const state = raftarium.store.getState();
-        if (state.presenting && state.lecture !== null) replaceHash(state.lecture.hash);
+        const lecture = presentedLecture(raftarium.store.getState());
+        if (lecture !== null) replaceHash(lecture.hash);
       });
   };
   window.addEventListener('hashchange', ({ newURL }) => {

@@ -14,7 +14,7 @@ import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';
 import { loadFaults } from '../features/faults/lazy.js';
 import { loadPredict } from '../features/predict/lazy.js';
-import { showsPlannedLogs } from '../store/modes/lecture-item.js';
+import { isInLecture, showsPlannedLogs } from '../store/modes/lecture-item.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
@@ -156,10 +156,9 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
   step: (direction) => raftarium.stepOver(direction),
   stepByStop(direction) {
     const state = raftarium.store.getState();
-    const isInClass = state.presenting && state.lecture !== null;
     // Outside a lecture, stepping past a scenario's end opens the suggested next scenario. Stepping back from a
     // scenario's start returns to the previous scenario.
-    const place = isInClass ? undefined : currentStop(state)?.place;
+    const place = isInLecture(state) ? undefined : currentStop(state)?.place;
     if (direction === 1 && place === 'end')
       void loadScenarios().then(({ openSuggestedScenario }) => openSuggestedScenario(raftarium));
     else if (direction === -1 && place === 'start')

@@ -1,5 +1,5 @@
 /* Decides whether an election, a write or a read can still get its majority, if no fault is repaired. */
-import { termAt, type NodeId, type RaftNode } from '../raft/node.js';
+import type { NodeId, RaftNode } from '../raft/node.js';
 import { hasQuorum, nodesWithEntry, voterSetsOf } from '../raft/quorum.js';
 import type { Exchange } from '../simulation/exchange.js';
 import { mayBeUp, type RaftServer } from '../server/raft-server.js';
@@ -75,15 +75,27 @@ function votersFor(
   return [...candidacy.granted, ...coming.map(({ to }) => to)];
 }
 
-/** A leader's oldest read, and its first entry that copies can commit. That may be an entry that it has yet to append. */
-function oldestGoalsOf({
+/**
+ * Returns the index of the leader's first entry after commitIndex from its own term, or null. Copies of older entries
+ * commit nothing (§5.4.2).
+ */
+export function firstUncommittedOwnTermIndex({
   log,
   commitIndex,
   currentTerm,
-  leadership,
-}: RaftNode): readonly LeaderGoal[] {
-  let index = Math.max(commitIndex, log.start) + 1;
-  while (index <= log.length && termAt(log, index) < currentTerm) index++;
+}: RaftNode): number | null {
+  for (let index = commitIndex + 1; log.has(index); index++)
+    if (log.at(index).term >= currentTerm) return index;
+  return null;
+}
+
+/** A leader's oldest read, and its first entry that copies can commit. That may be an entry that it has yet to append. */
+function oldestGoalsOf(leader: RaftNode): readonly LeaderGoal[] {
+  const { log, leadership } = leader;
+  const commitIndex = Math.max(leader.commitIndex, log.start);
+  const index =
+    firstUncommittedOwnTermIndex({ ...leader, commitIndex }) ??
+    Math.max(commitIndex, log.length) + 1;
   return [{ index }, ...(leadership?.beyond?.reads.slice(0, 1) ?? [])];
 }
 

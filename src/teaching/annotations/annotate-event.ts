@@ -1,5 +1,6 @@
 import { factPriority } from '../../core/history/fact-priority.js';
 import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
+import { startsElection } from '../../core/history/news.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
@@ -209,7 +210,7 @@ function highlightMsOf(fact: Fact, annotations: readonly Annotation[], { event }
  * True if a fact repeats an ongoing failure, such as yet another election by a candidate that cannot reach a majority.
  */
 function isRepeat(fact: Fact, before: World, { feed }: Moment): boolean {
-  if (fact.kind === 'election-started' || fact.kind === 'pre-vote-started') {
+  if (startsElection(fact)) {
     const wasCandidate = findServer(before, fact.node)?.node.candidacy != null;
     return wasCandidate && !isConnectedToMajority(before, fact.node);
   }

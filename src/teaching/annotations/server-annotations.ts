@@ -1,4 +1,5 @@
 import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
+import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-annotations.js';
@@ -70,7 +71,7 @@ export function findNewestVoter(highlight: Highlight | null, candidate: NodeId):
   for (const fact of highlight?.latest.after.event.facts ?? []) {
     if (!('node' in fact) || fact.node !== candidate) continue;
     if (fact.kind === 'vote-counted' || fact.kind === 'pre-vote-counted') return fact.voter;
-    if (fact.kind === 'election-started' || fact.kind === 'pre-vote-started') return candidate;
+    if (startsElection(fact)) return candidate;
   }
   return null;
 }

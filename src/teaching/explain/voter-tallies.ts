@@ -35,20 +35,6 @@ export function downVotersNeededForQuorum(
   return [...new Set(down)];
 }
 
-/**
- * Returns the index of the leader's first entry after commitIndex from its own term, or null. Copies of older entries
- * commit nothing (§5.4.2).
- */
-export function firstUncommittedOwnTermIndex({
-  log,
-  commitIndex,
-  currentTerm,
-}: RaftNode): number | null {
-  for (let index = commitIndex + 1; log.has(index); index++)
-    if (log.at(index).term >= currentTerm) return index;
-  return null;
-}
-
 /** A leader's count of the copies of an entry. */
 export interface PendingEntryTally {
   readonly leader: NodeId;

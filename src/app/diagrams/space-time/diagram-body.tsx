@@ -27,6 +27,7 @@ import { useSpaceTimeWords } from './diagram-words.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import type { SpaceTimeView } from './space-time-view.js';
 import { withEarlierMessagesUnrelated } from './earlier-messages.js';
+import { bendsWithin } from '../timeline/timeline-layout.js';
 
 interface DiagramProps {
   readonly layout: SpaceTimeLayout;
@@ -85,10 +86,7 @@ export function DiagramBody({
     () => folding.copy().range(folding.range().map(scaleLinear(shown, [0, width]))),
     [folding, shown, width],
   );
-  const bends = useMemo(
-    () => folding.domain().filter((at) => at > drawn[0] && at < drawn[1]),
-    [drawn, folding],
-  );
+  const bends = useMemo(() => bendsWithin(folding, drawn), [drawn, folding]);
   const playing = useAppState((state) => state.playing);
   // A label before this edge would be clipped before the next picture is drawn.
   const labelsLeft =

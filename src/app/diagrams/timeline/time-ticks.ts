@@ -1,7 +1,7 @@
 import { pairs, range, tickStep } from 'd3';
 import type { RunAxis } from '../../../core/history/run-axis.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
-import type { TimeScale } from './timeline-layout.js';
+import { bendsWithin, type TimeScale } from './timeline-layout.js';
 
 export interface TimeTick {
   /** The time on the clock, in whole ms. */
@@ -16,8 +16,7 @@ export function timeTicks(
   x: TimeScale,
   gap: number,
 ): readonly TimeTick[] {
-  const bends = x.domain().filter((position) => from < position && position < to);
-  const ticks = pairs([from, ...bends, to]).flatMap((part) => {
+  const ticks = pairs([from, ...bendsWithin(x, [from, to]), to]).flatMap((part) => {
     const count = (x(part[1]) - x(part[0])) / gap;
     return count < 0.5 ? [] : evenTicks(axis, part, Math.max(1, Math.floor(count)));
   });

@@ -53,6 +53,10 @@ export function layOutTimeline({ width, height }: Size, em: number): TimelineLay
   };
 }
 
+/** Lists the positions inside a window where a scale changes its slope. The window's ends are left out. */
+export const bendsWithin = (scale: TimeScale, [from, to]: TimeWindow): readonly number[] =>
+  scale.domain().filter((position) => from < position && position < to);
+
 /** Returns the scale that fits a window between two edges. Its first and last points are the window's ends. */
 export function createTimeScale(
   [from, to]: TimeWindow,
@@ -60,7 +64,7 @@ export function createTimeScale(
   folding: Folding = NO_FOLDING,
 ): TimeScale {
   const x = scaleLinear([folding(from), folding(to)], edges);
-  const bends = folding.domain().filter((position) => from < position && position < to);
+  const bends = bendsWithin(folding, [from, to]);
   return scaleLinear(
     [from, ...bends, to],
     [edges[0], ...bends.map((at) => x(folding(at))), edges[1]],

@@ -2,6 +2,7 @@ import type { Raftarium } from '../../store/store.js';
 import { shortcutKeyOf } from '../../ui/shortcut-key.js';
 import { playbackActionForKey, type PlaybackTarget } from '../playback/playback-keys.js';
 import type { PairedRuns } from './paired-runs.js';
+import { presentedLecture } from '../../store/modes/lecture-item.js';
 
 /** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
 const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
@@ -21,10 +22,11 @@ export function interceptComparisonKeys(
   const isAtEdge = (direction: 1 | -1): boolean =>
     runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
   function step(direction: 1 | -1): void {
-    const { presenting, lecture, comparison } = raftarium.store.getState();
-    const leavesComparison = isAtEdge(direction) && presenting && lecture !== null;
+    const state = raftarium.store.getState();
+    const lecture = presentedLecture(state);
+    const leavesComparison = isAtEdge(direction) && lecture !== null;
     if (!leavesComparison) runs.step(direction);
-    else if (lecture.items[lecture.at] === `comparison/${comparison}`)
+    else if (lecture.items[lecture.at] === `comparison/${state.comparison}`)
       lecture.stepToItem(direction);
     // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
     // Exit.

@@ -21,7 +21,7 @@ import {
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
-import { isOnLectureDetour } from '../../store/modes/lecture-item.js';
+import { isOnLectureDetour, presentedLecture } from '../../store/modes/lecture-item.js';
 
 /** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
 export function LessonControls({
@@ -150,7 +150,7 @@ function ForwardButton({
 function NextLessonButton({ runDescription }: { readonly runDescription: RunDescription }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const lecture = useAppState((state) => (state.presenting ? state.lecture : null));
+  const lecture = useAppState(presentedLecture);
   const course = use(loadCourseLessons());
   const next = adjacentLesson(course, runDescription, 1);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));

@@ -39,7 +39,7 @@ import { customLessonOf, saveLessonAnswer, saveCurrentStep } from './progress-st
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 import { findPressedAnswer, type PressedObject } from './pressed-answer.js';
-import { isLectureItem } from '../../store/modes/lecture-item.js';
+import { isLectureItem, presentedLecture } from '../../store/modes/lecture-item.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
@@ -243,8 +243,8 @@ async function openStepOrAdjacentLesson(
     return;
   }
   const direction = step < 0 ? -1 : 1;
-  const { presenting, lecture } = raftarium.store.getState();
-  if (presenting && lecture !== null) {
+  const lecture = presentedLecture(raftarium.store.getState());
+  if (lecture !== null) {
     lecture.stepToItem(direction);
     return;
   }

@@ -14,6 +14,7 @@ import {
   LISTED_TOPICS,
   type NonChallengeScenarioName,
 } from './gallery-sections.js';
+import { isInLecture } from '../../store/modes/lecture-item.js';
 
 /** The suggestion at a scenario's end. */
 type WatchNextSuggestion =
@@ -40,16 +41,11 @@ export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNex
  * Returns what to watch after the open scenario. In a lecture, no next scenario is suggested, because the lecture has
  * its own order.
  */
-export function suggestedNextScenario({
-  runDescription,
-  presenting,
-  lecture,
-}: AppState): WatchNextSuggestion | null {
-  const name = runDescription?.name ?? null;
+export function suggestedNextScenario(state: AppState): WatchNextSuggestion | null {
+  const name = state.runDescription?.name ?? null;
   if (name === null || isBuiltInChallenge(name)) return null;
   const sequel = watchNextSuggestionFor(name);
-  const isInLecture = presenting && lecture !== null;
-  return sequel?.kind === 'next' && isInLecture ? null : sequel;
+  return sequel?.kind === 'next' && isInLecture(state) ? null : sequel;
 }
 
 /** Opens the suggestion for the open scenario, if there is one. */

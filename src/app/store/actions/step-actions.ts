@@ -16,6 +16,7 @@ import {
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
 import { foldsOf } from '../playback/folds.js';
+import { presentedLecture } from '../modes/lecture-item.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;
@@ -164,12 +165,12 @@ export function createStepActions(
       const stepIn = (tool: Tool) =>
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
-      const { tool, presenting, lecture } = get();
+      const { tool } = get();
       // Do not advance the lecture from here during a lesson, because the lesson opens the next item itself after its
       // last step.
       const isInLessonOrDetour =
         lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
-      if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
+      if (!isInLessonOrDetour && presentedLecture(get())?.stepToItem(direction) === true) return;
       viewActions.restoreTabIfPresenting();
       if (direction === 1) stepForward();
       else stepBack();

@@ -14,8 +14,11 @@ export function suspendedLectureItem(state: ModeStackField): SuspendedRun | null
   return below === null || isLectureItem(below.state) ? below : suspendedLectureItem(below.state);
 }
 
-export const isInLecture = ({ presenting, lecture }: AppState): boolean =>
-  presenting && lecture !== null;
+/** Returns the lecture that is being presented, or null. */
+export const presentedLecture = ({ presenting, lecture }: AppState): AppState['lecture'] =>
+  presenting ? lecture : null;
+
+export const isInLecture = (state: AppState): boolean => presentedLecture(state) !== null;
 
 export const isOnLectureDetour = (state: AppState): boolean =>
   isInLecture(state) && suspendedLectureItem(state) !== null;

@@ -1,3 +1,4 @@
+import { firstUncommittedOwnTermIndex } from '../../../core/history/majority-outlook.js';
 import { isVoter, membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
 import {
   configurationOf,
@@ -9,7 +10,6 @@ import {
 import { canLead } from '../../../core/raft/quorum.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 import {
-  firstUncommittedOwnTermIndex,
   tallyPendingEntry,
   tallyPerVoterSet,
   downVotersNeededForQuorum,

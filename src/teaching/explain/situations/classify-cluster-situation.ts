@@ -10,8 +10,10 @@ import {
 } from '../../../core/simulation/reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
 import { findLeaderUnreachableFromPage } from './unseen-leader.js';
-import { firstUncommittedOwnTermIndex } from '../voter-tallies.js';
-import { isMajorityOutOfReach } from '../../../core/history/majority-outlook.js';
+import {
+  firstUncommittedOwnTermIndex,
+  isMajorityOutOfReach,
+} from '../../../core/history/majority-outlook.js';
 
 /**
  * Describes a world in which nothing new has happened. `isCommitted` tells whether an entry is committed, which the
