@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 
 /** The report that each npm script writes. */
 const REPORT_PATHS = {
-  test: 'test-results/sample.json',
-  'test:unit': 'test-results/unit.json',
+  test: 'test-results/quick.json',
+  'test:slow': 'test-results/slow.json',
   'test:browser': 'test-results/browser.json',
 };
 

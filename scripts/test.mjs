@@ -1,14 +1,11 @@
-/**
- * Runs all checks and tests, even after one of them has failed, and then prints the times and the totals. Arguments
- * name further npm scripts to run first.
- */
+/** Runs all checks and tests, even after one of them has failed, and then prints the times and the totals. */
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { readReport } from './test-reports.mjs';
 import { findSlowestFiles, formatTimings } from './test-times.mjs';
 import { formatFailedUnitTests, formatTotals } from './total.mjs';
 
-const SCRIPTS = [...process.argv.slice(2), 'typecheck', 'lint', 'test:unit', 'test:browser'];
+const SCRIPTS = ['typecheck', 'lint', 'test', 'test:slow', 'test:browser'];
 
 rmSync('test-results', { recursive: true, force: true });
 
@@ -18,7 +15,7 @@ const stages = SCRIPTS.map((script) => {
   return { name: script, status, ms: performance.now() - start };
 });
 const failedScripts = stages.filter(({ status }) => status !== 0).map(({ name }) => name);
-const slowestFiles = findSlowestFiles(readReport('test:unit'), readReport('test:browser'));
+const slowestFiles = findSlowestFiles(readReport('test:slow'), readReport('test:browser'));
 
 console.log();
 console.log(formatTimings('The slowest test files:', slowestFiles));

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { measureEngine } from '../bench/engine.js';
 import { measureHistory } from '../bench/history.js';

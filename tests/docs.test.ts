@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { RUN_FILE_VERSION } from '../src/core/history/run-versions.js';
-import { IS_FULL_SIZE } from './support/sample.js';
 
 const pages = [
   'README.md',
@@ -60,8 +59,9 @@ const { scripts, engines } = JSON.parse(readFileSync('package.json', 'utf8')) as
 const FETCH_BY_NAME =
   /(?:\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|exec|dlx))(?:\s+-[\w-]+)*\s+|(?:unpkg\.com|jsdelivr\.net\/npm|esm\.sh|esm\.run)\/|npm:)raftarium(?![\w-])/;
 
-it.runIf(IS_FULL_SIZE)(
+it(
   'No text tells people to fetch the package from npm, where it is not published',
+  { tags: 'slow' },
   () => {
     const found = [...pages, ...codeFiles].filter((path) =>
       FETCH_BY_NAME.test(readFileSync(path, 'utf8')),

@@ -81,5 +81,4 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      # The same files, with all random runs and sweeps at full size.
-      - run: npx vitest run --project quick
+      - run: npm run test:slow

@@ -2,7 +2,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { env } from 'node:process';
 import { compileFunction } from 'node:vm';
 import { expect, vi } from 'vitest';
 
@@ -20,7 +19,6 @@ const [ENTRY, BUNDLE] = ['all-tests.js', 'bundle/all-tests.cjs'];
  * @returns {Promise<() => Promise<TestLoader>>}
  */
 export async function bundleTests(files) {
-  env['TEST_SIZE'] = 'sample';
   if (!existsSync(BUNDLE)) await writeBundle([...SETUP_FILES, ...files]);
   const evaluate = compileFunction(readFileSync(BUNDLE, 'utf8'), ['exports', 'require']);
   const require = createRequire(resolve(BUNDLE));
@@ -65,8 +63,7 @@ function withModifiers(declare) {
     rows.forEach((row) =>
       declare(name, () => body(...(rows.every(Array.isArray) ? [row].flat() : [row]))),
     );
-  const runIf = (/** @type {boolean} */ condition) => (condition ? declare : () => {});
-  return Object.assign(declare, { each, runIf });
+  return Object.assign(declare, { each });
 }
 
 async function writeBundle(/** @type {string[]} */ files) {

@@ -18,11 +18,15 @@ it('Every form uses the component that works in a sandboxed frame', () => {
 });
 
 // The type check limits JavaScript to ES2023, but it knows only the newest DOM.
-it('The page calls none of these functions, which the oldest supported browsers lack', () => {
-  expect(
-    filesWith(/(URL\.canParse|URL\.parse|AbortSignal\.any|\.checkVisibility|\.requestClose)\(/),
-  ).toEqual([]);
-});
+it(
+  'The page calls none of these functions, which the oldest supported browsers lack',
+  { tags: 'slow' },
+  () => {
+    expect(
+      filesWith(/(URL\.canParse|URL\.parse|AbortSignal\.any|\.checkVisibility|\.requestClose)\(/),
+    ).toEqual([]);
+  },
+);
 
 it.each(['README.md', 'index.html'])('%s names the browsers that the build targets', (file) => {
   const named = read(file).match(/(Safari|iOS|Chrome|Edge|Firefox) \d+(\.\d+)?/g) ?? [];

@@ -6,7 +6,6 @@ import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { IS_FULL_SIZE } from '../support/sample.js';
 import { FieldNames } from './field-names.js';
 
 const openConsole = (origin: Origin): ConsoleApi =>
@@ -36,7 +35,7 @@ describe('window.raftarium', () => {
     );
   });
 
-  it.runIf(IS_FULL_SIZE)('returns worlds with the released fields', async () => {
+  it('returns worlds with the released fields', { tags: 'slow' }, async () => {
     const fields = new FieldNames();
     const sample = async (api: ConsoleApi, ms: number) => {
       for (let time = 0; time < ms; time += 5) {

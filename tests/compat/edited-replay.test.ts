@@ -42,7 +42,7 @@ describe.each([
   DUPLICATE_EDIT,
   { do: 'edit', edits: { 'records-session': 'false' } },
   { do: 'mistake', mistake: 'sessions-of-the-leader', node: 'S2' },
-])('a run with %j', (change) => {
+])('a run with %j', { tags: 'slow' }, (change) => {
   const ofOthers = change.do === 'edit' ? '12' : '11';
 
   it.each([

@@ -64,13 +64,17 @@ it('opens a link with the earlier meaning of first-match as its release did', as
   expect(outcomeOf(open(await decodeRunLink(EARLIER_LINK)))).toEqual(EARLIER_OUTCOME);
 });
 
-it('keeps the earlier meaning when the run is shared again as a link or a file', async () => {
-  const document = toRunDocument(open(await decodeRunLink(EARLIER_LINK)));
-  expect(outcomeOf(open(await decodeRunLink((await encodeRunLink(document))!)))).toEqual(
-    EARLIER_OUTCOME,
-  );
-  expect(outcomeOf(open(parseRunFile(formatRunFile(document), 0)))).toEqual(EARLIER_OUTCOME);
-});
+it(
+  'keeps the earlier meaning when the run is shared again as a link or a file',
+  { tags: 'slow' },
+  async () => {
+    const document = toRunDocument(open(await decodeRunLink(EARLIER_LINK)));
+    expect(outcomeOf(open(await decodeRunLink((await encodeRunLink(document))!)))).toEqual(
+      EARLIER_OUTCOME,
+    );
+    expect(outcomeOf(open(parseRunFile(formatRunFile(document), 0)))).toEqual(EARLIER_OUTCOME);
+  },
+);
 
 it('plays no event while it reads a file, and settles the meaning before any replay or saving', async () => {
   const next = vi.spyOn(Run.prototype, 'next');

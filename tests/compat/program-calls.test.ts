@@ -51,7 +51,7 @@ it.each<[string, (page: Raftarium) => void, boolean]>([
     },
     false,
   ],
-])('at a crash by a bug, when %s', async (_, play, playsOn) => {
+])('at a crash by a bug, when %s', { tags: 'slow' }, async (_, play, playsOn) => {
   const page = await createPageBeforeCrash();
   play(page);
   playFor(page, 1000);

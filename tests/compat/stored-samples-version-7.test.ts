@@ -87,7 +87,7 @@ it('finds the finished second version of test B', async () => {
   expect(progress).toMatchObject({ done: true, right: 4, questions: 14 });
 });
 
-it('draws the same logs for the exercise, and finds it finished', () => {
+it('draws the same logs for the exercise, and finds it finished', { tags: 'slow' }, () => {
   const code = afterEqualsSign('exercise-link.txt');
   const tasks = generateExercise(parseAssignment(code)!, 'Grace Hopper');
   expect(tasks.map(({ logs }) => logs.map((log) => log.join(' ')).join(' / '))).toEqual([

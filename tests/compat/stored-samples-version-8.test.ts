@@ -14,13 +14,17 @@ it.each([
   ['a file', '14', () => readSample('run-version-8.json')],
   ['a browser tab', '14', () => takeSavedBrowserTab()?.run as string],
   ['a file with uneditedReplay', '11', () => readSample('run-unedited-replay.json')],
-])('opens the run of version 8 from %s, where the restarted S1 has x = %s', (_, x, readText) => {
-  const { world } = open(readText()).playhead().moment;
-  expect([world.events, world.time, findLeader(world)?.id]).toEqual([156, 1838, 'S2']);
-  for (const { node } of world.servers)
-    expect(node).toMatchObject({ currentTerm: 1, commitIndex: 14 });
-  expect(world.servers.map(({ machine }) => machine)).toEqual([{ x }, { x: '14' }, { x: '14' }]);
-});
+])(
+  'opens the run of version 8 from %s, where the restarted S1 has x = %s',
+  { tags: 'slow' },
+  (_, x, readText) => {
+    const { world } = open(readText()).playhead().moment;
+    expect([world.events, world.time, findLeader(world)?.id]).toEqual([156, 1838, 'S2']);
+    for (const { node } of world.servers)
+      expect(node).toMatchObject({ currentTerm: 1, commitIndex: 14 });
+    expect(world.servers.map(({ machine }) => machine)).toEqual([{ x }, { x: '14' }, { x: '14' }]);
+  },
+);
 
 it('gives a generated run ordinary timers when the user sends a request', () => {
   const page = open(readSample('run-generated.json'));

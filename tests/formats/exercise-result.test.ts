@@ -62,7 +62,7 @@ describe('the result of an exercise', () => {
     ['foreign', { version: 'nonsense' }],
     ['foreign', resultWith(annsTasks.slice(1))],
     ['unchecked', resultWith([task], LATEST_GENERATOR_VERSION + 1)],
-  ])('has %s logs in case %#', (ownership, change) => {
+  ])('has %s logs in case %#', { tags: 'slow' }, (ownership, change) => {
     expect(checkLogsMatchStudent({ ...resultWith(annsTasks), ...change })).toBe(ownership);
   });
 

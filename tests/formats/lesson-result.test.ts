@@ -131,18 +131,22 @@ describe('A result', () => {
     expect(findResultLines(`Dear all,\n${address}\n${'long'.repeat(12)}`)).toEqual([]);
   });
 
-  it('of a challenge counts only if replaying its run reaches the goal', async () => {
-    expect(await countSolutionSteps(await submitChallenge({}))).toBe(
-      CHALLENGE_SOLUTIONS[NAME].steps.length,
-    );
-    // The run's own expectations and the author of the line don't matter.
-    expect(await countSolutionSteps(await submitChallenge({ isDone: false }))).toBeNull();
-    expect(await countSolutionSteps(await submitChallenge({ seed: 2 }))).toBeNull();
-    expect(
-      await countSolutionSteps({ ...(await submitChallenge({})), about: 'term-ten' }),
-    ).toBeNull();
-    expect(await countSolutionSteps(result)).toBeNull();
-  });
+  it(
+    'of a challenge counts only if replaying its run reaches the goal',
+    { tags: 'slow' },
+    async () => {
+      expect(await countSolutionSteps(await submitChallenge({}))).toBe(
+        CHALLENGE_SOLUTIONS[NAME].steps.length,
+      );
+      // The run's own expectations and the author of the line don't matter.
+      expect(await countSolutionSteps(await submitChallenge({ isDone: false }))).toBeNull();
+      expect(await countSolutionSteps(await submitChallenge({ seed: 2 }))).toBeNull();
+      expect(
+        await countSolutionSteps({ ...(await submitChallenge({})), about: 'term-ten' }),
+      ).toBeNull();
+      expect(await countSolutionSteps(result)).toBeNull();
+    },
+  );
 
   it('of a challenge counts neither abandoned steps nor those after the goal', async () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);

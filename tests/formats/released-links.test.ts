@@ -19,16 +19,20 @@ const summarizeServer = ({ id, status, node }: RaftServer) => ({
   log: [...node.log].map(({ term, command }) => `${term}:${command}`),
 });
 
-it.each(links)('the released link "%s" opens the state that it showed', async (_, link) => {
-  const read = await decodeRunLink(link.link.replace('#run=', ''));
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  expect(openRunDocument(raftarium, read.value)).toEqual([]);
-  const { time, events, servers } = raftarium.playhead().moment.world;
-  const values = 'values' in link.must ? servers.map(({ machine }) => machine) : undefined;
-  expect({ time, events, servers: servers.map(summarizeServer), values }).toEqual(link.must);
-  expect(raftarium.store.getState().loadNotes).toBeNull();
-});
+it.each(links)(
+  'the released link "%s" opens the state that it showed',
+  { tags: 'slow' },
+  async (_, link) => {
+    const read = await decodeRunLink(link.link.replace('#run=', ''));
+    if (!read.ok) throw new Error(JSON.stringify(read.problems));
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    expect(openRunDocument(raftarium, read.value)).toEqual([]);
+    const { time, events, servers } = raftarium.playhead().moment.world;
+    const values = 'values' in link.must ? servers.map(({ machine }) => machine) : undefined;
+    expect({ time, events, servers: servers.map(summarizeServer), values }).toEqual(link.must);
+    expect(raftarium.store.getState().loadNotes).toBeNull();
+  },
+);
 
 it('a link with a 40-character command opens, although its normalized form is longer', async () => {
   const command = `SET key=${'v'.repeat(32)}`;

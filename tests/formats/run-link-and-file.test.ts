@@ -22,7 +22,6 @@ import {
   sampleDocuments,
   arbitrarySampleDocument,
 } from '../support/random-documents.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 
 /** The link to a run; throws if the run is too long. */
 async function linkTo(document: RunWithSavedView): Promise<string> {
@@ -94,7 +93,7 @@ describe('The generated test runs', () => {
   });
 });
 
-describe('A link', () => {
+describe('A link', { tags: 'slow' }, () => {
   it('restores the run and the view', async () => {
     await fc.assert(
       fc.asyncProperty(arbitraryDocument, async (document) => {
@@ -108,26 +107,25 @@ describe('A link', () => {
       fc.asyncProperty(arbitraryDocument, async (document) => {
         expect(await linkTo(document)).toMatch(/^[\w-]+$/);
       }),
-      { numRuns: sampleSize(20) },
+      { numRuns: 20 },
     );
   });
 
-  it.runIf(IS_FULL_SIZE)(
-    'stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands',
-    async ({ annotate }) => {
-      for (const [commands, maxLength] of [
-        [10, 300],
-        [20, 500],
-        [100, 2000],
-      ] as const) {
-        const { length } = await linkTo(runWithCommands(commands));
-        await annotate(`${commands} commands: ${length} characters`);
-        expect(length, `characters for ${commands} commands`).toBeLessThan(maxLength);
-      }
-    },
-  );
+  it('stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands', async ({
+    annotate,
+  }) => {
+    for (const [commands, maxLength] of [
+      [10, 300],
+      [20, 500],
+      [100, 2000],
+    ] as const) {
+      const { length } = await linkTo(runWithCommands(commands));
+      await annotate(`${commands} commands: ${length} characters`);
+      expect(length, `characters for ${commands} commands`).toBeLessThan(maxLength);
+    }
+  });
 
-  it.runIf(IS_FULL_SIZE)('is made up to the maximum length, and is null beyond it', async () => {
+  it('is made up to the maximum length, and is null beyond it', async () => {
     const lengths = await Promise.all(
       Array.from(
         { length: 100 },
@@ -141,7 +139,7 @@ describe('A link', () => {
     expect(lengths.slice(firstTooLong)).toEqual(lengths.slice(firstTooLong).fill(null));
   });
 
-  it.runIf(IS_FULL_SIZE)('is null for a very long run, which still fits in a file', async () => {
+  it('is null for a very long run, which still fits in a file', async () => {
     const long = runWithCommands(2000);
     expect(await encodeRunLink(long)).toBeNull();
     expect(parseRunFile(formatRunFile(long), 0)).toEqual({ ok: true, value: long });
@@ -284,7 +282,7 @@ describe('An invalid link', () => {
   });
 });
 
-describe('A damaged link', () => {
+describe('A damaged link', { tags: 'slow' }, () => {
   it('yields a run or a problem when any bit is flipped', async () => {
     await fc.assert(
       fc.asyncProperty(
@@ -299,7 +297,7 @@ describe('A damaged link', () => {
           );
         },
       ),
-      { numRuns: sampleSize(100) },
+      { numRuns: 100 },
     );
   });
 
@@ -319,7 +317,7 @@ describe('A damaged link', () => {
           ),
         );
       }),
-      { numRuns: sampleSize(100) },
+      { numRuns: 100 },
     );
   });
 
@@ -341,13 +339,13 @@ describe('A damaged link', () => {
           expect(ALLOWED_RESULTS).toContain(readOutcome(await decodeRunLink(text)));
         },
       ),
-      { numRuns: sampleSize(100) },
+      { numRuns: 100 },
     );
   });
 });
 
 describe('A file', () => {
-  it('restores the run and the view', () => {
+  it('restores the run and the view', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(arbitraryDocument, (document) => {
         const text = formatRunFile(document);
@@ -416,7 +414,7 @@ describe('A file', () => {
     }
   });
 
-  it('yields a run or a problem when any character is changed', () => {
+  it('yields a run or a problem when any character is changed', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         arbitrarySampleDocument,
@@ -429,7 +427,7 @@ describe('A file', () => {
           expect(ALLOWED_RESULTS).toContain(readOutcome(parseRunFile(other, other.length)));
         },
       ),
-      { numRuns: sampleSize(100) },
+      { numRuns: 100 },
     );
   });
 });

@@ -1,7 +1,7 @@
+// @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sampleOf } from '../support/sample.js';
 
 /** Unnatural expressions, each with the one to use instead. */
 const DISCOURAGED: Readonly<Record<string, string>> = {
@@ -15,7 +15,7 @@ const DISCOURAGED: Readonly<Record<string, string>> = {
   得知已有任期: '发现更高的任期',
 };
 
-it.each(sampleOf(Object.entries(DISCOURAGED)))(
+it.each(Object.entries(DISCOURAGED))(
   'The Chinese text avoids %s in favour of %s',
   (discouraged) => {
     const files = readdirSync('src', { recursive: true, encoding: 'utf8' })

@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import { sampleSize } from './sample.js';
 import { SEED } from './seed.js';
 
-fc.configureGlobal({ seed: SEED, numRuns: sampleSize(100) });
+fc.configureGlobal({ seed: SEED });

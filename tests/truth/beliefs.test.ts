@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
 import { voterGroupsOfRivalLeaders } from '../../src/app/diagrams/stage/server-groups.js';
 import type { Moment } from '../../src/core/history/moment.js';
@@ -7,7 +8,6 @@ import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { mayMiscountVotes } from '../../src/i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
-import { IS_FULL_SIZE } from '../support/sample.js';
 import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import { knownRuns } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
@@ -73,15 +73,12 @@ function bandTexts(scene: Scene, moment: Moment, votes: Votes): readonly CountTe
   }));
 }
 
-/** The runs that `npm test` plays. One has a miscount, and the other a check that a bug passes over. */
-const SAMPLE_RUNS = new Set(['lab votes-counted-twice', 'lab commits-old-terms']);
-
 const texts: (CountText & { readonly run: string })[] = [];
 const valuesUnderBugs = new Set<string>();
 
 beforeAll(() => {
   for (const { name: run, worlds } of knownRuns()) {
-    if (!run.startsWith('lab ') || !(IS_FULL_SIZE || SAMPLE_RUNS.has(run))) continue;
+    if (!run.startsWith('lab ')) continue;
     const votes: Votes = new Map();
     for (const scene of scenesOf(worlds)) {
       const { moment } = scene;

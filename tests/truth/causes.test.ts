@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   buildEventCausalChain,
@@ -5,7 +6,6 @@ import {
 } from '../../src/teaching/explain/causes/causal-chain.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { CachedRun } from '../support/cached-run.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { causeClaims } from './causes.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -13,7 +13,7 @@ import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(2));
+const RUNS = Number(process.env['RUNS'] ?? 2);
 
 /** The panel's sentence this many ms after the cause. */
 function causePhrase({ way, after }: CausalLink, passed: number, scenes: readonly Scene[]): Phrase {
@@ -65,7 +65,7 @@ describe('The text about the causes of an event', () => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
+  it('uses each sentence in at least one run', () => {
     expect(
       checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
     ).toEqual([]);

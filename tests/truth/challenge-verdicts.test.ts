@@ -1,3 +1,4 @@
+// @module-tag slow
 import { randomLcg } from 'd3';
 import { expect, it } from 'vitest';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
@@ -17,7 +18,6 @@ import {
   on,
 } from '../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 
 type History = readonly World[];
@@ -170,13 +170,13 @@ function playRandomAttempt(name: ChallengeName, random: () => number) {
   return raftarium;
 }
 
-it.each(sampleOf(Object.keys(READINGS) as ChallengeName[]))(
+it.each(Object.keys(READINGS) as ChallengeName[])(
   'The verdict on %s agrees with its text in random attempts',
   (name) => {
     const { goal } = enScenarios.challengeDescriptions[name];
     const random = randomLcg(SEED);
     const differences: string[] = [];
-    for (let i = 0; i < sampleSize(60); i++) {
+    for (let i = 0; i < 60; i++) {
       const raftarium = playRandomAttempt(name, random);
       const run = raftarium.run();
       const { id, actions } = raftarium.branch();

@@ -17,7 +17,6 @@ import {
 } from '../../src/teaching/explain/client-intervals.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
 
 const textOf = (interval: ClientInterval) =>
   describeClientInterval(interval, enSpaceTime, enClientStatus);
@@ -40,26 +39,32 @@ function withDeposedLeader(): Raftarium {
   return page;
 }
 
-test('An interval lasts from the event that opens its call to the event that closes it', () => {
-  let count = 0;
-  const property = fc.property(arbitraryMixedScript, (script) => {
-    const page = playMixedScript(script);
-    const branch = page.branch();
-    const worlds = range(branch.tip.world.events + 1).map((i) => page.run().at(branch.id, i).world);
-    const positions = worlds.map(({ time, events }) => axisOf(branch).positionOf(time, events));
-    for (const { call, from, to, answer } of clientIntervalsOf(branch)) {
-      const isOpen = worlds.map(({ exchanges }) => exchanges.some(({ id }) => id === call));
-      // A request that is answered in its own event never has an open call.
-      if (!isOpen.includes(true)) continue;
-      count++;
-      expect(from).toBe(positions[isOpen.indexOf(true)]);
-      expect(to).toBe(positions[isOpen.lastIndexOf(true) + 1] ?? positions.at(-1));
-      expect(answer === null).toBe(isOpen.at(-1));
-    }
-  });
-  fc.assert(property, { numRuns: sampleSize(60), seed: 8 });
-  expect(count).toBeGreaterThan(sampleSize(20));
-});
+test(
+  'An interval lasts from the event that opens its call to the event that closes it',
+  { tags: 'slow' },
+  () => {
+    let count = 0;
+    const property = fc.property(arbitraryMixedScript, (script) => {
+      const page = playMixedScript(script);
+      const branch = page.branch();
+      const worlds = range(branch.tip.world.events + 1).map(
+        (i) => page.run().at(branch.id, i).world,
+      );
+      const positions = worlds.map(({ time, events }) => axisOf(branch).positionOf(time, events));
+      for (const { call, from, to, answer } of clientIntervalsOf(branch)) {
+        const isOpen = worlds.map(({ exchanges }) => exchanges.some(({ id }) => id === call));
+        // A request that is answered in its own event never has an open call.
+        if (!isOpen.includes(true)) continue;
+        count++;
+        expect(from).toBe(positions[isOpen.indexOf(true)]);
+        expect(to).toBe(positions[isOpen.lastIndexOf(true) + 1] ?? positions.at(-1));
+        expect(answer === null).toBe(isOpen.at(-1));
+      }
+    });
+    fc.assert(property, { numRuns: 60, seed: 8 });
+    expect(count).toBeGreaterThan(20);
+  },
+);
 
 test('A read is stale only if it misses a write that was confirmed before the read was sent', () => {
   const page = withDeposedLeader();

@@ -1,3 +1,4 @@
+// @module-tag slow
 /* Checks the commands in the headlines of random runs. It recognizes them by keys that no sentence uses as words. */
 import { beforeAll, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
@@ -7,7 +8,6 @@ import type { Moment } from '../../src/core/history/moment.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
 import { createRandom } from './runs.js';
 
 const KEYS = ['zq', 'zq/a.b', 'zq(é)', '城市', '城市2'];
@@ -24,7 +24,7 @@ interface ShownHeadline {
 
 /** Sends every kind of command to leaders, followers and crashed servers, and yields the headlines of each event. */
 function* headlinesOfRandomRuns(): Generator<ShownHeadline> {
-  for (let seed = 1; seed <= sampleSize(12); seed++) {
+  for (let seed = 1; seed <= 12; seed++) {
     const { pick, chance } = createRandom(seed);
     const page = createRaftarium(
       { seed, capabilities: ['no-op', 'read-index', 'check-quorum', 'lease-reads'] },

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
 import type { Log, NodeId } from '../../src/core/raft/node.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
@@ -7,7 +8,6 @@ import { enVerdicts } from '../../src/i18n/en/verdicts.js';
 import { highlightOf } from '../../src/teaching/annotations/highlight.js';
 import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
 import type { IndexedEntry } from '../../src/teaching/annotations/annotation-types.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { entryIn, isSameEntry, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
@@ -102,7 +102,7 @@ function* runs(): ReturnType<typeof knownRuns> {
   const known = [...knownRuns()];
   const { name, worlds } = known.find((run) => run.name === 'scenario replication')!;
   yield { name, worlds: untilLeaderLosesEntry(worlds) };
-  yield* sampleOf(known.filter((run) => !run.name.startsWith('scenario')));
+  yield* known.filter((run) => !run.name.startsWith('scenario'));
   for (const [title, origin] of Object.entries(EARLIER_LOG_RUNS))
     yield { name: title, worlds: scriptedWorlds(origin, 100) };
 }
@@ -140,7 +140,7 @@ beforeAll(() => {
   }
 });
 
-it.runIf(IS_FULL_SIZE)('Each of the five properties is violated in some run', () => {
+it('Each of the five properties is violated in some run', () => {
   expect(new Set(drawn.map(({ property }) => property))).toEqual(new Set(PAPER_SAFETY_PROPERTIES));
 });
 

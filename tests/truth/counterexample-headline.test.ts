@@ -8,7 +8,6 @@ import { zh } from '../../src/i18n/zh/words.js';
 import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf } from '../support/sample.js';
 
 const EDITED: Origin = { seed: 1, edits: { majority: '⌊n / 2⌋', 'disk-vote': 'null' } };
 
@@ -29,8 +28,8 @@ describe.each([
     return `${title} ${why}`;
   }
 
-  it('names the bug that every server then has, and says how to go on', () => {
-    for (const bug of sampleOf(Object.keys(BUG_EDITS) as BugName[])) {
+  it('names the bug that every server then has, and says how to go on', { tags: 'slow' }, () => {
+    for (const bug of Object.keys(BUG_EDITS) as BugName[]) {
       const raftarium = openPaused(runSetupOfRepro(bug, BUG_REPROS[bug]));
       const text = textOf(raftarium);
       raftarium.seekBy(1);

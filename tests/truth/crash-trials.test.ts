@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   describeTrials,
@@ -17,7 +18,6 @@ import {
   type CrashTrial,
   type Trial,
 } from '../../src/teaching/timeouts/crash-trials.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 
 const words = enClusterSetup.newLeader;
 const COUNT = 20;
@@ -88,7 +88,7 @@ function replay(trial: CrashTrial) {
   };
 }
 
-describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cluster) => {
+describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => {
   let trials: readonly Trial[] = [];
   beforeAll(() => {
     trials = trialsOf(cluster);
@@ -148,13 +148,10 @@ describe.each(sampleOf(Object.entries(CLUSTERS)))("Setup's plot with %s", (_, cl
 });
 
 describe("Setup's plot", () => {
-  it.runIf(IS_FULL_SIZE).each([1, 2])(
-    'correctly reports that %i servers elect no new leader',
-    (nodes) => {
-      const successors = trialsOf({ nodes })
-        .filter(hasCrash)
-        .map(({ successor }) => successor);
-      expect(successors).toEqual(Array.from({ length: COUNT }, () => null));
-    },
-  );
+  it.each([1, 2])('correctly reports that %i servers elect no new leader', (nodes) => {
+    const successors = trialsOf({ nodes })
+      .filter(hasCrash)
+      .map(({ successor }) => successor);
+    expect(successors).toEqual(Array.from({ length: COUNT }, () => null));
+  });
 });

@@ -12,12 +12,11 @@ import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf, sampleSize } from '../support/sample.js';
 import { showsConduct } from './conduct.js';
 import { runsOfEveryKind } from './runs.js';
 import { Scene, scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 const FRAME_MS = 200;
 const MS_PER_WORD = 250;
 
@@ -43,40 +42,44 @@ function play(page: Raftarium, look: () => void): void {
   }
 }
 
-describe.each(sampleOf(Object.keys(BUG_EDITS) as BugName[]))('The demonstration of %s', (bug) => {
-  const origin = runSetupOfRepro(bug, BUG_REPROS[bug]);
+describe.each(Object.keys(BUG_EDITS) as BugName[])(
+  'The demonstration of %s',
+  { tags: 'slow' },
+  (bug) => {
+    const origin = runSetupOfRepro(bug, BUG_REPROS[bug]);
 
-  it('has a step that names the bug, and a line in the Story', () => {
-    const page = open(origin);
-    expect(stepTo(page, 'In correct Raft, it would')).toBe(true);
-    for (const words of [en, zh]) expect(textOf(page, words)).toContain(words.facts.texts[bug]);
-    const { feed, world } = page.playhead().moment;
-    expect(mainEventsOf(feed).items.at(-1)).toMatchObject({ event: world.events, fact: { bug } });
-  });
-
-  it('pauses at one faulty step, long enough to read it', () => {
-    const page = open(origin);
-    const unreadMs = new Map<number, number>();
-    play(page, () => {
-      const [text, { playing, moment }] = [textOf(page), page.store.getState()];
-      if (!text.includes('Bug:') || (!playing && unreadMs.size > 0)) return;
-      const left = unreadMs.get(moment.world.events) ?? text.split(' ').length * MS_PER_WORD;
-      unreadMs.set(moment.world.events, playing ? Math.max(0, left - FRAME_MS) : 0);
+    it('has a step that names the bug, and a line in the Story', () => {
+      const page = open(origin);
+      expect(stepTo(page, 'In correct Raft, it would')).toBe(true);
+      for (const words of [en, zh]) expect(textOf(page, words)).toContain(words.facts.texts[bug]);
+      const { feed, world } = page.playhead().moment;
+      expect(mainEventsOf(feed).items.at(-1)).toMatchObject({ event: world.events, fact: { bug } });
     });
-    expect([...unreadMs.values()]).toEqual([0]);
-  });
 
-  it('is not called a bug if the user typed the edit', () => {
-    const page = open({ ...runSetupOfRepro(null, BUG_REPROS[bug]), edits: BUG_EDITS[bug] });
-    expect(stepTo(page, 'With the original rules, it would')).toBe(true);
-    expect(textOf(page)).not.toMatch(/bug|correct/i);
-    expect(
-      visibleVerdicts(page.store.getState())
-        .map(({ phrase }) => phrase.text)
-        .join(),
-    ).not.toContain('forbidden');
-  });
-});
+    it('pauses at one faulty step, long enough to read it', () => {
+      const page = open(origin);
+      const unreadMs = new Map<number, number>();
+      play(page, () => {
+        const [text, { playing, moment }] = [textOf(page), page.store.getState()];
+        if (!text.includes('Bug:') || (!playing && unreadMs.size > 0)) return;
+        const left = unreadMs.get(moment.world.events) ?? text.split(' ').length * MS_PER_WORD;
+        unreadMs.set(moment.world.events, playing ? Math.max(0, left - FRAME_MS) : 0);
+      });
+      expect([...unreadMs.values()]).toEqual([0]);
+    });
+
+    it('is not called a bug if the user typed the edit', () => {
+      const page = open({ ...runSetupOfRepro(null, BUG_REPROS[bug]), edits: BUG_EDITS[bug] });
+      expect(stepTo(page, 'With the original rules, it would')).toBe(true);
+      expect(textOf(page)).not.toMatch(/bug|correct/i);
+      expect(
+        visibleVerdicts(page.store.getState())
+          .map(({ phrase }) => phrase.text)
+          .join(),
+      ).not.toContain('forbidden');
+    });
+  },
+);
 
 describe('A deviation', () => {
   it('is not found for an edit that changes nothing', () => {
@@ -112,31 +115,39 @@ describe('A deviation', () => {
     expect(stepTo(page, 'one vote per term', 12)).toBe(false);
   });
 
-  it('is highlighted during playback of Figure 8 only for the entry that is later lost', () => {
-    const page = open({ seed: 1 });
-    openScenario(page, 'figure-8-mistake');
-    const times = new Set<number>();
-    play(page, () => {
-      for (const { tone, event } of visibleVerdicts(page.store.getState()))
-        if (tone === 'bug') times.add(event.after.time);
-    });
-    expect([...times]).toEqual([463]);
-  });
+  it(
+    'is highlighted during playback of Figure 8 only for the entry that is later lost',
+    { tags: 'slow' },
+    () => {
+      const page = open({ seed: 1 });
+      openScenario(page, 'figure-8-mistake');
+      const times = new Set<number>();
+      play(page, () => {
+        for (const { tone, event } of visibleVerdicts(page.store.getState()))
+          if (tone === 'bug') times.add(event.after.time);
+      });
+      expect([...times]).toEqual([463]);
+    },
+  );
 
   // Its length depends on `RUNS`, so it has no time limit.
-  it('correctly describes the event both with and without the edit', () => {
-    const untrue = new Map<string, string>();
-    for (const { name, worlds } of runsOfEveryKind(RUNS)) {
-      for (const scene of scenesOf(worlds)) {
-        const { before, after, history, moment } = scene;
-        if (!moment?.deviations.current) continue;
-        const { node, actual, correct } = moment.deviations.current;
-        const unedited = new Scene(before, replayEvent(withoutEdits(before), after), history);
-        const place = `${name}, event ${after.events}`;
-        if (!showsConduct(scene, node, actual)) untrue.set(`does ${actual.does}`, place);
-        if (!showsConduct(unedited, node, correct)) untrue.set(`would ${correct.does}`, place);
+  it(
+    'correctly describes the event both with and without the edit',
+    { tags: 'slow', timeout: 0 },
+    () => {
+      const untrue = new Map<string, string>();
+      for (const { name, worlds } of runsOfEveryKind(RUNS)) {
+        for (const scene of scenesOf(worlds)) {
+          const { before, after, history, moment } = scene;
+          if (!moment?.deviations.current) continue;
+          const { node, actual, correct } = moment.deviations.current;
+          const unedited = new Scene(before, replayEvent(withoutEdits(before), after), history);
+          const place = `${name}, event ${after.events}`;
+          if (!showsConduct(scene, node, actual)) untrue.set(`does ${actual.does}`, place);
+          if (!showsConduct(unedited, node, correct)) untrue.set(`would ${correct.does}`, place);
+        }
       }
-    }
-    expect([...untrue]).toEqual([]);
-  }, 0);
+      expect([...untrue]).toEqual([]);
+    },
+  );
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
 import { findLeaseBreakingTimeouts } from '../../src/teaching/explain/violations/lease-breaking-timeouts.js';
@@ -13,7 +14,6 @@ import {
 } from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
 import { CachedRun } from '../support/cached-run.js';
-import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { leadershipClaims } from './events/leadership.js';
 import { membershipClaims } from './events/members.js';
@@ -24,7 +24,7 @@ import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(20));
+const RUNS = Number(process.env['RUNS'] ?? 20);
 
 const stepChecker = new ClaimChecker([
   ...proofStepClaims,

@@ -16,7 +16,6 @@ import {
   situationPattern,
 } from '../support/words.js';
 import { fastRepairRuns } from './fast-repair-runs.js';
-import { sampleOf } from '../support/sample.js';
 
 /** Plays a run until a time in ms, and returns the texts of each event. */
 function watch(origin: Origin, until: number) {
@@ -47,7 +46,7 @@ const agendaOf = (...commands: readonly (readonly [number, SimulationCommand])[]
 
 const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
 
-describe('Fast log repair', () => {
+describe('Fast log repair', { tags: 'slow' }, () => {
   it.each([
     [
       'the leader has the conflicting term',
@@ -84,7 +83,7 @@ describe('Fast log repair', () => {
   );
 });
 
-describe('The end of a split vote', () => {
+describe('The end of a split vote', { tags: 'slow' }, () => {
   const tieBreak = new RegExp(en.facts.texts['random-timeouts'].replace('{node}', String.raw`S\d`));
   /** The leader crashes, and S2 and S3 each get one more vote. */
   const split = (...later: readonly (readonly [number, SimulationCommand])[]): Origin => ({
@@ -108,19 +107,17 @@ describe('The end of a split vote', () => {
     expect(texts).toContainEqual(matching(tieBreak));
   });
 
-  it.each(
-    sampleOf([
-      ['a timer is forced', split([200, timeOut('S4')])],
-      ['the next timers run out only 4 ms apart', { ...split(), seed: 1 }],
-      ['all timeouts are equal', { ...split(), settings: { electionTimeout: [200, 200] } }],
-    ] as const),
-  )('is not put down to random timeouts when %s', (_, origin) => {
+  it.each([
+    ['a timer is forced', split([200, timeOut('S4')])],
+    ['the next timers run out only 4 ms apart', { ...split(), seed: 1 }],
+    ['all timeouts are equal', { ...split(), settings: { electionTimeout: [200, 200] } }],
+  ] as const)('is not put down to random timeouts when %s', (_, origin) => {
     const { stepping, playing } = watch(origin, 600);
     expect([...stepping, ...playing]).not.toContainEqual(matching(tieBreak));
   });
 });
 
-describe('A leftover entry of an old leader', () => {
+describe('A leftover entry of an old leader', { tags: 'slow' }, () => {
   const origin: Origin = {
     seed: 1,
     agenda: agendaOf(
@@ -163,7 +160,7 @@ describe('A leader that steps down under CheckQuorum', () => {
     expect(observed).toBeLessThan(text.search(factPattern('could-not-commit')));
   });
 
-  it('says what it observed when playing', () => {
+  it('says what it observed when playing', { tags: 'slow' }, () => {
     expect(watch(origin, 800).playing).toContainEqual(matching(sideEffectPattern('heard-too-few')));
   });
 });

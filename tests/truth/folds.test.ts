@@ -1,3 +1,4 @@
+// @module-tag slow
 /* Checks what folds hide, and what the page says about them, from the servers' states and messages. No fact is read. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -9,7 +10,6 @@ import { advanceWorldToTime } from '../../src/core/simulation/advance-world.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { arbitraryFaultyOrigin } from '../support/random-runs.js';
-import { sampleSize } from '../support/sample.js';
 import {
   arbitraryTalk,
   giveTalk,
@@ -19,7 +19,7 @@ import {
   type Talk,
 } from '../support/talks.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 const { quiet } = en.headline;
 const { list } = en.facts.grammar;
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { GREETING_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
@@ -7,7 +8,6 @@ import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
 import { enGreeting } from '../../src/i18n/en/greeting.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { greetingStepOf } from '../../src/teaching/episodes/greeting-step.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { greetingClaims } from './greeting.js';
 import { scenesOf, type Scene } from './scene.js';
@@ -31,13 +31,15 @@ let checker: ClaimChecker;
 beforeAll(() => {
   const undisturbed = playFor(createWorld(GREETING_RUN_ORIGIN), LAST_CRASH_MS);
   const leader = findLeader(undisturbed.at(-1)!)!.id;
-  crashes = sampleOf(undisturbed.filter((world) => findLeader(world) !== null)).map((world) => {
-    const command = { do: 'kill', node: leader } as const;
-    return [
-      world,
-      ...playFor(applyUserCommand(world, { at: world.time, command }), AFTER_CRASH_MS),
-    ];
-  });
+  crashes = undisturbed
+    .filter((world) => findLeader(world) !== null)
+    .map((world) => {
+      const command = { do: 'kill', node: leader } as const;
+      return [
+        world,
+        ...playFor(applyUserCommand(world, { at: world.time, command }), AFTER_CRASH_MS),
+      ];
+    });
   checker = new ClaimChecker(greetingClaims(leader), enGreeting);
   for (const worlds of [undisturbed, ...crashes]) {
     for (const scene of scenesOf(worlds))
@@ -50,7 +52,7 @@ describe('The greeting, with a crash of the leader after any event,', () => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
+  it('uses each sentence in at least one run', () => {
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
 

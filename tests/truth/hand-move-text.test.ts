@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
@@ -10,7 +11,6 @@ import { driveRandomly } from '../../src/teaching/model-check/driver/drive-rando
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { listHandMoves } from '../../src/teaching/model-check/driver/hand-moves.js';
 import { randomCluster } from '../support/driven-runs.js';
-import { sampleSize } from '../support/sample.js';
 
 /** The directions, such as "S1>S2", in which a sentence says that a message arrives. */
 function claimedLinks(sentence: string): readonly string[] {
@@ -36,7 +36,7 @@ const FACT_BY_PHRASE: readonly (readonly [RegExp, Fact['kind']])[] = [
 
 function* drivenRuns(): Generator<DrivenRun> {
   const capabilities = CAPABILITY_NAMES.filter((name) => name !== 'joint-consensus');
-  for (let seed = 1; seed <= sampleSize(26); seed++) {
+  for (let seed = 1; seed <= 26; seed++) {
     yield driveRandomly(new DrivenRun(randomCluster(seed), () => () => null), seed);
     for (const race of racesFor(capabilities))
       yield driveRace(new DrivenRun({ seed, capabilities }, () => () => null), race, seed);

@@ -15,7 +15,6 @@ import { formatIdleEdit } from '../../src/i18n/catalogs/counterexample-search.js
 import { enCounterexampleSearch as words } from '../../src/i18n/en/counterexample-search.js';
 import { findIdleEdits, listIdleEditNotes } from '../../src/teaching/model-check/idle-edits.js';
 import { playRandomRun } from '../../src/teaching/model-check/search-simulation.js';
-import { sampleOf, sampleSize } from '../support/sample.js';
 
 const LINES = (Object.keys(EDITABLE_LINES) as EditableLineName[]).filter(
   (line) => EDITABLE_LINES[line].needs.length > 0,
@@ -41,13 +40,14 @@ function reversedIdleLines(capabilities: readonly CapabilityName[]): LineEdits {
   return Object.fromEntries(findIdleEdits(all, capabilities).map(({ line }) => [line, all[line]]));
 }
 
-it.each(sampleOf(CAPABILITY_NAMES))(
+it.each(CAPABILITY_NAMES)(
   'calls a line untested only if reversing it changes no run with %s',
+  { tags: 'slow', timeout: 60_000 },
   (name) => {
     const capabilities = withRequiredCapabilities([name]);
     const edits = reversedIdleLines(capabilities);
     expect(Object.keys(edits).length).toBeGreaterThan(10);
-    for (let seed = 1; seed <= sampleSize(20); seed++) {
+    for (let seed = 1; seed <= 20; seed++) {
       const { origin, world } = playRandomRun({ seed, nodes: 4, capabilities });
       const [edited, original] = [{ ...origin, edits }, origin].map((one) =>
         factsOf(one, world.events),
@@ -55,7 +55,6 @@ it.each(sampleOf(CAPABILITY_NAMES))(
       expect(edited === original, `seed ${seed}`).toBe(true);
     }
   },
-  60_000,
 );
 
 it.each<[CapabilityName[], CapabilityName[], string | null]>([

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';

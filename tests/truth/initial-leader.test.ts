@@ -22,7 +22,6 @@ import { parseLogs } from '../../src/teaching/log-questions/reader/parse-logs.js
 import { scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
 import { RARE_RUNS } from './rare-runs.js';
 
 const FIGURE_7 = EXAMPLE_LOGS['figure-7'];
@@ -46,7 +45,7 @@ describe.each([
   { capabilities: [], nextIndexes: [11, 10, 9, 8, 7, 6, 5, 4] },
   { capabilities: ['fast-backup'], nextIndexes: [11, 7, 4] },
 ] as const)('With the capabilities $capabilities', ({ capabilities, nextIndexes }) => {
-  it('the leader of Figure 7 overwrites the entries that it lacks', async () => {
+  it('the leader of Figure 7 overwrites the entries that it lacks', { tags: 'slow' }, async () => {
     const page = await continued(FIGURE_7, { capabilities });
     const seen = new Set<number | undefined>();
     for (; worldOf(page).time < 600; page.stepEvent())
@@ -73,37 +72,41 @@ describe.each([
 });
 
 describe('A run that starts with a leader', () => {
-  it('has the user’s initial state before any message, and keeps it in a link', async () => {
-    const three = { minLength: 3, maxLength: 3 };
-    const log = fc.constantFrom(...logsFromDigits('|1|11|12|122|13|113'));
-    const questions = fc
-      .record({
-        logs: fc.array(log, three),
-        currentTerms: fc.array(fc.integer({ min: 2, max: 4 }), three),
-        leader: fc.nat(2),
-        crashed: fc.subarray([1]),
-      })
-      .filter((question) => answerLogQuestion(question).possible);
-    await fc.assert(
-      fc.asyncProperty(questions, async (question) => {
-        const page = await continued(question, { settings: { heartbeatInterval: 70 } });
-        const world = worldOf(page);
-        expect(logsOf(page)).toEqual(question.logs.map((terms) => terms.join('')));
-        expect(world.servers.map(({ node }) => node.currentTerm)).toEqual(question.currentTerms);
-        expect(findLeader(world)?.id).toBe(
-          question.crashed.includes(question.leader) ? undefined : `S${question.leader + 1}`,
-        );
-        expect(world).toMatchObject({ exchanges: [], settings: { heartbeatInterval: 70 } });
-        const document = toRunDocument(page);
-        expect(scenarioToJson(document)).toMatchObject({
-          raftarium: question.logs.flat().length > 0 ? 9 : 5,
-        });
-        const read = await decodeRunLink((await encodeRunLink(document))!);
-        expect(read.ok && createWorld(read.value.run.origin)).toEqual(page.run().at(0, 0).world);
-      }),
-      { numRuns: sampleSize(50) },
-    );
-  });
+  it(
+    'has the user’s initial state before any message, and keeps it in a link',
+    { tags: 'slow' },
+    async () => {
+      const three = { minLength: 3, maxLength: 3 };
+      const log = fc.constantFrom(...logsFromDigits('|1|11|12|122|13|113'));
+      const questions = fc
+        .record({
+          logs: fc.array(log, three),
+          currentTerms: fc.array(fc.integer({ min: 2, max: 4 }), three),
+          leader: fc.nat(2),
+          crashed: fc.subarray([1]),
+        })
+        .filter((question) => answerLogQuestion(question).possible);
+      await fc.assert(
+        fc.asyncProperty(questions, async (question) => {
+          const page = await continued(question, { settings: { heartbeatInterval: 70 } });
+          const world = worldOf(page);
+          expect(logsOf(page)).toEqual(question.logs.map((terms) => terms.join('')));
+          expect(world.servers.map(({ node }) => node.currentTerm)).toEqual(question.currentTerms);
+          expect(findLeader(world)?.id).toBe(
+            question.crashed.includes(question.leader) ? undefined : `S${question.leader + 1}`,
+          );
+          expect(world).toMatchObject({ exchanges: [], settings: { heartbeatInterval: 70 } });
+          const document = toRunDocument(page);
+          expect(scenarioToJson(document)).toMatchObject({
+            raftarium: question.logs.flat().length > 0 ? 9 : 5,
+          });
+          const read = await decodeRunLink((await encodeRunLink(document))!);
+          expect(read.ok && createWorld(read.value.run.origin)).toEqual(page.run().at(0, 0).world);
+        }),
+        { numRuns: 50 },
+      );
+    },
+  );
 
   it('shows its election in the votes and the timeline', () => {
     const { votes, timeline } = new Run(continuedOrigin(FIGURE_7)).at(0, 0);

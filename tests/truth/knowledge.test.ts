@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeKnownPeerState } from '../../src/app/features/node-knowledge/describe-peer.js';
 import type { Moment } from '../../src/core/history/moment.js';
@@ -19,12 +20,11 @@ import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { randomCluster } from '../support/driven-runs.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { createRandom, randomCommand } from './runs.js';
 
 /** With `RUNS=500`, the test plays that many runs of each kind, and prints its counts. */
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(30));
+const RUNS = Number(process.env['RUNS'] ?? 30);
 const EVENTS = 400;
 
 /** A server's conclusions about its peers assume that they follow Raft and keep their disks. */
@@ -239,7 +239,7 @@ describe.each(STATEMENTS)('What the page shows (%s)', (statement) => {
     expect(results.get(statement)!.falseIn.slice(0, 5)).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('is checked in at least one run', () => {
+  it('is checked in at least one run', () => {
     expect(results.get(statement)!.count).toBeGreaterThan(0);
   });
 });

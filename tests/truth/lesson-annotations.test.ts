@@ -12,7 +12,6 @@ import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 
 /** The page's state before and after each step plays. */
 async function playSteps(name: LessonName) {
@@ -45,7 +44,7 @@ const annotationsOf = ({ highlight }: AppState) =>
   highlight?.events.flatMap(({ annotations }) => annotations) ?? [];
 const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number }) => number);
 
-describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
+describe.each(LESSON_NAMES)('In the lesson "%s"', { tags: 'slow' }, (name) => {
   it('each step has a highlight target, and a result if it plays', async () => {
     const steps = await playSteps(name);
     const withPicture = steps.filter(({ step }) => !step.figure);
@@ -79,8 +78,9 @@ describe.each(sampleOf(LESSON_NAMES))('In the lesson "%s"', (name) => {
   });
 });
 
-it.runIf(IS_FULL_SIZE)(
+it(
   'The question about three copies of x = 2 highlights those copies, and then their overwrite',
+  { tags: 'slow' },
   async () => {
     const { before, after } = (await playSteps('own-term'))[6]!;
     expect(annotationsOf(before)).toEqual(
@@ -90,17 +90,19 @@ it.runIf(IS_FULL_SIZE)(
   },
 );
 
-it.each(
-  sampleOf([
-    ['own-term', true],
-    ['leader', false],
-  ] as const),
-)('In the lesson "%s", hiding the election timers is %s', async (name, isHidden) => {
-  const steps = await playSteps(name);
-  expect(new Set(steps.map(({ before }) => areElectionsScripted(before)))).toEqual(
-    new Set([isHidden]),
-  );
-});
+it.each([
+  ['own-term', true],
+  ['leader', false],
+] as const)(
+  'In the lesson "%s", hiding the election timers is %s',
+  { tags: 'slow' },
+  async (name, isHidden) => {
+    const steps = await playSteps(name);
+    expect(new Set(steps.map(({ before }) => areElectionsScripted(before)))).toEqual(
+      new Set([isHidden]),
+    );
+  },
+);
 
 const indexesIn = (state: AppState) =>
   indexVariableLabels(state).map(({ node, text }) => `${node}: ${text.replaceAll('\u00A0', ' ')}`);

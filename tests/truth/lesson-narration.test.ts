@@ -16,7 +16,6 @@ import { en } from '../../src/i18n/en/words.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf } from '../support/sample.js';
 
 beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => {} }));
 
@@ -73,12 +72,16 @@ function takeLesson(lesson: RunDescription) {
 }
 
 describe('A teacher’s lesson', () => {
-  it.each([0, 1])('describes the run only while it plays after answer %i', (index) => {
-    const { answer, next } = takeLesson(teachersLesson());
-    expect(answer(index)).toEqual(['lesson', 'run', 'lesson']);
-    next();
-    expect(answer(index)).toEqual(['lesson', 'run', 'lesson']);
-  });
+  it.each([0, 1])(
+    'describes the run only while it plays after answer %i',
+    { tags: 'slow' },
+    (index) => {
+      const { answer, next } = takeLesson(teachersLesson());
+      expect(answer(index)).toEqual(['lesson', 'run', 'lesson']);
+      next();
+      expect(answer(index)).toEqual(['lesson', 'run', 'lesson']);
+    },
+  );
 
   it('tells screen readers about the run while it plays, and not at a question', () => {
     const { answer, next, heard } = takeLesson(teachersLesson());
@@ -110,14 +113,18 @@ describe('A teacher’s lesson', () => {
   });
 });
 
-it('A built-in lesson keeps its own text in the headline in every step', async () => {
-  for (const description of sampleOf(await loadCourseLessons())) {
-    const { page } = takeLesson(description);
-    const steps = description.lesson?.parts.flatMap((part) => part.steps) ?? [];
-    for (const step of steps.keys()) {
-      openLessonStep(page, description, step);
-      answerLessonQuestion(page, 0);
-      expect(chooseHeadlineKind(page.store.getState())).not.toBe('run');
+it(
+  'A built-in lesson keeps its own text in the headline in every step',
+  { tags: 'slow' },
+  async () => {
+    for (const description of await loadCourseLessons()) {
+      const { page } = takeLesson(description);
+      const steps = description.lesson?.parts.flatMap((part) => part.steps) ?? [];
+      for (const step of steps.keys()) {
+        openLessonStep(page, description, step);
+        answerLessonQuestion(page, 0);
+        expect(chooseHeadlineKind(page.store.getState())).not.toBe('run');
+      }
     }
-  }
-});
+  },
+);

@@ -23,7 +23,6 @@ import {
   toText,
 } from '../teaching/log-questions/solver/brute-force.js';
 import { replayRounds } from '../teaching/log-questions/solver/compare-with-brute-force.js';
-import { IS_FULL_SIZE } from '../support/sample.js';
 
 /* Reads the numbers and names out of each English sentence, and checks them against the question. */
 
@@ -300,40 +299,37 @@ function claimsAboutEntry(
   };
 }
 
-it.runIf(IS_FULL_SIZE)(
-  'The sentences about a range of entries are true of each entry in it',
-  () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    const untrue: string[] = [];
-    for (const { question, answer } of POSSIBLE) {
-      const rounds = question.logs.length === 3 ? 2 : 1;
-      const futures = futurePictures(question.logs.map(toText), answer.nextTerm, rounds, true);
-      const described = entryRangesOf(answer.entries).flatMap((range) => {
-        const sentences = [
-          ...describeLogs.entryVerdictPhrases(question, answer, range),
-          ...describeLogs.safetyNotePhrases(question, answer),
-        ];
-        const [, numbers] = partsOf(sentences[0]!);
-        const [first = 0, last = 0, term = 0] = [numbers[0], numbers.at(-2), numbers.at(-1)];
-        return Array.from({ length: last - first + 1 }, (_, i) => {
-          const claims = claimsAboutEntry(question, answer, futures, first + i, term);
-          for (const key of Object.keys(claims)) known.add(key);
-          for (const sentence of sentences) {
-            seen.add(sentence.text);
-            const parts = partsOf(sentence);
-            if (!claims[sentence.text]?.(...parts))
-              untrue.push(`${JSON.stringify(question)}: ${parts[2]}`);
-          }
-          return { index: first + i, term };
-        });
+it('The sentences about a range of entries are true of each entry in it', { tags: 'slow' }, () => {
+  const seen = new Set<string>();
+  const known = new Set<string>();
+  const untrue: string[] = [];
+  for (const { question, answer } of POSSIBLE) {
+    const rounds = question.logs.length === 3 ? 2 : 1;
+    const futures = futurePictures(question.logs.map(toText), answer.nextTerm, rounds, true);
+    const described = entryRangesOf(answer.entries).flatMap((range) => {
+      const sentences = [
+        ...describeLogs.entryVerdictPhrases(question, answer, range),
+        ...describeLogs.safetyNotePhrases(question, answer),
+      ];
+      const [, numbers] = partsOf(sentences[0]!);
+      const [first = 0, last = 0, term = 0] = [numbers[0], numbers.at(-2), numbers.at(-1)];
+      return Array.from({ length: last - first + 1 }, (_, i) => {
+        const claims = claimsAboutEntry(question, answer, futures, first + i, term);
+        for (const key of Object.keys(claims)) known.add(key);
+        for (const sentence of sentences) {
+          seen.add(sentence.text);
+          const parts = partsOf(sentence);
+          if (!claims[sentence.text]?.(...parts))
+            untrue.push(`${JSON.stringify(question)}: ${parts[2]}`);
+        }
+        return { index: first + i, term };
       });
-      expect(answer.entries).toMatchObject(described);
-    }
-    expect(untrue).toEqual([]);
-    expect(seen).toEqual(known);
-  },
-);
+    });
+    expect(answer.entries).toMatchObject(described);
+  }
+  expect(untrue).toEqual([]);
+  expect(seen).toEqual(known);
+});
 
 it('Replaying the described rounds produces the given logs', () => {
   for (const { question, answer } of POSSIBLE) {

@@ -8,7 +8,6 @@ import { en } from '../../src/i18n/en/words.js';
 import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { outcomePattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -117,8 +116,9 @@ function worldsOf(raftarium: Raftarium): readonly World[] {
 }
 
 describe('The headline after the user has made a server time out', () => {
-  it.each(sampleOf(LOSSES))(
+  it.each(LOSSES)(
     'keeps saying %s until the next action or a later win',
+    { tags: 'slow' },
     (text, start) => {
       const raftarium = start();
       const headlines = Array.from({ length: 40 }, () => headlineAfter(raftarium, 10));
@@ -150,11 +150,11 @@ describe('The headline after the user has made a server time out', () => {
     expect(scenes.flatMap(({ moment }) => findLostElection(moment!) ?? [])).toEqual([]);
   });
 
-  it('is true in every event', () => {
+  it('is true in every event', { tags: 'slow' }, () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
     const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
-    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, sampleSize(20))]) {
+    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 20)]) {
       for (const scene of scenesOf(worlds)) {
         if (scene.after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
           since.length = 0;

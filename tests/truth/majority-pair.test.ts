@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { describeMajorityPair } from '../../src/app/features/members/majority-pair-quiz.js';
 import {

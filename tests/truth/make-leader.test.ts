@@ -13,11 +13,10 @@ import {
 import { en } from '../../src/i18n/en/words.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { createRandom } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(60));
+const RUNS = Number(process.env['RUNS'] ?? 60);
 
 const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;
@@ -112,6 +111,7 @@ const LAGGING = continuedOrigin({ logs: logsFromDigits('1222|1222|1'), leader: 0
 describe('Make leader', () => {
   it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
     'wins if Raft allows it, or else loses once and says why (seed %i)',
+    { tags: 'slow' },
     (seed) => {
       const [page, id] = randomState(seed);
       const [before, count] = [page.run().toData(), commandsOf(page).length];

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeCarriedEntries } from '../../src/app/features/faults/describe-carried-entries.js';
 import { termAt, type Log } from '../../src/core/raft/node.js';
@@ -11,11 +12,10 @@ import { enFaultControls } from '../../src/i18n/en/fault-controls.js';
 import { enMessageLabels } from '../../src/i18n/en/message-labels.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
 import { commandInSentence } from '../../src/i18n/short-command-formats.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
+const RUNS = Number(process.env['RUNS'] ?? 10);
 
 type Key = MessageLabelPhrase['text'];
 type Holds<K extends Key> = (
@@ -194,7 +194,7 @@ describe('The label of a message', () => {
     expect(beginnerTexts).toContain('I have x = 1');
   });
 
-  it.runIf(IS_FULL_SIZE)('appears in at least one run, unless it requires a real server', () => {
+  it('appears in at least one run, unless it requires a real server', () => {
     expect(Object.keys(CLAIMS).filter((key) => !used.has(key))).toEqual(['unreadable']);
   });
 });

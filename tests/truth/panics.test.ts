@@ -17,7 +17,6 @@ import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { lineExecutionForPanic } from '../../src/teaching/explain/pseudocode/panic-marks.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import { mechanicalEdits } from '../teaching/model-check/mechanical-edits.js';
 import { ClaimChecker } from './claim-checker.js';
 import { panicClaims } from './events/panics.js';
@@ -62,7 +61,7 @@ function* crashesWith(edits: LineEdits, seed: number): Generator<Scene> {
   }
 }
 
-describe('A crash caused by a known bug or a generated edit', () => {
+describe('A crash caused by a known bug or a generated edit', { tags: 'slow' }, () => {
   const checker = new ClaimChecker(panicClaims, enHeadlines);
   const markedLineCounts = new Set<number>();
 
@@ -73,7 +72,7 @@ describe('A crash caused by a known bug or a generated edit', () => {
       edits,
       seed,
     }));
-    for (const { edits, seed } of [...all.splice(0, RARE_EDITS.length), ...sampleOf(all)]) {
+    for (const { edits, seed } of [...all.splice(0, RARE_EDITS.length), ...all]) {
       for (const scene of crashesWith(edits, seed)) {
         const fact = panicIn(scene.after)!;
         checker.check(factHeadlinePhrases(fact), scene, JSON.stringify(edits));
@@ -91,7 +90,7 @@ describe('A crash caused by a known bug or a generated edit', () => {
     expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
+  it('uses each sentence in at least one run', () => {
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
 
@@ -132,7 +131,7 @@ describe.each([
     expect(`${title} ${why}`).toMatch(text);
   });
 
-  it('does not stop a scenario', () => {
+  it('does not stop a scenario', { tags: 'slow' }, () => {
     const page = open({ seed: 1 });
     openScenario(page, 'first-election');
     const scripted = open(origin);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { withoutBrokenRules } from '../../src/i18n/without-broken-rules.js';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
@@ -7,14 +8,13 @@ import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { situationPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { briefClaims } from './events/brief-headlines.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 
 const FIELD_OR_STATUS = /\b[a-z]\w*(?:Index|Term|Commit|For|Applied)\b|[:：] ?(?:200|503)[,，]/;
 
@@ -77,7 +77,7 @@ describe('The paused headline', () => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('uses each brief sentence in at least one run', () => {
+  it('uses each brief sentence in at least one run', () => {
     expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
   });
 

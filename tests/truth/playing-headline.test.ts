@@ -8,7 +8,6 @@ import { findAllLeaders, findServer, type World } from '../../src/core/simulatio
 import { en } from '../../src/i18n/en/words.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../support/sample.js';
 import {
   actionPattern,
   sideEffectPattern,
@@ -80,23 +79,26 @@ const isolateLeader = { do: 'partition', groups: [['S3'], ['S1', 'S2']] } as con
 const kept = outcomePattern('committed-kept');
 
 describe('The headline of a playing run', () => {
-  it.each(sampleOf(['with-snapshots', 'leader-crash', 'partition'] as const))(
+  it.each(['with-snapshots', 'leader-crash', 'partition'] as const)(
     'matches the diagrams in every frame of the scenario %s',
+    { tags: 'slow' },
     (name) => {
       const raftarium = createRaftarium(loadScenario(name).run.origin, returningVisitorPreferences);
       expect(watch(raftarium, 40_000).length).toBeGreaterThan(3);
     },
   );
 
-  it.each(sampleOf([920, 1000, 1500, 2400]))(
+  it.each([920, 1000, 1500, 2400])(
     'says that no committed entry was lost after a crash at %i ms',
+    { tags: 'slow' },
     (time) => {
       expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(kept);
     },
   );
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'says that a write on a majority survived, although nobody knows of its commit',
+    { tags: 'slow' },
     () => {
       const raftarium = openingRunAt(862);
       const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
@@ -111,25 +113,29 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it.each(
-    sampleOf([
-      ['S1', 'older-write-committed'],
-      ['S4', 'older-write-lost'],
-    ] as const),
-  )('says what happens to an entry on two of five servers after %s wins', (winner, text) => {
-    const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
-    for (const commands of [
-      [timeOut('S3')],
-      [{ do: 'partition', groups: [['S1', 'S3']] }, write],
-      [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
-    ] as const) {
-      raftarium.dispatchAll(commands);
-      raftarium.seekBy(60);
-    }
-    raftarium.seekBy(200);
-    raftarium.dispatch({ ...write, command: 'SET z = 4' });
-    expect(watch(raftarium, 30_000).at(-1)).toMatch(sideEffectPattern(text, { command: 'z = 3' }));
-  });
+  it.each([
+    ['S1', 'older-write-committed'],
+    ['S4', 'older-write-lost'],
+  ] as const)(
+    'says what happens to an entry on two of five servers after %s wins',
+    { tags: 'slow' },
+    (winner, text) => {
+      const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+      for (const commands of [
+        [timeOut('S3')],
+        [{ do: 'partition', groups: [['S1', 'S3']] }, write],
+        [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
+      ] as const) {
+        raftarium.dispatchAll(commands);
+        raftarium.seekBy(60);
+      }
+      raftarium.seekBy(200);
+      raftarium.dispatch({ ...write, command: 'SET z = 4' });
+      expect(watch(raftarium, 30_000).at(-1)).toMatch(
+        sideEffectPattern(text, { command: 'z = 3' }),
+      );
+    },
+  );
 
   it('does not call an entry safe after a server that confirmed it was wiped', () => {
     const raftarium = openingRunAt(1000);
@@ -143,8 +149,9 @@ describe('The headline of a playing run', () => {
     expect(text).not.toMatch(outcomePattern('write-is-safe', { count: 1 }));
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'names the crash of a leader that was elected thousands of facts ago',
+    { tags: 'slow' },
     () => {
       const raftarium = openingRunAt(1000);
       raftarium.dispatch({ do: 'stream', to: 'leader', every: 20 });
@@ -156,7 +163,7 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it.runIf(IS_FULL_SIZE)('keeps showing the outcome of a crash, a request and a restart', () => {
+  it('keeps showing the outcome of a crash, a request and a restart', { tags: 'slow' }, () => {
     const raftarium = openingRunAt(1000);
     expect(restAfter(raftarium, crash('S1'))).toMatch(
       outcomePattern('still-leads', { leader: 'S3' }),
@@ -169,7 +176,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it.runIf(IS_FULL_SIZE)('says what became of a write to a leader that was cut off', () => {
+  it('says what became of a write to a leader that was cut off', { tags: 'slow' }, () => {
     const raftarium = openingRunAt(1000);
     const dropped = outcomePattern('entry-left-behind', {
       command: 'z = 3',
@@ -188,7 +195,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it.runIf(IS_FULL_SIZE)('says what the cluster waits for while elections cannot succeed', () => {
+  it('says what the cluster waits for while elections cannot succeed', { tags: 'slow' }, () => {
     expect(restAfter(openingRunAt(1000), crash('S3'), crash('S1'))).toMatch(
       actionPattern('too-few-run'),
     );
@@ -198,8 +205,9 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'does not claim that nothing was lost after wiped disks lost an entry',
+    { tags: 'slow' },
     () => {
       const raftarium = openingRunAt(1000);
       raftarium.dispatch(crash('S3'));

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { DecidingValuePhrase } from '../../src/i18n/describe/predict.js';
 import { decidingValuesOf } from '../../src/teaching/explain/predictions/deciding-values.js';
@@ -7,7 +8,6 @@ import {
   type PredictionQuestion,
 } from '../../src/teaching/explain/predictions/prediction-question.js';
 import { isRightAnswer } from '../../src/teaching/explain/predictions/right-answers.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { snapshotRequest } from './events/snapshots.js';
 import { configurationIn, entryIn, hasSameIds, isQuorum, termIn } from './paper-rules.js';
 import { isOptionTrue, shortestTimeout } from './prediction-options.js';
@@ -115,7 +115,7 @@ describe('A question of Predict about a server without a bug', () => {
   }
 
   beforeAll(() => {
-    for (const { name, worlds } of runsOfEveryKind(sampleSize(50))) {
+    for (const { name, worlds } of runsOfEveryKind(50)) {
       for (const scene of scenesOf(worlds)) {
         const question = predictionQuestionFor(scene.before, scene.after);
         if (question === null || Object.keys(scene.before.edits).length > 0) continue;
@@ -133,7 +133,7 @@ describe('A question of Predict about a server without a bug', () => {
     expect(untrue).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('is checked for every decision, and with several true options', () => {
+  it('is checked for every decision, and with several true options', () => {
     expect(decisions).toEqual(new Set(Object.keys(OUTCOMES_BY_DECISION)));
     expect([...secondAnswers]).toEqual(
       expect.arrayContaining(['log-behind', 'no-match', 'has-leader']),

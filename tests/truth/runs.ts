@@ -18,7 +18,6 @@ import {
 import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { randomCluster } from '../support/driven-runs.js';
-import { sampleOf } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { configurationIn } from './paper-rules.js';
 import { EARLIER_LOG_RUNS, RARE_RUNS } from './rare-runs.js';
@@ -351,9 +350,9 @@ export function* handDrivenRuns(seed: number, count: number): Generator<NamedRun
   }
 }
 
-/** A sample of the known runs, then `count` random runs with a running clock and as many that are driven by hand. */
+/** The known runs, then `count` random runs with a running clock and as many that are driven by hand. */
 export function* runsOfEveryKind(count: number): Generator<NamedRun> {
-  yield* sampleOf(knownRuns());
+  yield* knownRuns();
   yield* randomRuns(SEED * 10_000, count);
   yield* handDrivenRuns(SEED * 10_000, count);
 }
@@ -366,19 +365,19 @@ export function* runsToViolation(
   seed: number,
   count: number,
 ): Generator<{ readonly name: string; readonly run: Run }> {
-  for (const name of sampleOf(BUG_NAMES)) {
+  for (const name of BUG_NAMES) {
     yield {
       name: `lab ${name}`,
       run: playToViolation(new Run(runSetupOfRepro(name, repros[name])), 300),
     };
   }
   for (const [name, origin] of [
-    ...sampleOf(Object.entries(RARE_RUNS)),
+    ...Object.entries(RARE_RUNS),
     ...Object.entries(EARLIER_LOG_RUNS),
   ]) {
     yield { name, run: playToViolation(new Run(origin), 300) };
   }
-  for (const name of sampleOf(SCENARIO_NAMES)) {
+  for (const name of SCENARIO_NAMES) {
     const run = new Run(loadScenario(name).run.origin);
     yield { name: `scenario ${name}`, run: playToViolation(run, 300) };
   }

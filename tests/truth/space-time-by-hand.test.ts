@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeMessageFlight } from '../../src/app/diagrams/space-time/diagram-words.js';
@@ -16,7 +17,6 @@ import {
   type SpaceTimeData,
 } from '../../src/teaching/explain/space-time-data.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 
 interface MixedRun {
   readonly page: Raftarium;
@@ -42,7 +42,7 @@ function forMixedRuns(check: (run: MixedRun) => void): void {
       collect: (from = 0, to = 1e6) => collectSpaceTimeData(run, branch, from, to),
     });
   });
-  fc.assert(property, { numRuns: sampleSize(60), seed: 8, endOnFailure: true });
+  fc.assert(property, { numRuns: 60, seed: 8, endOnFailure: true });
 }
 
 const ms = ({ time }: World): string => time.toLocaleString('en');
@@ -84,8 +84,9 @@ test('An arrow and its sentence go from the sending event to the event that ends
       expect.arrayContaining(deliveries),
     );
   });
-  const rareKinds = IS_FULL_SIZE ? ['overtaken', 'lost', 'waiting'] : [];
-  expect([...seen]).toEqual(expect.arrayContaining([undefined, 'delivered', ...rareKinds]));
+  expect([...seen]).toEqual(
+    expect.arrayContaining([undefined, 'delivered', 'overtaken', 'lost', 'waiting']),
+  );
 });
 
 test('An arrow that was handled by hand has the same ends in every window', () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { serverGroupsOfPartition } from '../../src/app/diagrams/stage/server-groups.js';
 import { formatTallyLine } from '../../src/app/diagrams/stage/labels/tally-variants.js';
@@ -22,11 +23,10 @@ import {
   visibleTallies,
   type ServerEventName,
 } from '../../src/teaching/annotations/server-annotations.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { configurationIn, countPerVoterSet, isQuorum } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(60));
+const RUNS = Number(process.env['RUNS'] ?? 60);
 const { side: sideWords, tally: tallyWords } = en.stage;
 
 /** A text on the stage. `kind` tells apart the cases that the runs must reach. */
@@ -214,7 +214,7 @@ describe.each([
     expect(Object.fromEntries(found.untrue)).toEqual({});
   });
 
-  it.runIf(IS_FULL_SIZE)('is checked in each of its cases', () => {
+  it('is checked in each of its cases', () => {
     expect([...found.kinds]).toEqual(expect.arrayContaining(kinds));
   });
 });

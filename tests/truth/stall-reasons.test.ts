@@ -9,7 +9,6 @@ import { confirmStall, type Stall } from '../../src/teaching/model-check/confirm
 import { createModelCluster } from '../../src/teaching/model-check/model-cluster.js';
 import type { ModelMove } from '../../src/teaching/model-check/model-move.js';
 import { findStallReason, type StallReason } from '../../src/teaching/model-check/stall-reason.js';
-import { sampleOf } from '../support/sample.js';
 
 /** S1 is elected, and commits an entry with S2. */
 const ONE_COMMIT: readonly ModelMove[] = (['time-out', 'request'] as const).map((what) => ({
@@ -55,30 +54,36 @@ function isTrueReason(stall: Stall): boolean {
 
 const commitIf = (term: string) => ({ commit: `count(matchIndex[i] ≥ N) ≥ majority and ${term}` });
 
-it.each<[LineEdits, readonly ModelMove[], Partial<StallReason>]>(
-  sampleOf([
-    [{ 'up-to-date': 'false' }, [], { kind: 'no-election' }],
-    [{ majority: 'n' }, [], { kind: 'no-winner', isDecidedByEdit: true }],
-    [{ 'append-resets-timer': 'false', commit: 'false' }, [], { kind: 'changing-leaders' }],
-    [{ append: 'false', 'match-index': '0' }, [], { kind: 'uncommitted-entry', copies: 1 }],
-    [
-      commitIf('log[commitIndex + 1].term = currentTerm'),
-      ONE_COMMIT,
-      { kind: 'uncommitted-entry', term: 2, entryTerm: 1, copies: 2, isDecidedByEdit: true },
-    ],
-  ]),
-)('ends the steps of a stall under %j with a true reason', (edits, moves, expected) => {
-  // A server that gets no pre-votes starts no election.
-  const cluster = createModelCluster(3, edits, expected.kind === 'no-election' ? ['pre-vote'] : []);
-  const stall = runGeneratorToEnd(confirmStall(cluster, moves, [1, 2]))!;
-  expect(stall.reason).toMatchObject(expected);
-  expect(isTrueReason(stall)).toBe(true);
-  const searched = { nodes: [3], steps: 0, randomRuns: 0 };
-  const last = listCounterexampleSteps({ searched, broken: null, stall }, words).at(-1)!;
-  expect(last.text).toContain(words.stallReason(stall.reason));
-  expect(last.text.endsWith(words.decides)).toBe(stall.reason.isDecidedByEdit);
-  expect(last.event).toBe(stall.reason.event);
-});
+it.each<[LineEdits, readonly ModelMove[], Partial<StallReason>]>([
+  [{ 'up-to-date': 'false' }, [], { kind: 'no-election' }],
+  [{ majority: 'n' }, [], { kind: 'no-winner', isDecidedByEdit: true }],
+  [{ 'append-resets-timer': 'false', commit: 'false' }, [], { kind: 'changing-leaders' }],
+  [{ append: 'false', 'match-index': '0' }, [], { kind: 'uncommitted-entry', copies: 1 }],
+  [
+    commitIf('log[commitIndex + 1].term = currentTerm'),
+    ONE_COMMIT,
+    { kind: 'uncommitted-entry', term: 2, entryTerm: 1, copies: 2, isDecidedByEdit: true },
+  ],
+])(
+  'ends the steps of a stall under %j with a true reason',
+  { tags: 'slow' },
+  (edits, moves, expected) => {
+    // A server that gets no pre-votes starts no election.
+    const cluster = createModelCluster(
+      3,
+      edits,
+      expected.kind === 'no-election' ? ['pre-vote'] : [],
+    );
+    const stall = runGeneratorToEnd(confirmStall(cluster, moves, [1, 2]))!;
+    expect(stall.reason).toMatchObject(expected);
+    expect(isTrueReason(stall)).toBe(true);
+    const searched = { nodes: [3], steps: 0, randomRuns: 0 };
+    const last = listCounterexampleSteps({ searched, broken: null, stall }, words).at(-1)!;
+    expect(last.text).toContain(words.stallReason(stall.reason));
+    expect(last.text.endsWith(words.decides)).toBe(stall.reason.isDecidedByEdit);
+    expect(last.event).toBe(stall.reason.event);
+  },
+);
 
 it('names no entry if the leader has nothing to commit', () => {
   const reason = runGeneratorToEnd(findStallReason({ seed: 1, nodes: 1 }, 0, 1000));

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import {
   currentHeadline,
@@ -12,14 +13,13 @@ import type { RaftNode } from '../../src/core/raft/node.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { sampleOf, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage } from './received-message.js';
 import { createRandom, randomCapabilities } from './runs.js';
 
 /** For each situation. Ten runs cover three to seven servers, with and without capabilities. */
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(10));
+const RUNS = Number(process.env['RUNS'] ?? 10);
 const PRESSES = 30;
 
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
@@ -125,7 +125,7 @@ function wordsForChanges(was: RaftNode, is: RaftNode): readonly RegExp[] {
 const changesBetween = (before: World, after: World) =>
   after.servers.flatMap(({ node }, i) => wordsForChanges(before.servers[i]!.node, node));
 
-describe.each(sampleOf(Object.entries(SITUATIONS)))('Stepping through %s', (_name, prepare) => {
+describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare) => {
   it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
     'explains, highlights and can reverse every step with seed %i',
     (seed) => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
@@ -14,7 +15,6 @@ import type { Highlight } from '../../src/teaching/annotations/annotation-types.
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { IS_FULL_SIZE } from '../support/sample.js';
 
 /** A stop as it looks when a link opens it. */
 interface StopPicture {
@@ -25,13 +25,10 @@ interface StopPicture {
   readonly messages: readonly Exchange[];
 }
 
-/** The scenarios that `npm test` opens. Together, they have each kind of stop. */
-const SAMPLE_SCENARIOS = ['retry', 'replication', 'minority-leader'] as const;
-
 const pictures: StopPicture[] = [];
 
 beforeAll(async () => {
-  for (const name of IS_FULL_SIZE ? SCENARIO_NAMES : SAMPLE_SCENARIOS) {
+  for (const name of SCENARIO_NAMES) {
     const { stops = [], end } = loadScenario(name).runDescription ?? {};
     if (end === undefined) continue;
     const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);

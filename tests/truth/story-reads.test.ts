@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import type { Moment } from '../../src/core/history/moment.js';
 import type { World } from '../../src/core/simulation/world.js';
@@ -5,11 +6,10 @@ import { enStory } from '../../src/i18n/en/story.js';
 import { en } from '../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
-import { sampleSize } from '../support/sample.js';
 import { runsOfEveryKind, scriptedWorlds } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(20));
+const RUNS = Number(process.env['RUNS'] ?? 20);
 
 /** The leader, S3, gets a read. Before it answers, both followers forward the same read to it. */
 const readsAtEveryServer = (): Iterable<World> =>

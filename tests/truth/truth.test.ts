@@ -1,8 +1,8 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
 import { runsOfEveryKind } from './runs.js';
@@ -12,7 +12,7 @@ import { TEXT_SOURCES } from './text-sources.js';
 /**
  * `RUNS=5000 npx vitest run tests/truth` plays this number of random runs, and prints the results for every sentence.
  */
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 
 const isThorough = process.env['RUNS'] !== undefined;
 
@@ -47,7 +47,7 @@ describe.each(sources)('The text about $name', ({ checker }) => {
     expect(checker.unmatched).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('uses each sentence in at least one run', () => {
+  it('uses each sentence in at least one run', () => {
     expect(
       checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
     ).toEqual([]);

@@ -4,13 +4,12 @@ import { fieldChecksOf } from '../../src/teaching/explain/field-checks.js';
 import { findReceivedExchange } from '../../src/teaching/explain/find-exchange-of-event.js';
 import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { applyUserCommand, firstLeaderMoment } from '../support/moments.js';
-import { IS_FULL_SIZE, sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage, type ReceivedMessage } from './received-message.js';
 import { handDrivenRuns, randomRuns } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(30));
+const RUNS = Number(process.env['RUNS'] ?? 30);
 
 function* randomEvents(runs: number): Generator<{ before: World; after: World; place: string }> {
   for (const { name, worlds } of [
@@ -48,27 +47,31 @@ function stateOf({ servers }: World): Map<string, string | number> {
   return state;
 }
 
-it('The table shows the state, and its changes are exactly the difference between the two states', () => {
-  for (const { before, after, place } of randomEvents(RUNS / 3)) {
-    const [was, is] = [stateOf(before), stateOf(after)];
-    const expected = [...new Set([...was.keys(), ...is.keys()])].map((key) =>
-      was.get(key) === is.get(key)
-        ? `${key}: ${is.get(key)}`
-        : `${key}: ${was.get(key) ?? '–'} → ${is.get(key) ?? '–'}`,
-    );
-    const shown = variableRowsOf(before, after).flatMap(({ name, leader, cells }) =>
-      cells
-        .filter(({ old, value }) => old !== null || value !== '–')
-        .map(
-          ({ id, old, value }) =>
-            `${leader ? `${leader}.` : ''}${name} ${id}: ${old === null ? '' : `${old} → `}${value}`,
-        ),
-    );
-    expect(`${place}\n${shown.toSorted().join('\n')}`).toBe(
-      `${place}\n${expected.toSorted().join('\n')}`,
-    );
-  }
-}, 0);
+it(
+  'The table shows the state, and its changes are exactly the difference between the two states',
+  { tags: 'slow', timeout: 0 },
+  () => {
+    for (const { before, after, place } of randomEvents(RUNS / 3)) {
+      const [was, is] = [stateOf(before), stateOf(after)];
+      const expected = [...new Set([...was.keys(), ...is.keys()])].map((key) =>
+        was.get(key) === is.get(key)
+          ? `${key}: ${is.get(key)}`
+          : `${key}: ${was.get(key) ?? '–'} → ${is.get(key) ?? '–'}`,
+      );
+      const shown = variableRowsOf(before, after).flatMap(({ name, leader, cells }) =>
+        cells
+          .filter(({ old, value }) => old !== null || value !== '–')
+          .map(
+            ({ id, old, value }) =>
+              `${leader ? `${leader}.` : ''}${name} ${id}: ${old === null ? '' : `${old} → `}${value}`,
+          ),
+      );
+      expect(`${place}\n${shown.toSorted().join('\n')}`).toBe(
+        `${place}\n${expected.toSorted().join('\n')}`,
+      );
+    }
+  },
+);
 
 it('A crash clears exactly the variables that are not on disk', () => {
   const moment = firstLeaderMoment();
@@ -131,31 +134,34 @@ function paperChecks(message: ReceivedMessage, before: World): Record<string, bo
   };
 }
 
-it('Each tick and cross agrees with the paper’s comparison of that field', () => {
-  const seen = new Set<string>();
-  const wrong: string[] = [];
-  for (const { before, after, place } of randomEvents(RUNS)) {
-    const exchange = findReceivedExchange(before, after);
-    if (exchange === null) continue;
-    const message = receivedMessage(before, after);
-    const expected = message === null ? {} : paperChecks(message, before);
-    for (const [field, holds] of Object.entries(
-      fieldChecksOf(exchange, after.event.facts, before),
-    )) {
-      seen.add(`${field} ${holds}`);
-      if (holds !== expected[field]) wrong.push(`${place}: ${exchange.path} ${field} ${holds}`);
+it(
+  'Each tick and cross agrees with the paper’s comparison of that field',
+  { tags: 'slow', timeout: 0 },
+  () => {
+    const seen = new Set<string>();
+    const wrong: string[] = [];
+    for (const { before, after, place } of randomEvents(RUNS)) {
+      const exchange = findReceivedExchange(before, after);
+      if (exchange === null) continue;
+      const message = receivedMessage(before, after);
+      const expected = message === null ? {} : paperChecks(message, before);
+      for (const [field, holds] of Object.entries(
+        fieldChecksOf(exchange, after.event.facts, before),
+      )) {
+        seen.add(`${field} ${holds}`);
+        if (holds !== expected[field]) wrong.push(`${place}: ${exchange.path} ${field} ${holds}`);
+      }
     }
-  }
-  expect(wrong).toEqual([]);
-  if (!IS_FULL_SIZE) return;
-  expect(seen).toContain('request.term false');
-  for (const field of [
-    'term',
-    'candidateId',
-    'lastLogTerm',
-    'prevLogIndex',
-    'success',
-    'voteGranted',
-  ])
-    expect([...seen]).toEqual(expect.arrayContaining([`${field} true`, `${field} false`]));
-}, 0);
+    expect(wrong).toEqual([]);
+    expect(seen).toContain('request.term false');
+    for (const field of [
+      'term',
+      'candidateId',
+      'lastLogTerm',
+      'prevLogIndex',
+      'success',
+      'voteGranted',
+    ])
+      expect([...seen]).toEqual(expect.arrayContaining([`${field} true`, `${field} false`]));
+  },
+);

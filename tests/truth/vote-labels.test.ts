@@ -10,12 +10,11 @@ import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
 import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
-import { sampleSize } from '../support/sample.js';
 import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 
 /** The label of each term without a leader. */
 function labelsAt({ votes, world: { servers } }: Moment): ReadonlyMap<number, string> {
@@ -69,7 +68,7 @@ function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts 
 const isHopeless = ({ candidacies }: { readonly candidacies: readonly Candidacy[] }) =>
   candidacies.length > 0 && !candidacies.some((one) => one.mayHaveReached);
 
-describe('In random runs, the label of a term without a leader', () => {
+describe('In random runs, the label of a term without a leader', { tags: 'slow' }, () => {
   const terms: { place: string; label: string; candidacies: readonly Candidacy[] }[] = [];
 
   // The duration depends on `RUNS`, so there is no time limit.

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../src/core/history/run.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
@@ -6,12 +7,11 @@ import { enCauses } from '../../src/i18n/en/causes.js';
 import { formatWinReasons } from '../../src/i18n/format-win-reasons.js';
 import { buildEventCausalChain } from '../../src/teaching/explain/causes/causal-chain.js';
 import { CachedRun } from '../support/cached-run.js';
-import { sampleSize } from '../support/sample.js';
 import { SEED } from '../support/seed.js';
 import { createRandom, randomCapabilities, runsToViolation } from './runs.js';
 import { winChecks, type WinWords } from './win-reasons.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 
 interface CheckedSentence {
   readonly key: string;

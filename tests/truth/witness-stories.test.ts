@@ -43,7 +43,6 @@ import {
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
 import { grantsVote, toText } from '../teaching/log-questions/solver/brute-force.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../support/sample.js';
 
 /** The logs must last this long after the last command, in ms. */
 const HOLD = 200;
@@ -253,17 +252,18 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
 ];
 
 describe('the scenario that shows how given logs can occur', () => {
-  it('plays any rounds, with correct text at each stop', () => {
+  it('plays any rounds, with correct text at each stop', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(randomHistory, ({ logs, rounds }) => {
         expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
       }),
-      { numRuns: sampleSize(15) },
+      { numRuns: 15 },
     );
   });
 
-  it.each(sampleOf(QUESTIONS))(
+  it.each(QUESTIONS)(
     'reaches the logs, terms, leader and crashes of %s',
+    { tags: 'slow' },
     (_, question) => {
       const { logs, currentTerms, leader, crashed = [] } = question;
       const { last } = expectStoryOf(question, answerOf(question).rounds);
@@ -289,7 +289,7 @@ describe('the scenario that shows how given logs can occur', () => {
     expect(JSON.stringify(fileOf(logsOf('11|1|')))).not.toContain('"do":"send"');
   });
 
-  it.runIf(IS_FULL_SIZE)('fits in a link with 7 servers and 30 terms', async () => {
+  it('fits in a link with 7 servers and 30 terms', { tags: 'slow' }, async () => {
     let logs = logsOf('||||||');
     const rounds = Array.from({ length: 30 }, (_, i) => {
       const round = planRound(logs, {
@@ -352,7 +352,7 @@ describe.each<[string, LogQuestion]>([
 });
 
 describe('free play from given logs', () => {
-  it.each(QUESTIONS)('starts from %s without a warning', (_, question) => {
+  it.each(QUESTIONS)('starts from %s without a warning', { tags: 'slow' }, (_, question) => {
     const document = freePlayFromRounds(question, answerOf(question).rounds);
     const { world } = playScenario(document, []).last;
     const down = serversOf(question.logs).filter((one) => world.servers[one]?.status === 'down');

@@ -20,7 +20,6 @@ import { highlightOfEvents } from '../../../src/teaching/annotations/highlight.j
 import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
 import { predictionQuestionFor } from '../../../src/teaching/explain/predictions/prediction-question.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
-import { sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 import { applyUserCommand, firstLeaderMoment } from '../../support/moments.js';
 import { factPattern } from '../../support/words.js';
@@ -84,8 +83,8 @@ function explanationOf(moments: readonly Moment[], event: number): object {
   };
 }
 
-describe('A delivery by hand', () => {
-  it.each(Array.from({ length: sampleSize(40) }, (_, i) => SEED * 10_000 + i))(
+describe('A delivery by hand', { tags: 'slow' }, () => {
+  it.each(Array.from({ length: 40 }, (_, i) => SEED * 10_000 + i))(
     'is explained like the same arrival in a step, in random run %i',
     (seed) => {
       const worlds = [...new Set([...randomRuns(seed, 1, 200)][0]!.worlds)];

@@ -12,7 +12,6 @@ import { continuedOrigin, logsFromDigits } from '../../support/continued-logs.js
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
 import { FRAME_MS } from '../../support/improvisations.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
 const start = (run: EpisodeRun): Raftarium => startEpisode(run, en).raftarium;
@@ -110,17 +109,15 @@ function dialogueOf(page: Raftarium, kind: string): string {
 
 describe.each([true, false])(
   'A headline’s question (cells show commands: %s)',
+  { tags: 'slow' },
   (cellsShowCommands) => {
-    it.each(sampleOf(Object.entries(DIALOGUES)))(
-      'is followed by a matching answer: %s',
-      (kind, runs) => {
-        for (const [openRun, pattern] of runs) {
-          const page = openRun();
-          page.store.setState({ cellsShowCommands });
-          expect(dialogueOf(page, kind)).toMatch(pattern);
-        }
-      },
-    );
+    it.each(Object.entries(DIALOGUES))('is followed by a matching answer: %s', (kind, runs) => {
+      for (const [openRun, pattern] of runs) {
+        const page = openRun();
+        page.store.setState({ cellsShowCommands });
+        expect(dialogueOf(page, kind)).toMatch(pattern);
+      }
+    });
   },
 );
 
@@ -132,7 +129,7 @@ describe('A run that starts from given logs', () => {
     expect(textOf(page)).toMatch(/^S1 needs 2 of 3/);
   });
 
-  it('says that the leader of Figure 7 is repairing the logs', () => {
+  it('says that the leader of Figure 7 is repairing the logs', { tags: 'slow' }, () => {
     expect(textOf(open(continuedOrigin(EXAMPLE_LOGS['figure-7'])))).toMatch(
       /but the logs differ\. \/ S1 is bringing/,
     );
@@ -200,13 +197,11 @@ describe('A write that is sent again', () => {
 });
 
 describe('The cause of elections', () => {
-  it.each(
-    sampleOf([
-      [{ electionTimeout: [150, 150] }, 'Every election timeout is 150 ms'],
-      [{ heartbeatInterval: 400 }, 'every 400 ms, but followers wait at most 300 ms'],
-      [{ latency: [300, 400] }, 'Getting a vote takes up to 800 ms'],
-    ] as const),
-  )('stays in the headline with %j', (settings, sentence) => {
+  it.each([
+    [{ electionTimeout: [150, 150] }, 'Every election timeout is 150 ms'],
+    [{ heartbeatInterval: 400 }, 'every 400 ms, but followers wait at most 300 ms'],
+    [{ latency: [300, 400] }, 'Getting a vote takes up to 800 ms'],
+  ] as const)('stays in the headline with %j', { tags: 'slow' }, (settings, sentence) => {
     const page = open({ seed: 1, settings });
     page.seekBy(1000);
     for (let i = 0; i < 30; i++) expect(textAfter(page, 37)).toContain(sentence);

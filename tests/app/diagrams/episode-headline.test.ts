@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
-import { sampleOf } from '../../support/sample.js';
 import {
   actionPattern as action,
   factPattern,
@@ -68,8 +67,9 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
 };
 
 describe('The headline of a playing run', () => {
-  it.each(sampleOf(Object.entries(EPISODE_RUNS)))(
+  it.each(Object.entries(EPISODE_RUNS))(
     'shows the expected sequence of titles: %s',
+    { tags: 'slow' },
     (name, run) => {
       expect(titlesOf(run)).toEqual(matching(TITLES[name as keyof typeof TITLES]));
     },
@@ -92,7 +92,7 @@ describe('The headline of a playing run', () => {
     );
   });
 
-  it('leaves out the question at a high speed', () => {
+  it('leaves out the question at a high speed', { tags: 'slow' }, () => {
     const { raftarium, reader } = startEpisode(EPISODE_RUNS.election, en);
     raftarium.setSpeed(1 / 10);
     reader.watch(10_000);
@@ -100,7 +100,7 @@ describe('The headline of a playing run', () => {
     expect(reader.titles[0]).not.toMatch(opening('who-takes-over'));
   });
 
-  it('says why a request during an election is refused', () => {
+  it('says why a request during an election is refused', { tags: 'slow' }, () => {
     const actions = [...EPISODE_RUNS.election.actions, ...EPISODE_RUNS.write.actions];
     expect(titlesOf({ actions })).toEqual(matching([action('no-leader-took', { count: 1 }), kept]));
   });
@@ -114,30 +114,34 @@ describe('The headline of a playing run', () => {
     expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(outcome('still-leads'));
   });
 
-  it('stops asking who wins if votes never arrive in time', () => {
+  it('stops asking who wins if votes never arrive in time', { tags: 'slow' }, () => {
     const slow = { do: 'link', from: 'S1', to: 'S2', latency: [500, 500], loss: null } as const;
     const actions = [slow, ...EPISODE_RUNS.election.actions];
     expect(titlesOf({ actions }, 120_000).at(-1)).toMatch(opening('elections-failed'));
   });
 
-  it('says that a change was undone while its servers depose one leader after another', () => {
-    const { origin, actions: change } = EPISODE_RUNS['joint change'];
-    const { raftarium, reader } = startEpisode(
-      { origin, actions: [{ do: 'partition', groups: [['S1', 'S2']] }, ...change] },
-      en,
-    );
-    for (const command of [...EPISODE_RUNS.write.actions, { do: 'heal-all' } as const]) {
-      raftarium.seekBy(600);
-      raftarium.dispatch(command);
-    }
-    raftarium.seekBy(200);
-    raftarium.play();
-    reader.watch(60_000);
-    expect(reader.titles).toEqual(
-      matching([
-        factPattern('you-healed-network'),
-        situation('change-was-undone', { nodes: 'S4 and S5' }),
-      ]),
-    );
-  });
+  it(
+    'says that a change was undone while its servers depose one leader after another',
+    { tags: 'slow' },
+    () => {
+      const { origin, actions: change } = EPISODE_RUNS['joint change'];
+      const { raftarium, reader } = startEpisode(
+        { origin, actions: [{ do: 'partition', groups: [['S1', 'S2']] }, ...change] },
+        en,
+      );
+      for (const command of [...EPISODE_RUNS.write.actions, { do: 'heal-all' } as const]) {
+        raftarium.seekBy(600);
+        raftarium.dispatch(command);
+      }
+      raftarium.seekBy(200);
+      raftarium.play();
+      reader.watch(60_000);
+      expect(reader.titles).toEqual(
+        matching([
+          factPattern('you-healed-network'),
+          situation('change-was-undone', { nodes: 'S4 and S5' }),
+        ]),
+      );
+    },
+  );
 });

@@ -24,7 +24,7 @@ const viewOf = (page: Raftarium) =>
   spaceTimeViewOf(page.store.getState(), PROJECTOR, playheadPosition(page));
 
 describe('The timeline', () => {
-  it('never moves what it has drawn', () => {
+  it('never moves what it has drawn', { tags: 'slow' }, () => {
     const { origin, actions } = partitionTalk('S4', 'S5');
     const page = giveTalk({ origin, actions: [] }, 500);
     const drawn = actions.flatMap((action) => {
@@ -109,6 +109,7 @@ it('Votes has rows for the first two failed elections and for the newest, and on
 
 it.each([560, 900, 1300, 1700])(
   'Space-time opens with few enough messages of nine servers at %i ms',
+  { tags: 'slow' },
   (time) => {
     const page = scenarioAt('nine-nodes', time);
     const { shown, folding } = spaceTimeViewOf(

@@ -19,7 +19,7 @@ const step = (from: Moment) =>
   playUntil(nextMoment(from), (moment) => isSignificantEvent(moment.world, moment));
 
 describe('The headline', () => {
-  it('has a reason at every event of an election and its heartbeats', () => {
+  it('has a reason at every event of an election and its heartbeats', { tags: 'slow' }, () => {
     const run = new Run({ seed: 1, nodes: 3 });
     let moment = run.at(0, 0);
     for (let event = 0; event < 200; event++) {

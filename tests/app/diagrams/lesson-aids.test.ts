@@ -22,7 +22,7 @@ it.each([
   ['write', { introducesLogs: true, showsValues: true }],
   ['disk', { introducesLogs: false, marksDisk: true }],
   ['five-logs', { introducesLogs: false, showsValues: false, marksDisk: false }],
-])('Every step of the lesson "%s" draws its logs with %o', async (name, aids) => {
+])('Every step of the lesson "%s" draws its logs with %o', { tags: 'slow' }, async (name, aids) => {
   for (const state of await statesOf(name)) expect(lessonAidsOf(state)).toMatchObject(aids);
 });
 
@@ -35,6 +35,10 @@ it.each([
   ['majority', ['before-terms']],
   ['leader', ['before-terms', 'before-logs']],
   ['write', ['usual']],
-])('Messages in the lesson "%s" are labelled with the vocabularies %j', async (name, expected) => {
-  expect([...new Set((await statesOf(name)).map(labelVocabularyOf))]).toEqual(expected);
-});
+])(
+  'Messages in the lesson "%s" are labelled with the vocabularies %j',
+  { tags: 'slow' },
+  async (name, expected) => {
+    expect([...new Set((await statesOf(name)).map(labelVocabularyOf))]).toEqual(expected);
+  },
+);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { annotatedIndexesOf } from '../../../src/app/diagrams/log/annotation-geometry.js';
@@ -9,7 +10,6 @@ import { Log, type Entry } from '../../../src/core/raft/log.js';
 import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
 import { shortCommand } from '../../../src/i18n/short-command-formats.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** The room for all rows' cells in em, as measured on the page, and the number of entries that must be whole. */
 const SCREENS = [
@@ -36,7 +36,7 @@ function serverWith(entries: readonly Entry[]): RaftServer {
   return { ...empty, node: { ...empty.node, log: Log.of(entries) } };
 }
 
-describe.each(sampleOf(SCREENS))('Ordinary commands on $name with $nodes servers', (screen) => {
+describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen) => {
   const { width, height, nodes, whole } = screen;
   const rows = layOutRows(height, 1, nodes);
   const columnsOf = (
@@ -124,7 +124,7 @@ describe.each(sampleOf(SCREENS))('Ordinary commands on $name with $nodes servers
     );
   });
 
-  it.runIf(IS_FULL_SIZE)('keep their columns while a write is followed', () => {
+  it('keep their columns while a write is followed', () => {
     const raftarium = createRaftarium({ seed: 1, nodes }, returningVisitorPreferences);
     raftarium.dispatch({ do: 'time-out', node: 'S1' });
     raftarium.seekBy(200);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import {

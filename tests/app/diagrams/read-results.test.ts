@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import {
@@ -12,7 +13,6 @@ import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { factPattern, outcomePattern } from '../../support/words.js';
-import { sampleOf } from '../../support/sample.js';
 
 const send = (command: string) => ({ do: 'request', to: 'S1', command }) as const;
 const returned = (key: string, value: string): RegExp =>
@@ -67,16 +67,14 @@ const storyOf = (page: Raftarium): string =>
     .items.map((item) => `${formatStoryEvent(item, enStory, en.facts).text}.`)
     .join(' ');
 
-describe.each(sampleOf(['log', 'index', 'lease', 'local'] as const))('A read by %s', (read) => {
+describe.each(['log', 'index', 'lease', 'local'] as const)('A read by %s', (read) => {
   describe.each(['S1', 'S2'])('at %s', (to) => {
     const get = (key: string): SimulationCommand => ({ ...send(`GET ${key}`), to, read });
 
-    it.each(
-      sampleOf([
-        ['city', returned('city', 'Paris')],
-        ['name', outcomePattern('read-returned-nothing', { key: 'name' })],
-      ]),
-    )('leaves the result for %s in the title and in Story', (key, result) => {
+    it.each([
+      ['city', returned('city', 'Paris')],
+      ['name', outcomePattern('read-returned-nothing', { key: 'name' })],
+    ])('leaves the result for %s in the title and in Story', (key, result) => {
       const page = openWith(get(key));
       expect(listen(page)).toMatch(result);
       expect(currentHeadline(page.store.getState(), en).title).toMatch(result);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { startFirstVisitGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
 import { GREETING_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';

@@ -24,7 +24,6 @@ const en = { ...enPage, aloud: announcementWords.en };
 const zh = { ...zhPage, aloud: announcementWords.zh };
 import { EPISODE_RUNS, startEpisode } from '../../support/episode-runs.js';
 import { openingPattern, situationPattern } from '../../support/words.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** A run with a leader. */
 function runWithLeader(): Raftarium {
@@ -71,8 +70,9 @@ describe('The screen reader', () => {
     expect(announced.filter((text, i) => text === announced[i - 1])).toEqual([]);
   });
 
-  it.each(sampleOf(['write', 'election', 'split vote', 'healing'] as const))(
+  it.each(['write', 'election', 'split vote', 'healing'] as const)(
     'announces each later headline of a %s once, with its reason',
+    { tags: 'slow' },
     (name) => {
       const { raftarium, reader } = startEpisode(EPISODE_RUNS[name], en);
       const heard: (string | null)[] = [];

@@ -28,7 +28,6 @@ import {
   quantizeRenderTime,
   windowAroundPlayhead,
 } from '../../../src/app/diagrams/space-time/visible-window.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 
 /** Width, height and text size of the drawing, in px. */
 const SIZES = {
@@ -73,7 +72,7 @@ const pictures = () => (drawings ??= [...drawAll()]);
 
 function* drawAll(): Generator<Drawn> {
   const views = cross(cross([...runs], Object.entries(SIZES)), LANGUAGES);
-  for (const [[[nodes, run], [screen, [width, height, em]]], language] of sampleOf(views)) {
+  for (const [[[nodes, run], [screen, [width, height, em]]], language] of views) {
     const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
     const layout = layOutSpaceTime(ids, { width, height }, em);
     for (const time of [180, 300, 440, 600, 820]) {
@@ -112,7 +111,7 @@ beforeAll(async () => {
 });
 
 describe('Labels in the space-time diagram', () => {
-  it('never overlap another label, a lane or an edge', () => {
+  it('never overlap another label, a lane or an edge', { tags: 'slow' }, () => {
     let labelCount = 0;
     for (const { picture, layout, what } of pictures()) {
       const labels = labelsOf(picture);
@@ -129,10 +128,10 @@ describe('Labels in the space-time diagram', () => {
       );
       expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
     }
-    expect(labelCount).toBeGreaterThan(sampleSize(1000));
+    expect(labelCount).toBeGreaterThan(1000);
   });
 
-  it('of a message avoid the glyphs of other messages', () => {
+  it('of a message avoid the glyphs of other messages', { tags: 'slow' }, () => {
     for (const {
       picture: { flights },
       layout,
@@ -170,19 +169,23 @@ describe('Labels in the space-time diagram', () => {
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
   });
 
-  it('of a new leader appear above its period as leader, not as candidate', () => {
-    let labelCount = 0;
-    for (const { picture, what } of pictures()) {
-      const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
-      const labels = leaders.flatMap(({ x, label }) => (label === null ? [] : [{ x, label }]));
-      labelCount += labels.length;
-      const before = labels.filter(({ x, label }) => label.x + label.width / 2 < x - 1);
-      expect({ what, before }).toEqual({ what, before: [] });
-    }
-    expect(labelCount).toBeGreaterThan(sampleSize(50));
-  });
+  it(
+    'of a new leader appear above its period as leader, not as candidate',
+    { tags: 'slow' },
+    () => {
+      let labelCount = 0;
+      for (const { picture, what } of pictures()) {
+        const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
+        const labels = leaders.flatMap(({ x, label }) => (label === null ? [] : [{ x, label }]));
+        labelCount += labels.length;
+        const before = labels.filter(({ x, label }) => label.x + label.width / 2 < x - 1);
+        expect({ what, before }).toEqual({ what, before: [] });
+      }
+      expect(labelCount).toBeGreaterThan(50);
+    },
+  );
 
-  it('are never crossed by a message', () => {
+  it('are never crossed by a message', { tags: 'slow' }, () => {
     for (const { picture, what } of pictures()) {
       const lines = picture.flights.map(({ line }) => line);
       const crossed = labelsOf(picture).filter((label) =>
@@ -194,7 +197,7 @@ describe('Labels in the space-time diagram', () => {
 });
 
 describe('The space-time diagram', () => {
-  it('draws each message once, from its sender’s lane to its receiver’s', () => {
+  it('draws each message once, from its sender’s lane to its receiver’s', { tags: 'slow' }, () => {
     for (const { picture, layout } of pictures()) {
       const keys = picture.flights.map(({ key }) => key);
       expect(new Set(keys).size).toBe(keys.length);
@@ -300,7 +303,7 @@ describe('Faults in the space-time diagram', () => {
     }
   });
 
-  it('label only one of the messages that are lost by chance', () => {
+  it('label only one of the messages that are lost by chance', { tags: 'slow' }, () => {
     const counts = pictures().map(
       ({ picture }) =>
         picture.flights.filter(({ flight, label }) => flight.lost && label !== null).length,

@@ -10,7 +10,6 @@ import { visibleClientRequests } from '../../../src/core/history/tracked-client-
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
 import {
   actionPattern,
   factPattern,
@@ -135,25 +134,34 @@ describe('After Deliver all', () => {
     expect(visibleHighlight(page.store.getState())).toBeNull();
   });
 
-  it('the headline is the same outside By hand, in presenter mode, after Undo and Redo, and in a link', () => {
-    for (let seed = 0; seed < sampleSize(20); seed++) {
-      for (const { kind, page } of playRandomMoves(seed, ['batch'])) {
-        if (kind !== 'batch') continue;
-        const headline = headlineOf(page);
-        const { run, branch, playhead } = page.simulatedPosition();
-        const linked = createRaftarium(run.origin, returningVisitorPreferences);
-        linked.openRun(run.copy(), branch, { moment: playhead.moment, time: playhead.time }, null);
-        expect(headlineOf(linked)).toEqual(headline);
-        page.exit();
-        page.store.setState({ presenting: true });
-        expect(headlineOf(page)).toEqual(headline);
-        page.store.setState({ presenting: false });
-        page.undo();
-        page.redo();
-        expect(headlineOf(page)).toEqual(headline);
+  it(
+    'the headline is the same outside By hand, in presenter mode, after Undo and Redo, and in a link',
+    { tags: 'slow' },
+    () => {
+      for (let seed = 0; seed < 20; seed++) {
+        for (const { kind, page } of playRandomMoves(seed, ['batch'])) {
+          if (kind !== 'batch') continue;
+          const headline = headlineOf(page);
+          const { run, branch, playhead } = page.simulatedPosition();
+          const linked = createRaftarium(run.origin, returningVisitorPreferences);
+          linked.openRun(
+            run.copy(),
+            branch,
+            { moment: playhead.moment, time: playhead.time },
+            null,
+          );
+          expect(headlineOf(linked)).toEqual(headline);
+          page.exit();
+          page.store.setState({ presenting: true });
+          expect(headlineOf(page)).toEqual(headline);
+          page.store.setState({ presenting: false });
+          page.undo();
+          page.redo();
+          expect(headlineOf(page)).toEqual(headline);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 it('A single delivery is explained by itself, also at a fraction of a millisecond', () => {

@@ -8,7 +8,6 @@ import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { Reader } from '../../support/reader.js';
 import { situationPattern } from '../../support/words.js';
-import { sampleOf } from '../../support/sample.js';
 
 function fiveServersAfter(commands: readonly SimulationCommand[], seed = 1): Raftarium {
   const page = createRaftarium({ seed, nodes: 5 }, returningVisitorPreferences, {
@@ -63,15 +62,19 @@ describe.each([
 });
 
 describe('A vote in which all five servers are candidates', () => {
-  it.each(sampleOf([1, 2, 3]))('plays all refusals within seven seconds with seed %i', (seed) => {
-    const page = fiveServersAfter([{ do: 'meet' }], seed);
-    page.play();
-    const reader = new Reader(page, en);
-    reader.watch(60_000, ({ moment }) => moment.votes.length > 0);
-    expect(reader.watch(60_000, ({ moment }) => moment.world.exchanges.length === 0)).toBeLessThan(
-      7000,
-    );
-  });
+  it.each([1, 2, 3])(
+    'plays all refusals within seven seconds with seed %i',
+    { tags: 'slow' },
+    (seed) => {
+      const page = fiveServersAfter([{ do: 'meet' }], seed);
+      page.play();
+      const reader = new Reader(page, en);
+      reader.watch(60_000, ({ moment }) => moment.votes.length > 0);
+      expect(
+        reader.watch(60_000, ({ moment }) => moment.world.exchanges.length === 0),
+      ).toBeLessThan(7000);
+    },
+  );
 
   it('still names a server that voted for itself and then crashed', () => {
     const page = fiveServersAfter([{ do: 'meet' }]);

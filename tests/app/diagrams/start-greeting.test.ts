@@ -9,7 +9,6 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import { currentGreetingStep } from '../../../src/app/store/state/current-episode.js';
 import type { GreetingStep } from '../../../src/teaching/episodes/greeting-step.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 const FRAME_MS = 50;
 const CRASH_LEADER = { do: 'kill', node: 'S3' } as const;
@@ -48,7 +47,7 @@ describe('The first-visit introduction', () => {
     expect(realMs).toBeLessThanOrEqual(2000);
   });
 
-  it('asks for a crash once every server knows of the commit', () => {
+  it('asks for a crash once every server knows of the commit', { tags: 'slow' }, () => {
     const raftarium = openAsNewcomer();
     const electionMs = playTo(raftarium, 'write');
     expect(suggestionOf(raftarium)).toBeNull();
@@ -58,14 +57,14 @@ describe('The first-visit introduction', () => {
     expect(suggestionOf(raftarium)).toBe('crashLeader');
   });
 
-  it.runIf(IS_FULL_SIZE)('keeps asking until the visitor acts', () => {
+  it('keeps asking until the visitor acts', { tags: 'slow' }, () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     playUntil(raftarium, () => stepOf(raftarium) !== 'question');
     expect(stepOf(raftarium)).toBe('question');
   });
 
-  it('explains the crash and its outcome, and ends with the next action', () => {
+  it('explains the crash and its outcome, and ends with the next action', { tags: 'slow' }, () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     raftarium.dispatch(CRASH_LEADER);
@@ -84,17 +83,15 @@ describe('The first-visit introduction', () => {
     expect([stepOf(raftarium), suggestionOf(raftarium)]).toEqual(['answer', 'send']);
   });
 
-  it.each<[string, (raftarium: Raftarium) => void]>(
-    sampleOf([
-      ['a follower’s crash', (page) => page.dispatch({ do: 'kill', node: 'S1' })],
-      ['a crash that loses the log', (page) => page.dispatch({ ...CRASH_LEADER, loses: 1 })],
-      ['a wiped disk', (page) => page.dispatch({ do: 'wipe', node: 'S3' })],
-      ['a step', (page) => page.stepOver(1)],
-      ['a step back', (page) => page.stepOver(-1)],
-      ['a jump', (page) => page.seekTime(0)],
-      ['a new run', (page) => page.startNewRun(DEFAULT_RUN_ORIGIN)],
-    ]),
-  )('ends with %s', (_, act) => {
+  it.each<[string, (raftarium: Raftarium) => void]>([
+    ['a follower’s crash', (page) => page.dispatch({ do: 'kill', node: 'S1' })],
+    ['a crash that loses the log', (page) => page.dispatch({ ...CRASH_LEADER, loses: 1 })],
+    ['a wiped disk', (page) => page.dispatch({ do: 'wipe', node: 'S3' })],
+    ['a step', (page) => page.stepOver(1)],
+    ['a step back', (page) => page.stepOver(-1)],
+    ['a jump', (page) => page.seekTime(0)],
+    ['a new run', (page) => page.startNewRun(DEFAULT_RUN_ORIGIN)],
+  ])('ends with %s', { tags: 'slow' }, (_, act) => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     act(raftarium);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { startScreenReaderNarration } from '../../../src/app/diagrams/headline/screen-reader-narration.js';
@@ -6,7 +7,6 @@ import { createAnnouncer } from '../../../src/app/ui/screen-reader-announcer.js'
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { loadedWords, loadLanguage, type Language } from '../../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
 
 const STEPS = 70;
 
@@ -63,7 +63,7 @@ describe.each(['en', 'zh'] as const)('In %s, each step', (language) => {
   });
 
   it('announces the time, its headline and then its reason, and nothing twice', async () => {
-    for (let seed = 1; seed <= sampleSize(20); seed++) {
+    for (let seed = 1; seed <= 20; seed++) {
       for (const { heard, title, why } of await listenToSteps(seed, language)) {
         const [time, ...parts] = partsOf(heard);
         const shown = [...partsOf(title), ...partsOf(why)];

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { cross, scaleLinear } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -36,7 +37,6 @@ import { en } from '../../../src/i18n/en/words.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { playEventfulSteps } from '../../support/eventful-steps.js';
 import { placedLabelsOf } from '../../support/placed-labels.js';
-import { sampleOf } from '../../support/sample.js';
 
 const SCREENS = [
   { name: 'a laptop', width: 700, height: 345, em: 14 },
@@ -101,99 +101,94 @@ function distinctMessageSteps(steps: readonly WorldsAroundStep[]): readonly Worl
   return [...byKind.values()];
 }
 
-describe.each(sampleOf(CASES))(
-  'After a step about a message, with $nodes servers on $name',
-  (screen) => {
-    let stills: readonly Still[];
-    beforeAll(() => {
-      stills = distinctMessageSteps(playEventfulSteps(screen.nodes).steps).map((step) =>
-        stillOf(step, screen),
+describe.each(CASES)('After a step about a message, with $nodes servers on $name', (screen) => {
+  let stills: readonly Still[];
+  beforeAll(() => {
+    stills = distinctMessageSteps(playEventfulSteps(screen.nodes).steps).map((step) =>
+      stillOf(step, screen),
+    );
+  });
+  const eventsWhere = (isFaulty: (still: Still) => boolean): readonly number[] =>
+    stills.filter(isFaulty).map(({ step }) => step.after.events);
+
+  it('the stage draws that message once, with a label', () => {
+    expect(stills.length).toBeGreaterThan(12);
+    for (const { step, causes, labels } of stills) {
+      expect(causes).toHaveLength(1);
+      expect(step.after.event).toMatchObject({
+        exchange: { id: causes[0]?.message.exchange.id },
+      });
+      expect(labels[0]?.message).toBe(causes[0]?.message);
+    }
+  });
+
+  it('the message stays where its flight ended', () => {
+    const jumps = eventsWhere(({ arriving, causes }) =>
+      cross(arriving, causes).some(
+        ([a, b]) =>
+          a.message.key === b.message.key &&
+          a.message.count === 1 &&
+          Math.hypot(a.position.x - b.position.x, a.position.y - b.position.y) > 1,
+      ),
+    );
+    expect(jumps).toEqual([]);
+  });
+
+  it('no outgoing message covers that message, a server or any text', () => {
+    const faulty = eventsWhere(({ causes, effects, obstacles }) =>
+      cross(causes, effects).some(
+        ([cause, { box }]) =>
+          gapBetween(cause.box, box) < -1 ||
+          gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1,
+      ),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('no label covers a server, any text, a message of the step or the other label', () => {
+    const faulty = eventsWhere(({ causes, effects, labels, obstacles }) =>
+      labels.some(
+        ({ box }) =>
+          gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1 ||
+          [...causes, ...effects, ...labels].some(
+            (other) => other.box !== box && gapBetween(box, other.box) < -1,
+          ),
+      ),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('Space-time gives a message that has just ended a label that no other label covers', () => {
+    const { run, steps } = playEventfulSteps(screen.nodes);
+    const words = { ...en, spaceTime: spaceTimeWords.en };
+    for (const step of distinctMessageSteps(steps).filter(
+      (one) => findStepTriggerMessage(one)?.failure === null,
+    )) {
+      const layout = layOutSpaceTime(
+        step.after.servers.map(({ id }) => id),
+        screen,
+        screen.em,
       );
-    });
-    const eventsWhere = (isFaulty: (still: Still) => boolean): readonly number[] =>
-      stills.filter(isFaulty).map(({ step }) => step.after.events);
-
-    it('the stage draws that message once, with a label', () => {
-      expect(stills.length).toBeGreaterThan(12);
-      for (const { step, causes, labels } of stills) {
-        expect(causes).toHaveLength(1);
-        expect(step.after.event).toMatchObject({
-          exchange: { id: causes[0]?.message.exchange.id },
-        });
-        expect(labels[0]?.message).toBe(causes[0]?.message);
-      }
-    });
-
-    it('the message stays where its flight ended', () => {
-      const jumps = eventsWhere(({ arriving, causes }) =>
-        cross(arriving, causes).some(
-          ([a, b]) =>
-            a.message.key === b.message.key &&
-            a.message.count === 1 &&
-            Math.hypot(a.position.x - b.position.x, a.position.y - b.position.y) > 1,
-        ),
+      const window = windowAroundPlayhead(step.after.time, layout);
+      const traffic = withoutConnectionErrors(collectSpaceTimeData(run, run.branch(0), ...window));
+      const emphasis = {
+        partOf: createMessageRoleLookup(step),
+        causeLabel: formatCauseLabel(step, en, 'usual'),
+      };
+      const x = scaleLinear(window, [0, layout.width]);
+      const { flights, events } = placeSpaceTimeElements(
+        traffic,
+        layout,
+        x,
+        words,
+        0,
+        layout.width,
+        emphasis,
       );
-      expect(jumps).toEqual([]);
-    });
-
-    it('no outgoing message covers that message, a server or any text', () => {
-      const faulty = eventsWhere(({ causes, effects, obstacles }) =>
-        cross(causes, effects).some(
-          ([cause, { box }]) =>
-            gapBetween(cause.box, box) < -1 ||
-            gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1,
-        ),
-      );
-      expect(faulty).toEqual([]);
-    });
-
-    it('no label covers a server, any text, a message of the step or the other label', () => {
-      const faulty = eventsWhere(({ causes, effects, labels, obstacles }) =>
-        labels.some(
-          ({ box }) =>
-            gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1 ||
-            [...causes, ...effects, ...labels].some(
-              (other) => other.box !== box && gapBetween(box, other.box) < -1,
-            ),
-        ),
-      );
-      expect(faulty).toEqual([]);
-    });
-
-    it('Space-time gives a message that has just ended a label that no other label covers', () => {
-      const { run, steps } = playEventfulSteps(screen.nodes);
-      const words = { ...en, spaceTime: spaceTimeWords.en };
-      for (const step of distinctMessageSteps(steps).filter(
-        (one) => findStepTriggerMessage(one)?.failure === null,
-      )) {
-        const layout = layOutSpaceTime(
-          step.after.servers.map(({ id }) => id),
-          screen,
-          screen.em,
-        );
-        const window = windowAroundPlayhead(step.after.time, layout);
-        const traffic = withoutConnectionErrors(
-          collectSpaceTimeData(run, run.branch(0), ...window),
-        );
-        const emphasis = {
-          partOf: createMessageRoleLookup(step),
-          causeLabel: formatCauseLabel(step, en, 'usual'),
-        };
-        const x = scaleLinear(window, [0, layout.width]);
-        const { flights, events } = placeSpaceTimeElements(
-          traffic,
-          layout,
-          x,
-          words,
-          0,
-          layout.width,
-          emphasis,
-        );
-        const own = flights.find(({ part }) => part === 'cause')?.label;
-        expect(own?.text).toBe(emphasis.causeLabel);
-        const labels = [...flights, ...events].flatMap(({ label }) => label ?? []);
-        expect(labels.filter((label) => boxesCollide(label, own!))).toEqual([own]);
-      }
-    });
-  },
-);
+      const own = flights.find(({ part }) => part === 'cause')?.label;
+      expect(own?.text).toBe(emphasis.causeLabel);
+      const labels = [...flights, ...events].flatMap(({ label }) => label ?? []);
+      expect(labels.filter((label) => boxesCollide(label, own!))).toEqual([own]);
+    }
+  });
+});

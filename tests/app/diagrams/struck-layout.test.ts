@@ -84,6 +84,7 @@ it.each([true, false])(
 
 it.each(['SET d = 5', 'SET x = 100', 'SET owner = alice', ''])(
   'The live entry "%s" shares its slot only if its command and term stay whole',
+  { tags: 'slow' },
   (command) => {
     const text = shortCommand(command);
     for (const rowEm of [1.2, 2.4, 4])

@@ -32,7 +32,6 @@ import {
 } from '../../../src/teaching/scenarios/story-items.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { textWidth } from '../../../src/app/ui/text-width.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 const roleRange = (from: number, term: number, role: RolePeriod['role']): RolePeriod => ({
   event: from,
@@ -92,8 +91,8 @@ describe('The band of terms', () => {
     expect(textsUpTo(700)).toEqual(['no leader', 'term 1 · S1 leads']);
   });
 
-  it('has no gaps, and says what was true at each time', () => {
-    for (const seed of upTo(sampleSize(20))) {
+  it('has no gaps, and says what was true at each time', { tags: 'slow' }, () => {
+    for (const seed of upTo(20)) {
       const run = runWithCrashes(seed);
       const segments = segmentsOf(run);
       expect(segments.map(({ x }) => x)).toEqual([
@@ -174,7 +173,7 @@ describe('The visible spans of a lane', () => {
     expect(roles).toEqual(['follower', 'leader', 'follower']);
   });
 
-  it.runIf(IS_FULL_SIZE)('are found without reading every range that shares a pixel', () => {
+  it('are found without reading every range that shares a pixel', { tags: 'slow' }, () => {
     let read = 0;
     const lane = PersistentList.of(
       upTo(100_000).map((from) => ({

@@ -176,7 +176,7 @@ describe('Why?', () => {
 });
 
 describe('Space-time', () => {
-  it('keeps the user’s request after a thousand automatic ones', () => {
+  it('keeps the user’s request after a thousand automatic ones', { tags: 'slow' }, () => {
     const page = play([...ELECT, write(1), { do: 'stream', to: 'S1', every: 1 }, 1100], {
       nodes: 1,
     });

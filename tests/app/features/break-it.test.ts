@@ -92,6 +92,7 @@ describe('The search in Break it', () => {
 
   it.each(LANGUAGES)(
     'finds each bug by its name, and by the property that it breaks (%s)',
+    { tags: 'slow' },
     (language) => {
       const { bugNames, safety } = loadedWords(language);
       for (const [bug, name] of Object.entries(bugNames)) expect(findBugs(name)[0]).toBe(bug);

@@ -11,7 +11,6 @@ import { toggleNodeView } from '../../../src/app/features/node-knowledge/toggle-
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { arbitraryMixedScript, playMixedScript } from '../../support/mixed-runs.js';
-import { sampleSize } from '../../support/sample.js';
 
 const startElection = () => playMixedScript({ seed: 1, nodes: 5, moves: [] });
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
@@ -36,21 +35,25 @@ it('A request to a crashed server leaves nothing to deliver', () => {
   expect(routesOf(page)).toEqual(['reply S2', 'reply S4', 'reply S5']);
 });
 
-it('New messages join the end of the list, and timers are listed by server', () => {
-  fc.assert(
-    fc.property(arbitraryMixedScript, fc.nat(), (script, n) => {
-      const page = playMixedScript(script);
-      const { messages, timers } = choicesOf(page);
-      const servers = timers.map(({ node }) => node);
-      expect(servers).toEqual(servers.toSorted());
-      const chosen = messages.filter((_, i) => i === n % messages.length);
-      const others = messages.filter((message) => !chosen.includes(message));
-      deliverMessages(page, chosen);
-      expect(choicesOf(page).messages.slice(0, others.length)).toEqual(others);
-    }),
-    { numRuns: sampleSize(100) },
-  );
-});
+it(
+  'New messages join the end of the list, and timers are listed by server',
+  { tags: 'slow' },
+  () => {
+    fc.assert(
+      fc.property(arbitraryMixedScript, fc.nat(), (script, n) => {
+        const page = playMixedScript(script);
+        const { messages, timers } = choicesOf(page);
+        const servers = timers.map(({ node }) => node);
+        expect(servers).toEqual(servers.toSorted());
+        const chosen = messages.filter((_, i) => i === n % messages.length);
+        const others = messages.filter((message) => !chosen.includes(message));
+        deliverMessages(page, chosen);
+        expect(choicesOf(page).messages.slice(0, others.length)).toEqual(others);
+      }),
+      { numRuns: 100 },
+    );
+  },
+);
 
 it.each<[string, (page: Raftarium) => void]>([
   ['a partition', startPartitionTool],

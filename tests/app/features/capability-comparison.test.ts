@@ -26,7 +26,6 @@ import {
   type ComparisonSide,
 } from '../../../src/app/features/capabilities/paired-runs.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 it('Toggling a capability also updates its requirements, its dependents and the capabilities it excludes', () => {
   const leases = withCapabilityToggled([], 'lease-reads');
@@ -68,8 +67,9 @@ it('A comparison suspends the run until Exit, and ends when another run opens', 
   expect(raftarium.store.getState().comparison).toBeNull();
 });
 
-it.each(sampleOf(CAPABILITY_NAMES))(
+it.each(CAPABILITY_NAMES)(
   'Both compared runs for %s follow one clock, and end where their charts end',
+  { tags: 'slow' },
   (name) => {
     const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
     const halves = COMPARISON_SIDES.map((side) => pair.sides[side]);
@@ -115,7 +115,7 @@ function layOutCalls(name: CapabilityName, side: ComparisonSide, width: number) 
   );
 }
 
-it('A stale read is marked, and keeps its label in a narrow chart', () => {
+it('A stale read is marked, and keeps its label in a narrow chart', { tags: 'slow' }, () => {
   const stale = COMPARISON_SIDES.map((side) =>
     layOutCalls('read-index', side, 200).flatMap(({ state, label }) =>
       state === 'stale' ? [label?.text] : [],

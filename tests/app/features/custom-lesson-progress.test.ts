@@ -27,7 +27,6 @@ import { decodeRunLink } from '../../../src/formats/run-link.js';
 import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
 import samples from './homework-samples.json';
 
 function useStorage(lessons = '{}'): void {
@@ -183,54 +182,59 @@ describe('An edited lesson', () => {
     expect(chosenTexts(after!)).toEqual([undefined]);
   });
 
-  it('has exactly the student’s first answer to each question, after any edits and in any number of tabs', () => {
-    const anyQuestion = fc.record({
-      topic: fc.nat(4),
-      hasTypo: fc.boolean(),
-      answers: fc.oneof(
-        fc.shuffledSubarray(['Yes', 'No'], { minLength: 2 }),
-        fc.shuffledSubarray(['Yes', 'Always', 'Never'], { minLength: 3 }),
-      ),
-    });
-    const anyEdition = fc.uniqueArray(anyQuestion, {
-      minLength: 1,
-      selector: ({ topic }) => topic,
-    });
-    const anyClick = fc.tuple(fc.nat(), fc.nat(), fc.nat());
-    fc.assert(
-      fc.property(
-        fc.array(anyEdition, { minLength: 2, maxLength: 4 }),
-        fc.array(anyClick, { minLength: 4, maxLength: 12 }),
-        (editions, clicks) => {
-          useStorage();
-          const lessons = editions.map((edition) =>
-            lessonWith(
-              edition.map(({ topic, hasTypo, answers }) =>
-                question(`Is entry ${topic} ${hasTypo ? 'comitted' : 'committed'}?`, answers),
+  it(
+    'has exactly the student’s first answer to each question, after any edits and in any number of tabs',
+    { tags: 'slow' },
+    () => {
+      const anyQuestion = fc.record({
+        topic: fc.nat(4),
+        hasTypo: fc.boolean(),
+        answers: fc.oneof(
+          fc.shuffledSubarray(['Yes', 'No'], { minLength: 2 }),
+          fc.shuffledSubarray(['Yes', 'Always', 'Never'], { minLength: 3 }),
+        ),
+      });
+      const anyEdition = fc.uniqueArray(anyQuestion, {
+        minLength: 1,
+        selector: ({ topic }) => topic,
+      });
+      const anyClick = fc.tuple(fc.nat(), fc.nat(), fc.nat());
+      fc.assert(
+        fc.property(
+          fc.array(anyEdition, { minLength: 2, maxLength: 4 }),
+          fc.array(anyClick, { minLength: 4, maxLength: 12 }),
+          (editions, clicks) => {
+            useStorage();
+            const lessons = editions.map((edition) =>
+              lessonWith(
+                edition.map(({ topic, hasTypo, answers }) =>
+                  question(`Is entry ${topic} ${hasTypo ? 'comitted' : 'committed'}?`, answers),
+                ),
               ),
-            ),
-          );
-          const firstAnswers = new Map<string, string | undefined>();
-          const keysOf = editions.map((edition) =>
-            edition.map(({ topic, answers }) => `${topic} ${answers.length}`),
-          );
-          for (const [anyTab, anyStep, anyAnswer] of clicks) {
-            const tab = anyTab % editions.length;
-            const step = anyStep % editions[tab]!.length;
-            const { answers } = editions[tab]![step]!;
-            const key = keysOf[tab]![step]!;
-            saveCurrentStep(lessons[tab]!, step);
-            saveLessonAnswer(lessons[tab]!, step, anyAnswer % answers.length);
-            if (!firstAnswers.has(key)) firstAnswers.set(key, answers[anyAnswer % answers.length]);
-            expect(lessons.map(chosenTexts)).toEqual(
-              keysOf.map((keys) => keys.map((one) => firstAnswers.get(one))),
             );
-          }
-        },
-      ),
-      { numRuns: sampleSize(300) },
-    );
-  });
+            const firstAnswers = new Map<string, string | undefined>();
+            const keysOf = editions.map((edition) =>
+              edition.map(({ topic, answers }) => `${topic} ${answers.length}`),
+            );
+            for (const [anyTab, anyStep, anyAnswer] of clicks) {
+              const tab = anyTab % editions.length;
+              const step = anyStep % editions[tab]!.length;
+              const { answers } = editions[tab]![step]!;
+              const key = keysOf[tab]![step]!;
+              saveCurrentStep(lessons[tab]!, step);
+              saveLessonAnswer(lessons[tab]!, step, anyAnswer % answers.length);
+              if (!firstAnswers.has(key))
+                firstAnswers.set(key, answers[anyAnswer % answers.length]);
+              expect(lessons.map(chosenTexts)).toEqual(
+                keysOf.map((keys) => keys.map((one) => firstAnswers.get(one))),
+              );
+            }
+          },
+        ),
+        { numRuns: 300 },
+      );
+    },
+  );
 });
 
 async function answered(step: number): Promise<readonly [Raftarium, RunDescription]> {
@@ -243,16 +247,20 @@ async function answered(step: number): Promise<readonly [Raftarium, RunDescripti
 }
 
 describe('A step that plays until the next question', () => {
-  it('shows who leads once the election is over, and says that the picture is later only if it is', async () => {
-    const [page] = await answered(0);
-    const worldNow = () => page.store.getState().moment.world;
-    const asked = worldNow();
-    expect(stepOf(page).hasPlayedOn).toBe(false);
-    while (!stepOf(page).isOutcomeShown) page.seekEvent(worldNow().events + 1);
-    expect(findLeader(worldNow())?.id).toBe('S2');
-    expect(worldNow().time).toBeLessThan(1200);
-    expect([stepOf(page).hasPlayedOn, worldNow().time > asked.time]).toEqual([true, true]);
-  });
+  it(
+    'shows who leads once the election is over, and says that the picture is later only if it is',
+    { tags: 'slow' },
+    async () => {
+      const [page] = await answered(0);
+      const worldNow = () => page.store.getState().moment.world;
+      const asked = worldNow();
+      expect(stepOf(page).hasPlayedOn).toBe(false);
+      while (!stepOf(page).isOutcomeShown) page.seekEvent(worldNow().events + 1);
+      expect(findLeader(worldNow())?.id).toBe('S2');
+      expect(worldNow().time).toBeLessThan(1200);
+      expect([stepOf(page).hasPlayedOn, worldNow().time > asked.time]).toEqual([true, true]);
+    },
+  );
 
   it('skips to the answer with Next step, and then goes on', async () => {
     const [page, lesson] = await answered(0);

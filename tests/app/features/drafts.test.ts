@@ -23,7 +23,6 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
 
 const stored = new Map<string, string>();
 
@@ -157,28 +156,32 @@ const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
     descriptionOf(page) === null ? undefined : previewLessonAsLearner(page, descriptionOf(page)),
 ];
 
-it('The editor reopens with the last edit after any sequence of actions', async () => {
-  const round = fc.tuple(
-    fc.constantFrom(...EDITS),
-    fc.array(fc.constantFrom(...SLIPS), { maxLength: 4 }),
-  );
-  await fc.assert(
-    fc.asyncProperty(fc.array(round, { maxLength: 5 }), async (rounds) => {
-      stored.clear();
-      let page = loadPage();
-      const written = (): unknown => [
-        descriptionOf(page).title,
-        currentPartSteps(descriptionOf(page)),
-      ];
-      for (const [edit, slips] of rounds) {
-        edit(page);
-        const before = written();
-        for (const slip of slips) page = slip(page) ?? page;
-        await openLessonDraft(page);
-        expect(findUnopenedLessonDraft(page)).toBeUndefined();
-        expect(written()).toEqual(before);
-      }
-    }),
-    { numRuns: sampleSize(40) },
-  );
-});
+it(
+  'The editor reopens with the last edit after any sequence of actions',
+  { tags: 'slow' },
+  async () => {
+    const round = fc.tuple(
+      fc.constantFrom(...EDITS),
+      fc.array(fc.constantFrom(...SLIPS), { maxLength: 4 }),
+    );
+    await fc.assert(
+      fc.asyncProperty(fc.array(round, { maxLength: 5 }), async (rounds) => {
+        stored.clear();
+        let page = loadPage();
+        const written = (): unknown => [
+          descriptionOf(page).title,
+          currentPartSteps(descriptionOf(page)),
+        ];
+        for (const [edit, slips] of rounds) {
+          edit(page);
+          const before = written();
+          for (const slip of slips) page = slip(page) ?? page;
+          await openLessonDraft(page);
+          expect(findUnopenedLessonDraft(page)).toBeUndefined();
+          expect(written()).toEqual(before);
+        }
+      }),
+      { numRuns: 40 },
+    );
+  },
+);

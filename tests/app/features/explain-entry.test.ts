@@ -8,23 +8,27 @@ import { createRaftarium } from '../../../src/app/store/store.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
-it.each([0, 5])('Every entry from an initial disk is explained after %i events', (events) => {
-  const raftarium = createRaftarium(
-    loadScenario('figure-7').run.origin,
-    returningVisitorPreferences,
-  );
-  for (let i = 0; i < events; i++) raftarium.stepEvent();
-  const given = raftarium.run().at(0, 0).world.servers;
-  expect(given.some(({ node }) => node.log.length > 0)).toBe(true);
-  for (const { id, node } of given) {
-    for (let index = 1; index <= node.log.length; index++) {
-      explainEntry(raftarium, id, index);
-      const state = raftarium.store.getState();
-      expect(state.causalChain).toMatchObject({ effect: 0, entry: { node: id, index } });
-      expect(clickedEntryExplanation(state)).toMatchObject({ index });
+it.each([0, 5])(
+  'Every entry from an initial disk is explained after %i events',
+  { tags: 'slow' },
+  (events) => {
+    const raftarium = createRaftarium(
+      loadScenario('figure-7').run.origin,
+      returningVisitorPreferences,
+    );
+    for (let i = 0; i < events; i++) raftarium.stepEvent();
+    const given = raftarium.run().at(0, 0).world.servers;
+    expect(given.some(({ node }) => node.log.length > 0)).toBe(true);
+    for (const { id, node } of given) {
+      for (let index = 1; index <= node.log.length; index++) {
+        explainEntry(raftarium, id, index);
+        const state = raftarium.store.getState();
+        expect(state.causalChain).toMatchObject({ effect: 0, entry: { node: id, index } });
+        expect(clickedEntryExplanation(state)).toMatchObject({ index });
+      }
     }
-  }
-});
+  },
+);
 
 it('“Why?” on an outcome explains the event that led to it', () => {
   const raftarium = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);

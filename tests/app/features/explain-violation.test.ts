@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { explainCurrentEvent } from '../../../src/app/features/causes/explain-actions.js';
 import { scenarioAt } from '../../support/opened-scenario.js';

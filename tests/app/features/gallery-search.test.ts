@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { loadGallerySearch } from '../../../src/app/features/scenarios/gallery-search.js';
 import { questionWords } from '../../../src/i18n/catalogs/questions.js';
 import { QUESTION_NAMES } from '../../../src/teaching/scenarios/learner-questions.js';
-import { sampleOf } from '../../support/sample.js';
 
 const search = await loadGallerySearch();
 const runDescriptions = (query: string, count = 3) =>
@@ -54,8 +53,9 @@ const COMMON = [
 ] as const;
 
 describe('The search', () => {
-  it.each(sampleOf(COMMON))(
+  it.each(COMMON)(
     'answers “%s” first, and finds it by “%s”',
+    { tags: 'slow' },
     (question, keywords, name) => {
       expect(runDescriptions(question, 1)).toEqual([`question/${name}`]);
       expect(runDescriptions(keywords)).toContain(`question/${name}`);
@@ -63,8 +63,9 @@ describe('The search', () => {
     },
   );
 
-  it.each(sampleOf(['en', 'zh'] as const))(
+  it.each(['en', 'zh'] as const)(
     'ranks each question first when its text is typed in %s',
+    { tags: 'slow' },
     (language) => {
       const { questions } = questionWords[language];
       expect(

@@ -17,7 +17,6 @@ import {
   QUESTION_NAMES,
 } from '../../../src/teaching/scenarios/learner-questions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
@@ -35,7 +34,7 @@ it('Each answer has one or two sentences', () => {
 const SHOWN_QUESTIONS = QUESTION_NAMES.filter((name) => SCENARIO_STOP_BY_QUESTION[name] !== null);
 
 /** The snapshot shows when a new or moved stop makes a question lead somewhere else. */
-it.runIf(IS_FULL_SIZE)('Each question opens the stop that shows its answer', () => {
+it('Each question opens the stop that shows its answer', { tags: 'slow' }, () => {
   const lines = SHOWN_QUESTIONS.map((name) => {
     const raftarium = newPage();
     showAnswer(raftarium, name);
@@ -44,8 +43,9 @@ it.runIf(IS_FULL_SIZE)('Each question opens the stop that shows its answer', () 
   expect(lines).toMatchSnapshot();
 });
 
-it.each(sampleOf(SHOWN_QUESTIONS))(
+it.each(SHOWN_QUESTIONS)(
   'The question "%s" stays visible during its demonstration, and Exit returns to it',
+  { tags: 'slow' },
   (name) => {
     const raftarium = newPage();
     const { getState } = raftarium.store;
@@ -82,10 +82,14 @@ it.each([
   [{ comparison: 'pre-vote' }, 'comparison'],
   [{ scenario: 'split-vote', stop: 0 }, 'content'],
   [{ lesson: 'write' }, 'content'],
-] as const)('The search result %j closes the list and opens its run', async (place, mode) => {
-  vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
-  const raftarium = newPage();
-  raftarium.toggleSheet('scenarios');
-  await openSearchDestination(raftarium, place);
-  expect(currentPageMode(raftarium.store.getState())).toBe(mode);
-});
+] as const)(
+  'The search result %j closes the list and opens its run',
+  { tags: 'slow' },
+  async (place, mode) => {
+    vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
+    const raftarium = newPage();
+    raftarium.toggleSheet('scenarios');
+    await openSearchDestination(raftarium, place);
+    expect(currentPageMode(raftarium.store.getState())).toBe(mode);
+  },
+);

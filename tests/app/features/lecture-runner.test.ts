@@ -25,7 +25,6 @@ import {
 } from '../../../src/app/features/presenter/lecture-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { lessonProgressOf } from '../../../src/app/store/state/app-state.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { encodeRunLink } from '../../../src/formats/run-link.js';
@@ -106,8 +105,9 @@ describe('A lecture', () => {
     });
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'opens paused in presenter mode, and steps to the next and the previous item',
+    { tags: 'slow' },
     async () => {
       const raftarium = newPage();
       expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
@@ -123,19 +123,23 @@ describe('A lecture', () => {
     },
   );
 
-  it('returns to the moment at which it left a scenario when stepping back', async () => {
-    const raftarium = newPage();
-    await openLectureFromHash(raftarium, LINK);
-    const { runDescription } = raftarium.store.getState();
-    let left: unknown;
-    const unsubscribe = raftarium.store.subscribe((state) => {
-      if (state.runDescription === runDescription) left = state.moment.world;
-    });
-    await stepToAdjacentItem(raftarium, 1);
-    unsubscribe();
-    await stepToAdjacentItem(raftarium, -1);
-    expect(raftarium.playhead().moment.world).toEqual(left);
-  });
+  it(
+    'returns to the moment at which it left a scenario when stepping back',
+    { tags: 'slow' },
+    async () => {
+      const raftarium = newPage();
+      await openLectureFromHash(raftarium, LINK);
+      const { runDescription } = raftarium.store.getState();
+      let left: unknown;
+      const unsubscribe = raftarium.store.subscribe((state) => {
+        if (state.runDescription === runDescription) left = state.moment.world;
+      });
+      await stepToAdjacentItem(raftarium, 1);
+      unsubscribe();
+      await stepToAdjacentItem(raftarium, -1);
+      expect(raftarium.playhead().moment.world).toEqual(left);
+    },
+  );
 
   it('shows the title slide after skipping to an item, and the closing slide after the last item', async () => {
     const raftarium = newPage();
@@ -171,22 +175,27 @@ describe('A lecture', () => {
     },
   );
 
-  it('never skips a step of a lesson, whether its run is playing or paused', async () => {
-    const raftarium = newPage();
-    await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
-    const steps = new Set<number | undefined>();
-    for (let i = 0; i < 999 && currentItem(raftarium)[0] === 0; i++) {
-      steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
-      if (i % 3 === 0) raftarium.pause();
-      raftarium.stepOver(1);
-      await vi.dynamicImportSettled();
-    }
-    expect([...steps]).toEqual(Array.from({ length: 12 }, (_, i) => i));
-    expect(currentItem(raftarium)).toEqual([1, 'write']);
-  });
+  it(
+    'never skips a step of a lesson, whether its run is playing or paused',
+    { tags: 'slow' },
+    async () => {
+      const raftarium = newPage();
+      await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
+      const steps = new Set<number | undefined>();
+      for (let i = 0; i < 999 && currentItem(raftarium)[0] === 0; i++) {
+        steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
+        if (i % 3 === 0) raftarium.pause();
+        raftarium.stepOver(1);
+        await vi.dynamicImportSettled();
+      }
+      expect([...steps]).toEqual(Array.from({ length: 12 }, (_, i) => i));
+      expect(currentItem(raftarium)).toEqual([1, 'write']);
+    },
+  );
 
   it.each(['lesson/write', 'scenario/figure-8'])(
     'stays on its first item, %s, when stepping back',
+    { tags: 'slow' },
     async (item) => {
       const raftarium = newPage();
       await openLectureFromHash(raftarium, `#class=${item},lesson/leader`);
@@ -274,40 +283,42 @@ describe('A lecture', () => {
     expect(currentItem(raftarium)).toEqual([0, 'leader']);
   });
 
-  describe.each(
-    sampleOf(['scenario/figure-8', 'lesson/leader', 'comparison/pre-vote', 'logs/T/1~2f1~2f1']),
-  )('at %s', (item) => {
-    it.each(
-      Object.entries({
-        'a scenario': (raftarium: Raftarium) => openScenario(raftarium, 'split-vote'),
-        'a new cluster': (raftarium: Raftarium) => {
-          raftarium.toggleSheet(null);
-          raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
-          raftarium.dispatch({ do: 'kill', node: 'S2' });
-        },
-      }),
-    )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
-      const raftarium = newPage();
-      const ownRun = raftarium.run();
-      await openLectureFromHash(
-        raftarium,
-        `#class=scenario/replication,${item},scenario/replication&at=2`,
-      );
-      if (raftarium.store.getState().runDescription !== null)
-        for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
-      raftarium.pause();
-      const before = placeInLecture(raftarium);
-      open(raftarium);
-      const detour = raftarium.run();
-      for (const direction of [-1, 1] as const)
-        for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
-      expect(raftarium.run() === detour).toBe(true);
-      raftarium.exit();
-      expect(placeInLecture(raftarium)).toEqual(before);
-      raftarium.exitAll();
-      expect(raftarium.run() === ownRun).toBe(true);
-    });
-  });
+  describe.each(['scenario/figure-8', 'lesson/leader', 'comparison/pre-vote', 'logs/T/1~2f1~2f1'])(
+    'at %s',
+    { tags: 'slow' },
+    (item) => {
+      it.each(
+        Object.entries({
+          'a scenario': (raftarium: Raftarium) => openScenario(raftarium, 'split-vote'),
+          'a new cluster': (raftarium: Raftarium) => {
+            raftarium.toggleSheet(null);
+            raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
+            raftarium.dispatch({ do: 'kill', node: 'S2' });
+          },
+        }),
+      )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
+        const raftarium = newPage();
+        const ownRun = raftarium.run();
+        await openLectureFromHash(
+          raftarium,
+          `#class=scenario/replication,${item},scenario/replication&at=2`,
+        );
+        if (raftarium.store.getState().runDescription !== null)
+          for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
+        raftarium.pause();
+        const before = placeInLecture(raftarium);
+        open(raftarium);
+        const detour = raftarium.run();
+        for (const direction of [-1, 1] as const)
+          for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
+        expect(raftarium.run() === detour).toBe(true);
+        raftarium.exit();
+        expect(placeInLecture(raftarium)).toEqual(before);
+        raftarium.exitAll();
+        expect(raftarium.run() === ownRun).toBe(true);
+      });
+    },
+  );
 
   it('keeps any characters in the title and link of a pasted item', () => {
     const items = [
@@ -316,39 +327,50 @@ describe('A lecture', () => {
     expect(parsePlaylistHash(formatPlaylistHash({ items, at: 0 })).items).toEqual(items);
   });
 
-  it('plays a pasted run from its title to its outcome, and passes a damaged item with a message', async () => {
-    const author = newPage();
-    for (let i = 0; i < 2; i++) author.stepOver(1);
-    const { events } = author.playhead().moment.world;
-    author.seekEvent(0);
-    const text = await encodeRunLink(toRunDocument(author));
-    const raftarium = newPage();
-    await openLectureFromHash(raftarium, `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`);
-    const state = raftarium.store.getState();
-    expect(state.lecture?.slideAt(state)).toBe('own-title');
-    while (!state.lecture?.stepToItem(1)) raftarium.stepEvent();
-    const { world } = raftarium.playhead().moment;
-    expect(world.events).toBeGreaterThan(events);
-    expect(world.servers.some(({ node }) => node.leadership)).toBe(true);
-    await vi.waitFor(() =>
-      expect(raftarium.store.getState().problems).toEqual([{ kind: 'damaged' }]),
-    );
-    raftarium.stepByStop(1);
-    expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
-    await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
-    raftarium.stepByStop(-1);
-    await vi.waitFor(() => expect(raftarium.store.getState().lecture?.at).toBe(0));
-    expect(raftarium.playhead().moment.world.events).toBeGreaterThanOrEqual(world.events);
-  });
+  it(
+    'plays a pasted run from its title to its outcome, and passes a damaged item with a message',
+    { tags: 'slow' },
+    async () => {
+      const author = newPage();
+      for (let i = 0; i < 2; i++) author.stepOver(1);
+      const { events } = author.playhead().moment.world;
+      author.seekEvent(0);
+      const text = await encodeRunLink(toRunDocument(author));
+      const raftarium = newPage();
+      await openLectureFromHash(
+        raftarium,
+        `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`,
+      );
+      const state = raftarium.store.getState();
+      expect(state.lecture?.slideAt(state)).toBe('own-title');
+      while (!state.lecture?.stepToItem(1)) raftarium.stepEvent();
+      const { world } = raftarium.playhead().moment;
+      expect(world.events).toBeGreaterThan(events);
+      expect(world.servers.some(({ node }) => node.leadership)).toBe(true);
+      await vi.waitFor(() =>
+        expect(raftarium.store.getState().problems).toEqual([{ kind: 'damaged' }]),
+      );
+      raftarium.stepByStop(1);
+      expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+      await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
+      raftarium.stepByStop(-1);
+      await vi.waitFor(() => expect(raftarium.store.getState().lecture?.at).toBe(0));
+      expect(raftarium.playhead().moment.world.events).toBeGreaterThanOrEqual(world.events);
+    },
+  );
 
-  it('plays a pasted lesson from its first step, and then opens the next item', async () => {
-    const text = await encodeRunLink(toRunDocument(await openAtLessonStep()));
-    const raftarium = newPage();
-    await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote`);
-    expect(visibleState(raftarium).progress?.step).toBe(0);
-    await stepToAdjacentItem(raftarium, 1);
-    expect(currentItem(raftarium)).toEqual([1, 'split-vote']);
-  });
+  it(
+    'plays a pasted lesson from its first step, and then opens the next item',
+    { tags: 'slow' },
+    async () => {
+      const text = await encodeRunLink(toRunDocument(await openAtLessonStep()));
+      const raftarium = newPage();
+      await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote`);
+      expect(visibleState(raftarium).progress?.step).toBe(0);
+      await stepToAdjacentItem(raftarium, 1);
+      expect(currentItem(raftarium)).toEqual([1, 'split-vote']);
+    },
+  );
 
   it('does not open when its link has no items', async () => {
     expect(await openLectureFromHash(newPage(), '#class=')).toBe(false);

@@ -31,7 +31,6 @@ import {
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { cachedStepRanges } from '../../../src/app/features/lesson/step-lookup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleSize } from '../../support/sample.js';
 
 /** The lesson as its recipient gets it. */
 function sharedDescription(raftarium: Raftarium): RunDescription {
@@ -84,44 +83,48 @@ const anyEdit = fc.record({
   time: fc.nat(1500),
 });
 
-it('A step carries out the action on its button and no other, in any run and after any edits', () => {
-  const actions = fc.array(anyAction, { minLength: 2, maxLength: 6 });
-  const property = fc.property(
-    fc.nat(1000),
-    actions,
-    fc.array(anyEdit, { maxLength: 4 }),
-    (seed, done, edits) => {
-      const raftarium = createRaftarium({ seed }, returningVisitorPreferences);
-      for (const { wait, command } of done) {
-        if (wait > 0) raftarium.seekBy(wait);
-        raftarium.dispatch(command);
-      }
-      setLessonSteps(
-        raftarium,
-        stepsFromUserActions(raftarium, (command) => command.do),
-      );
-      for (const { name, step, time } of edits) {
-        const { length } = editorSteps(raftarium);
-        raftarium.seekTime(time);
-        if (name !== 'remove' || length > 1) EDITS[name](raftarium, step % length);
-      }
-      for (const part of sharedParts(raftarium)) {
-        const worlds = worldsOf(part);
-        for (const [i, { begins, acts, ends }] of cachedStepRanges(part).entries()) {
-          const label = part.steps[i]!.do;
-          if (label === undefined) continue;
-          const carriedOut = worlds
-            .slice(begins + 1, ends + 1)
-            .flatMap(({ event, events }) =>
-              event.kind === 'command' && event.by === 'you' ? [[event.command.do, events]] : [],
-            );
-          expect(carriedOut).toEqual([[label, acts]]);
+it(
+  'A step carries out the action on its button and no other, in any run and after any edits',
+  { tags: 'slow' },
+  () => {
+    const actions = fc.array(anyAction, { minLength: 2, maxLength: 6 });
+    const property = fc.property(
+      fc.nat(1000),
+      actions,
+      fc.array(anyEdit, { maxLength: 4 }),
+      (seed, done, edits) => {
+        const raftarium = createRaftarium({ seed }, returningVisitorPreferences);
+        for (const { wait, command } of done) {
+          if (wait > 0) raftarium.seekBy(wait);
+          raftarium.dispatch(command);
         }
-      }
-    },
-  );
-  fc.assert(property, { seed: 1, numRuns: sampleSize(100) });
-});
+        setLessonSteps(
+          raftarium,
+          stepsFromUserActions(raftarium, (command) => command.do),
+        );
+        for (const { name, step, time } of edits) {
+          const { length } = editorSteps(raftarium);
+          raftarium.seekTime(time);
+          if (name !== 'remove' || length > 1) EDITS[name](raftarium, step % length);
+        }
+        for (const part of sharedParts(raftarium)) {
+          const worlds = worldsOf(part);
+          for (const [i, { begins, acts, ends }] of cachedStepRanges(part).entries()) {
+            const label = part.steps[i]!.do;
+            if (label === undefined) continue;
+            const carriedOut = worlds
+              .slice(begins + 1, ends + 1)
+              .flatMap(({ event, events }) =>
+                event.kind === 'command' && event.by === 'you' ? [[event.command.do, events]] : [],
+              );
+            expect(carriedOut).toEqual([[label, acts]]);
+          }
+        }
+      },
+    );
+    fc.assert(property, { seed: 1, numRuns: 100 });
+  },
+);
 
 it('Removing a lesson step keeps the commands of the other buttons, in file version 4', () => {
   const agenda = ['S1', 'S2', 'S3'].map((node, i) => ({ at: 400 + i, do: 'kill', node }));
@@ -176,56 +179,60 @@ function pictureOf(page: Raftarium): unknown {
   return { events, time, servers: JSON.stringify(servers) };
 }
 
-it('asks every question at the moment at which it was written, after any sequence of edits', () => {
-  const anyMove = fc.record({
-    name: fc.constantFrom(
-      'ask',
-      'ask',
-      'ask',
-      'act',
-      'act',
-      'remove',
-      'end',
-      'button',
-      'undo',
-      'redo',
-    ),
-    ms: fc.constantFrom(0, 0, 7, 90, 300, -60, -250),
-    choice: fc.nat(20),
-    action: anyAction,
-  });
-  const property = fc.property(fc.array(anyMove, { minLength: 5, maxLength: 10 }), (moves) => {
-    const author = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    author.seekBy(179);
-    const pictures = new Map<unknown, unknown>([['first', pictureOf(author)]]);
-    updateStep(author, 0, { ask: 'first' });
-    const refusals: unknown[] = [];
-    for (const [i, { name, ms, choice, action }] of moves.entries()) {
-      if (ms !== 0) author.seekBy(Math.max(ms, 1 - author.playhead().time));
-      const { length } = editorSteps(author);
-      if (name === 'ask') {
-        pictures.set(`${i}`, pictureOf(author));
-        const index = addStepAtPlayhead(author);
-        refusals.push(
-          typeof index === 'number' ? updateStep(author, index, { ask: `${i}` }) : index,
-        );
-      } else if (name === 'act') author.dispatch(action.command);
-      else if (name === 'button') updateStep(author, choice % length, { do: 'Go' });
-      else if (name === 'undo' || name === 'redo') author[name]();
-      else if (length > 1) EDITS[name](author, choice % length);
-    }
-    expect(refusals.filter((one) => one !== null && one !== 'other-branch')).toEqual([]);
-    const runDescription = sharedDescription(author);
-    const student = createRaftarium({ seed: 2 }, returningVisitorPreferences);
-    for (const [i, { ask }] of currentPartSteps(runDescription).entries()) {
-      openLessonStep(student, runDescription, i);
-      expect(pictureOf(student)).toEqual(pictures.get(ask));
-      seekToStepStart(author, i);
-      expect(pictureOf(author)).toEqual(pictures.get(ask));
-    }
-  });
-  fc.assert(property, { numRuns: sampleSize(60) });
-});
+it(
+  'asks every question at the moment at which it was written, after any sequence of edits',
+  { tags: 'slow' },
+  () => {
+    const anyMove = fc.record({
+      name: fc.constantFrom(
+        'ask',
+        'ask',
+        'ask',
+        'act',
+        'act',
+        'remove',
+        'end',
+        'button',
+        'undo',
+        'redo',
+      ),
+      ms: fc.constantFrom(0, 0, 7, 90, 300, -60, -250),
+      choice: fc.nat(20),
+      action: anyAction,
+    });
+    const property = fc.property(fc.array(anyMove, { minLength: 5, maxLength: 10 }), (moves) => {
+      const author = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+      author.seekBy(179);
+      const pictures = new Map<unknown, unknown>([['first', pictureOf(author)]]);
+      updateStep(author, 0, { ask: 'first' });
+      const refusals: unknown[] = [];
+      for (const [i, { name, ms, choice, action }] of moves.entries()) {
+        if (ms !== 0) author.seekBy(Math.max(ms, 1 - author.playhead().time));
+        const { length } = editorSteps(author);
+        if (name === 'ask') {
+          pictures.set(`${i}`, pictureOf(author));
+          const index = addStepAtPlayhead(author);
+          refusals.push(
+            typeof index === 'number' ? updateStep(author, index, { ask: `${i}` }) : index,
+          );
+        } else if (name === 'act') author.dispatch(action.command);
+        else if (name === 'button') updateStep(author, choice % length, { do: 'Go' });
+        else if (name === 'undo' || name === 'redo') author[name]();
+        else if (length > 1) EDITS[name](author, choice % length);
+      }
+      expect(refusals.filter((one) => one !== null && one !== 'other-branch')).toEqual([]);
+      const runDescription = sharedDescription(author);
+      const student = createRaftarium({ seed: 2 }, returningVisitorPreferences);
+      for (const [i, { ask }] of currentPartSteps(runDescription).entries()) {
+        openLessonStep(student, runDescription, i);
+        expect(pictureOf(student)).toEqual(pictures.get(ask));
+        seekToStepStart(author, i);
+        expect(pictureOf(author)).toEqual(pictures.get(ask));
+      }
+    });
+    fc.assert(property, { numRuns: 60 });
+  },
+);
 
 it('restores a removed step on Undo, and keeps the run and any text typed since', () => {
   const page = askAfterCrash(0);

@@ -16,7 +16,6 @@ import {
   type LessonResult,
 } from '../../../src/formats/lesson-result.js';
 import { findResultLines } from '../../../src/formats/find-result-lines.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
 const saved = JSON.parse(
@@ -70,8 +69,8 @@ async function loadPageWith(storage: string) {
 
 beforeEach(() => void vi.unstubAllGlobals());
 
-describe('A built-in lesson or test', () => {
-  it.each(sampleOf([...LESSONS, ...TESTS]))(
+describe('A built-in lesson or test', { tags: 'slow' }, () => {
+  it.each([...LESSONS, ...TESTS])(
     'has a stable name, and explicit unique ids for its questions and answers: %s',
     (name, path) => {
       const file = readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8');
@@ -100,6 +99,7 @@ describe('Progress saved before a lesson was reordered', () => {
     ['majority', 7, 3, 7],
   ])(
     'in %s at step %i with %i answers continues at step %i',
+    { tags: 'slow' },
     async (name, step, count, expected) => {
       const answers = Object.fromEntries(Array.from({ length: count }, (_, id) => [id, 1]));
       const before = { step, began: 1, done: step === 12, answers, wrote: { 12: 'It retries.' } };
@@ -225,8 +225,9 @@ describe('A built-in lesson that was rewritten', () => {
     expect(page.loadLessonProgress(fromOldLink).step).toBe(7);
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'shows the teacher the questions of the version that the student took',
+    { tags: 'slow' },
     async () => {
       const page = await loadPageWith('{}');
       const runDescription = rewritten('only-once');
@@ -255,7 +256,7 @@ describe('A built-in lesson that was rewritten', () => {
   );
 });
 
-describe('A class with results of both versions of test B', () => {
+describe('A class with results of both versions of test B', { tags: 'slow' }, () => {
   it('has each result marked and described by its own version', async () => {
     const page = await loadPageWith('{}');
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
@@ -321,10 +322,16 @@ describe.each([
 ])('The lesson %s, whose answer key was corrected', (name, title, id, key, text) => {
   const runDescription = readLesson(`lessons/${name}`);
 
-  it.each([name, title])('stays finished if it was saved as “%s”', async (about) => {
-    const page = await loadPageWith(JSON.stringify({ [about]: { step: 11, began: 1, first: {} } }));
-    expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done: true });
-  });
+  it.each([name, title])(
+    'stays finished if it was saved as “%s”',
+    { tags: 'slow' },
+    async (about) => {
+      const page = await loadPageWith(
+        JSON.stringify({ [about]: { step: 11, began: 1, first: {} } }),
+      );
+      expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done: true });
+    },
+  );
 
   it('shows an earlier result with its original answer and score', async () => {
     const page = await loadPageWith('{}');

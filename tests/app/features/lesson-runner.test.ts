@@ -48,7 +48,6 @@ import {
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 function readLesson(name: string): RunDescription {
   const read = parseScenario(
@@ -82,8 +81,9 @@ const activeStep = (raftarium: Raftarium) => activeLessonStep(raftarium.store.ge
 const worldOf = (raftarium: Raftarium) => raftarium.store.getState().moment.world;
 
 describe('A lesson', () => {
-  it.each(sampleOf(LESSON_NAMES))(
+  it.each(LESSON_NAMES)(
     'can be completed with only answers and actions, and never plays for 15 seconds without stopping: %s',
+    { tags: 'slow' },
     (name) => {
       const { raftarium, runDescription } = startLesson(name);
       const steps = countLessonSteps(runDescription.lesson!);
@@ -115,26 +115,30 @@ describe('A lesson', () => {
     expect(raftarium.run().branches).toHaveLength(1);
   });
 
-  it('can be stepped through to its end, and back, with the clicker alone', () => {
-    const { raftarium, runDescription } = startLesson();
-    const steps = countLessonSteps(runDescription.lesson!);
-    const seen = new Set<string>();
-    for (let presses = 0; presses < 4 * steps; presses++) {
-      const { phase, progress: now } = activeStep(raftarium);
-      seen.add(`${now.step} ${phase}`);
-      raftarium.stepOver(1);
-    }
-    expect(seen).toContain('2 awaiting-answer');
-    expect(seen).toContain(`${steps - 1} complete`);
-    // First back to the question, and only then to the previous step.
-    raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({
-      phase: 'awaiting-answer',
-      progress: { step: steps - 1 },
-    });
-    raftarium.stepOver(-1);
-    expect(activeStep(raftarium).progress.step).toBe(steps - 2);
-  });
+  it(
+    'can be stepped through to its end, and back, with the clicker alone',
+    { tags: 'slow' },
+    () => {
+      const { raftarium, runDescription } = startLesson();
+      const steps = countLessonSteps(runDescription.lesson!);
+      const seen = new Set<string>();
+      for (let presses = 0; presses < 4 * steps; presses++) {
+        const { phase, progress: now } = activeStep(raftarium);
+        seen.add(`${now.step} ${phase}`);
+        raftarium.stepOver(1);
+      }
+      expect(seen).toContain('2 awaiting-answer');
+      expect(seen).toContain(`${steps - 1} complete`);
+      // First back to the question, and only then to the previous step.
+      raftarium.stepOver(-1);
+      expect(activeStep(raftarium)).toMatchObject({
+        phase: 'awaiting-answer',
+        progress: { step: steps - 1 },
+      });
+      raftarium.stepOver(-1);
+      expect(activeStep(raftarium).progress.step).toBe(steps - 2);
+    },
+  );
 
   it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
     const titleNow = () => raftarium.store.getState().runDescription?.title;
@@ -212,8 +216,9 @@ function reopen(runDescription: RunDescription): Raftarium {
   return raftarium;
 }
 
-it.each(sampleOf([...LESSON_NAMES, '../tests/test-a']))(
+it.each([...LESSON_NAMES, '../tests/test-a'])(
   'A reopened lesson asks only unanswered questions, and shows its result once it is finished: %s',
+  { tags: 'slow' },
   (name) => {
     const runDescription = readLesson(name);
     resetLessonProgress(runDescription);
@@ -328,7 +333,7 @@ describe('A lesson made from a run', () => {
   });
 });
 
-it.runIf(IS_FULL_SIZE)('No lesson opens with a sentence about a client that is not drawn', () => {
+it('No lesson opens with a sentence about a client that is not drawn', { tags: 'slow' }, () => {
   const faulty = LESSON_NAMES.filter((name) => {
     const state = startLesson(name).raftarium.store.getState();
     const { say = '', ask = '' } = activeLessonStep(state)!.step;

@@ -39,7 +39,7 @@ describe.each(Object.entries(ENCODINGS))('A file %s', (_, encode) => {
     expect(raftarium.run().origin.seed).toBe(5);
   });
 
-  it('opens as a lesson', async () => {
+  it('opens as a lesson', { tags: 'slow' }, async () => {
     const withLesson = await openFile('lesson.json', encoded(lesson));
     expect(withLesson.raftarium.store.getState().runDescription?.lesson?.parts).not.toHaveLength(0);
   });

@@ -14,7 +14,6 @@ import {
 import { predictionAtPlayhead } from '../../../src/app/store/state/prediction-at-playhead.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { predictionStateOf } from '../../../src/app/store/state/app-state.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** A run at real speed with predictions switched on. */
 function startPredicting(): Raftarium {
@@ -193,7 +192,7 @@ describe('Prediction mode', () => {
     expect(score(raftarium)).toEqual([right! + 1, answers! + 1]);
   });
 
-  it('asks nothing while only heartbeats are sent', () => {
+  it('asks nothing while only heartbeats are sent', { tags: 'slow' }, () => {
     const raftarium = startPredicting();
     for (let i = 0; i < 40 && findLeader(state(raftarium).moment.world) === null; i++) {
       raftarium.play();
@@ -210,8 +209,9 @@ describe('Prediction mode', () => {
     expect(pending(raftarium)).toBeNull();
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'counts every actual outcome as right, and keeps the score across scenarios',
+    { tags: 'slow' },
     () => {
       const raftarium = startPredicting();
       for (const name of ['figure-8', 'conflicting-tail'] as const) {

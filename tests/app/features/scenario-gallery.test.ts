@@ -12,7 +12,6 @@ import {
 } from '../../../src/app/features/scenarios/thumbnails.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 const thumbnails = [
   ...Object.entries(SCENARIO_THUMBNAILS),
@@ -21,7 +20,7 @@ const thumbnails = [
   ),
 ] as [NonChallengeScenarioName, Thumbnail][];
 
-it.each(sampleOf(thumbnails))('The thumbnail of %s matches its run', (name, parts) => {
+it.each(thumbnails)('The thumbnail of %s matches its run', { tags: 'slow' }, (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openScenario(raftarium, name);
   raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);

@@ -14,7 +14,6 @@ import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
 import { enCapabilities } from '../../../src/i18n/en/capabilities.js';
 import { enClusterSetup } from '../../../src/i18n/en/cluster-setup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 const before = setupDraftOf(createWorld({ seed: 1 }));
 const draft = (changes: Partial<SetupDraft>): SetupDraft => ({ ...before, ...changes });
@@ -29,15 +28,17 @@ function electsLeader(setup: SetupDraft, crashes: number): boolean {
 }
 
 describe('The headline of Setup', () => {
-  it.each(
-    sampleOf([...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((nodes) => draft({ nodes })), withOutsiders]),
-  )('names the most failures after which $nodes servers still elect a leader', (setup) => {
-    const failures = toleratedFailures(setup);
-    expect([electsLeader(setup, failures), electsLeader(setup, failures + 1)]).toEqual([
-      true,
-      false,
-    ]);
-  });
+  it.each([...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((nodes) => draft({ nodes })), withOutsiders])(
+    'names the most failures after which $nodes servers still elect a leader',
+    { tags: 'slow' },
+    (setup) => {
+      const failures = toleratedFailures(setup);
+      expect([electsLeader(setup, failures), electsLeader(setup, failures + 1)]).toEqual([
+        true,
+        false,
+      ]);
+    },
+  );
 
   it.each([
     [

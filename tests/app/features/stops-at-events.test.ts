@@ -26,7 +26,6 @@ import { expectationsOfStops } from '../../../src/teaching/scenarios/scenario-st
 import { descriptionWithOutline } from '../../../src/teaching/story/scenario-outline.js';
 import { arbitraryMixedScript, playMixedScript } from '../../support/mixed-runs.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 
 const newPage = (): Raftarium => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 const eventOf = (page: Raftarium): number => page.playhead().moment.world.events;
@@ -66,7 +65,7 @@ function forChosenEvents(check: (author: Raftarium, events: readonly number[]) =
       [...events].toSorted((a, b) => a - b),
     );
   });
-  fc.assert(property, { numRuns: sampleSize(20) });
+  fc.assert(property, { numRuns: 20 });
 }
 
 /** S1 and S3 win at events 3 and 7, and each crashes right afterwards. The clock stays at 0 ms. */
@@ -93,8 +92,9 @@ function askAt(author: Raftarium, events: readonly number[]): void {
 }
 
 describe('A lesson from a mixed run', () => {
-  it.each(sampleOf(['forwards', 'backwards']))(
+  it.each(['forwards', 'backwards'])(
     'written %s plays from each question exactly to the next',
+    { tags: 'slow' },
     (order) => {
       forChosenEvents((author, events) => {
         askAt(author, order === 'forwards' ? events : events.toReversed());
@@ -160,7 +160,7 @@ it('asks a tool once about an event, and moves no message if the tool has a ques
   expect([playUntilPaused(page), eventOf(page)]).toEqual([[1, 2], 2]);
 });
 
-it('opens a shared run at the shared event', () => {
+it('opens a shared run at the shared event', { tags: 'slow' }, () => {
   forChosenEvents((author, events) => {
     for (const event of [0, ...events]) {
       author.seekEvent(event);
@@ -187,7 +187,7 @@ const scenario = (fields: object): object => ({
 });
 
 describe('A scenario from a mixed run', () => {
-  it('reaches each mark by playing, with the clicker, and by stepping', () => {
+  it('reaches each mark by playing, with the clicker, and by stepping', { tags: 'slow' }, () => {
     forChosenEvents((author, events) => {
       const timeOf = (event: number): number =>
         author.run().at(author.branch().id, event).world.time;

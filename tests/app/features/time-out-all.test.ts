@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import {
   commandsToTimeOutAll,
@@ -6,7 +7,6 @@ import {
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** Presses the button at a time in ms, and says whether the vote then splits, and whether the menu had warned that it would not. */
 function press(seed: number, nodes: number, time: number, crashesLeader: boolean) {
@@ -29,14 +29,12 @@ const CASES = [1, 2, 3].flatMap((seed) =>
 );
 
 describe('Time out all at once', () => {
-  it.each(
-    sampleOf([
-      [3, true],
-      [5, true],
-      [4, false],
-      [5, false],
-    ]),
-  )('splits the vote of %i servers (leader crashed: %s)', (nodes, crashesLeader) => {
+  it.each([
+    [3, true],
+    [5, true],
+    [4, false],
+    [5, false],
+  ])('splits the vote of %i servers (leader crashed: %s)', (nodes, crashesLeader) => {
     for (const [seed, time] of CASES)
       expect(press(seed, nodes, time, crashesLeader)).toEqual({ splits: true, wasWarned: false });
   });

@@ -12,7 +12,6 @@ import { findLeader } from '../../../src/core/simulation/world.js';
 import { documentForLesson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 import { openRecording, pageWith, SIMULATED_RUNS, worldOf } from '../../support/kinds-of-run.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** Opens a link in another browser. */
 async function openLink(link: string | null, isEmbedded = false): Promise<Raftarium> {
@@ -30,8 +29,9 @@ function viewOf(page: Raftarium): unknown {
   return { sheet, problems, loadNotes, cluster };
 }
 
-describe.each(sampleOf(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRecording })))(
+describe.each(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRecording }))(
   'With %s',
+  { tags: 'slow' },
   (_, makeRun) => {
     it.each([
       ['a link', false],
@@ -67,8 +67,9 @@ describe.each(sampleOf(Object.entries({ ...SIMULATED_RUNS, 'a recording': openRe
 );
 
 // The editor refuses a recording, which a browser test checks.
-it.each(sampleOf(Object.entries(SIMULATED_RUNS)))(
+it.each(Object.entries(SIMULATED_RUNS))(
   'A lesson from %s asks at the chosen moment, and then plays on',
+  { tags: 'slow' },
   async (_, makeRun) => {
     const page = await pageWith(makeRun);
     const chosen = viewOf(page);

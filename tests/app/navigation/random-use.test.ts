@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
@@ -16,11 +17,10 @@ import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.j
 import { en } from '../../../src/i18n/en/words.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 import { EDITS, MOVES, NEW_RUNS, OPENINGS, type PageAction } from './page-actions.js';
 import { DRAFTS, PROGRESS, type InputAction, type SavedInput } from './saved-inputs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(25));
+const RUNS = Number(process.env['RUNS'] ?? 25);
 
 /** In simulated ms. Long enough to pass several checkpoints. */
 const LONG_SEEK = 20_000;
@@ -291,14 +291,11 @@ it(
 );
 
 // The few sequences of a quick run can miss these.
-it.each(sampleOf(Object.entries(COMBINATIONS)))(
-  'loses nothing in the combination %s',
-  async (_, steps) => {
-    const tab = new BrowserTab();
-    const ownWork = workIn(tab.page.run());
-    const model: TabModel = { ownWork, drafts: new Map(), progress: new Map(), seenAt: new Map() };
-    // This choice seeks far, and moves on to a lesson's second step.
-    await inOrder(steps)(model, tab, 237);
-    expect(() => expectNothingLost(model, tab)).not.toThrow();
-  },
-);
+it.each(Object.entries(COMBINATIONS))('loses nothing in the combination %s', async (_, steps) => {
+  const tab = new BrowserTab();
+  const ownWork = workIn(tab.page.run());
+  const model: TabModel = { ownWork, drafts: new Map(), progress: new Map(), seenAt: new Map() };
+  // This choice seeks far, and moves on to a lesson's second step.
+  await inOrder(steps)(model, tab, 237);
+  expect(() => expectNothingLost(model, tab)).not.toThrow();
+});

@@ -6,7 +6,6 @@ import { openLastVisitRun, readLastVisitRun } from '../../../src/app/store/runs/
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { BrowserTab } from '../../support/browser-tab.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const crash = ({ page }: BrowserTab, node: string): void => page.dispatch({ do: 'kill', node });
 
@@ -28,8 +27,9 @@ describe('After a reload', () => {
     expect(fileOf(tab)).toBe(own);
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'Undo and Redo switch between two runs, skipping unmodified runs and individual actions',
+    { tags: 'slow' },
     async () => {
       const [tab, first] = openUsedTab();
       tab.page.startOver();
@@ -75,6 +75,7 @@ describe('After a reload', () => {
     ['scenario', 'scenario', 'returnToPreviousRun'],
   ] as const)(
     'an earlier release’s previous run (%s, before %s) is reached by %s',
+    { tags: 'slow' },
     async (first, second, wayBack) => {
       const [previous, open] = [first, second].map((kind, i) => {
         const old = new BrowserTab();

@@ -12,7 +12,6 @@ import { playsOf } from '../../../src/node/check/cases/case.js';
 import { simulatePlay } from '../../../src/node/check/failure-story.js';
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
 import { pageWith, SIMULATED_RUNS, worldOf, type RunMaker } from '../../support/kinds-of-run.js';
-import { sampleOf } from '../../support/sample.js';
 
 const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } }] as const;
 
@@ -42,7 +41,7 @@ function open(page: Raftarium, file: string): void {
   openRunDocument(page, parsed.value);
 }
 
-describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
+describe.each(Object.entries(GENERATED_RUNS))('After %s', { tags: 'slow' }, (_, makeRun) => {
   it.each<[string, (page: Raftarium) => void]>([
     [
       'a crash',
@@ -60,15 +59,10 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', (_, makeRun) => {
     expect(findLeader(worldOf(page))).not.toBeNull();
   });
 
-  it.each(
-    sampleOf([
-      ['with the mark', (text: string) => text],
-      [
-        'by a release without the mark',
-        (text: string) => text.replace(/,\s*"generated": true/, ''),
-      ],
-    ]),
-  )('a file that was saved %s gets short timers too', async (_how, convert) => {
+  it.each([
+    ['with the mark', (text: string) => text],
+    ['by a release without the mark', (text: string) => text.replace(/,\s*"generated": true/, '')],
+  ])('a file that was saved %s gets short timers too', async (_how, convert) => {
     const page = await pageWith(makeRun);
     open(page, convert(formatRunFile(toRunDocument(page))));
     page.dispatch({ do: 'heal-all' });

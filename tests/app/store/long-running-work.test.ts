@@ -8,7 +8,6 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
 import type { ValidationResult } from '../../../src/core/history/json-validators.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */
 const HUGE_RUN_LINK = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';
@@ -29,8 +28,8 @@ function waitForProgress(raftarium: Raftarium): Promise<void> {
 
 afterEach(() => vi.restoreAllMocks());
 
-describe('Opening a long run', () => {
-  it.runIf(IS_FULL_SIZE).each([
+describe('Opening a long run', { tags: 'slow' }, () => {
+  it.each([
     ['the user cancels', (raftarium: Raftarium) => raftarium.setLoadProgress(null)],
     ['a new run is started', (raftarium: Raftarium) => raftarium.startNewRun({ seed: 7 })],
   ])('stays responsive, and keeps the current run when %s', async (_, stop) => {

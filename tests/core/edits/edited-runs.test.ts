@@ -13,7 +13,6 @@ import {
 } from '../../../src/core/raft/capabilities.js';
 import { CURRENT_LEADER_ALIAS, type TimedCommand } from '../../../src/core/simulation/command.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 
 /** Every line of Figure 2, interpreted instead of built in. */
 const ALL_LINES_INTERPRETED = Object.fromEntries(
@@ -27,35 +26,40 @@ const readsAndTransfers = [500, 900, 1300, 1700].flatMap((at): readonly TimedCom
   { at: at + 1, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' } },
 ]);
 
-it('gives the same run with interpreted lines as with built-in rules, for any capabilities', () => {
-  fc.assert(
-    fc.property(
-      arbitraryFaultyOrigin,
-      fc.subarray([...CAPABILITY_NAMES]),
-      (faultyOrigin, names) => {
-        const agenda = [...(faultyOrigin.agenda ?? []), ...readsAndTransfers];
-        const origin = {
-          ...faultyOrigin,
-          agenda,
-          capabilities: withRequiredCapabilities(
-            areCapabilitiesCompatible(names) ? names : names.slice(0, -1),
-          ),
-        };
-        const [plain, edited] = [origin, { ...origin, edits: ALL_LINES_INTERPRETED }].map(
-          (variant) => {
-            const { world, feed } = playEvents(variant, 1500).branch(0).tip;
-            return JSON.stringify([world.servers, world.exchanges, [...feed]]);
-          },
-        );
-        expect(edited === plain).toBe(true);
-      },
-    ),
-    { numRuns: sampleSize(12) },
-  );
-});
+it(
+  'gives the same run with interpreted lines as with built-in rules, for any capabilities',
+  { tags: 'slow' },
+  () => {
+    fc.assert(
+      fc.property(
+        arbitraryFaultyOrigin,
+        fc.subarray([...CAPABILITY_NAMES]),
+        (faultyOrigin, names) => {
+          const agenda = [...(faultyOrigin.agenda ?? []), ...readsAndTransfers];
+          const origin = {
+            ...faultyOrigin,
+            agenda,
+            capabilities: withRequiredCapabilities(
+              areCapabilitiesCompatible(names) ? names : names.slice(0, -1),
+            ),
+          };
+          const [plain, edited] = [origin, { ...origin, edits: ALL_LINES_INTERPRETED }].map(
+            (variant) => {
+              const { world, feed } = playEvents(variant, 1500).branch(0).tip;
+              return JSON.stringify([world.servers, world.exchanges, [...feed]]);
+            },
+          );
+          expect(edited === plain).toBe(true);
+        },
+      ),
+      { numRuns: 12 },
+    );
+  },
+);
 
-it.each(sampleOf(Object.entries(BUG_REPROS)))(
+it.each(Object.entries(BUG_REPROS))(
   'gives the same run with interpreted lines in the repro of %s',
+  { tags: 'slow' },
   (_, run) => {
     const origin = runSetupOfRepro(null, run);
     const [plain, edited] = [origin, { ...origin, edits: ALL_LINES_INTERPRETED }].map((variant) => {

@@ -102,7 +102,7 @@ describe('an editable line', () => {
     },
   );
 
-  it.each(names)('never throws while it is half typed: %s', (name) => {
+  it.each(names)('never throws while it is half typed: %s', { tags: 'slow' }, (name) => {
     const { text } = EDITABLE_LINES[name];
     for (let at = 0; at <= text.length; at++) {
       const [before, after] = [text.slice(0, at), text.slice(at)];

@@ -11,7 +11,6 @@ import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { diskWithTerms } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
-import { sampleSize } from '../../support/sample.js';
 import { StillRun } from '../../support/still-run.js';
 
 const LINES = Object.keys(EDITABLE_LINES) as EditableLineName[];
@@ -52,14 +51,14 @@ it('offers each line of a handler the variables that the docs list for that hand
 
 /** Plays random runs, and returns the kinds of facts in each. */
 const runsWith = (edits: LineEdits): readonly string[] =>
-  Array.from({ length: sampleSize(100) }, (_, seed) => {
+  Array.from({ length: 100 }, (_, seed) => {
     const capabilities = [[], ['snapshots'] as const, ETCD_CAPABILITIES][seed % 3]!;
     const run = driveRandomly(new DrivenRun({ seed, capabilities, edits }, () => () => null), seed);
     return run.playedSteps.flatMap(({ after }) => after.event.facts.map(({ kind }) => kind)).join();
   });
 
 describe('a shared variable', { timeout: 60_000 }, () => {
-  it('can be read wherever its line is evaluated', () => {
+  it('can be read wherever its line is evaluated', { tags: 'slow' }, () => {
     const texts = LINES.map((line) => {
       const { text, type, handler } = EDITABLE_LINES[line];
       const numbers = lineVariablesOf(line)
@@ -76,12 +75,12 @@ describe('a shared variable', { timeout: 60_000 }, () => {
   it.each<[EditableLineName, EditableLineName]>([
     ['vote', 'up-to-date'],
     ['up-to-date', 'vote'],
-  ])('lets %s take over the condition of %s', (line, other) => {
+  ])('lets %s take over the condition of %s', { tags: 'slow' }, (line, other) => {
     const edits = {
       [line]: `(${EDITABLE_LINES[line].text}) and (${EDITABLE_LINES[other].text})`,
       [other]: 'true',
     };
-    for (let seed = 1; seed <= sampleSize(100); seed++) {
+    for (let seed = 1; seed <= 100; seed++) {
       const [actual, expected] = [edits, {}].map(
         (lines) =>
           driveRandomly(new DrivenRun({ seed, edits: lines }, () => () => null), seed).origin
@@ -104,7 +103,7 @@ describe('a shared variable', { timeout: 60_000 }, () => {
     [{ 'next-index': 'prevLogIndex' }, {}],
     [{ 'first-entry': 'currentTerm * (nextIndex - lastLogIndex)' }, {}],
     [{ 'ready-to-change': 'committedTerm = currentTerm and changed ≤ 1 and not isChanging' }, {}],
-  ])('gives %j the same runs as %j', (edits, reference) => {
+  ])('gives %j the same runs as %j', { tags: 'slow' }, (edits, reference) => {
     expect(runsWith(edits)).toEqual(runsWith(reference));
   });
 

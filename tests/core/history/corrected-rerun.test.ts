@@ -21,7 +21,6 @@ import type { SimulationCommand } from '../../../src/core/simulation/command.js'
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { playBugRepro } from '../../support/bug-repros.js';
-import { sampleOf } from '../../support/sample.js';
 
 const allBugs = Object.keys(BUG_REPROS) as BugName[];
 
@@ -53,8 +52,9 @@ function dropAndRerun(mistake: BugName, isTarget: (exchange: Exchange) => boolea
 }
 
 describe('a rerun with correct Raft', () => {
-  it.each(sampleOf(allBugs))(
+  it.each(allBugs)(
     'has no violation and leaves the original branch alone, for the bug %s',
+    { tags: 'slow' },
     (name) => {
       const { run, moment } = playBugRepro(name);
       const before = run.branch(0);
@@ -96,13 +96,17 @@ describe('a rerun with correct Raft', () => {
     expect(run.branches).toHaveLength(1);
   });
 
-  it.each(sampleOf(allBugs))('repeats all commands at the same times, for the bug %s', (name) => {
-    const { run, moment } = playBugRepro(name);
-    const corrected = rerunToEnd(run, 0, moment)!;
-    expect(commandsOf(run, corrected)).toEqual(commandsOf(run, run.branch(0)));
-    // Not longer than the run itself, apart from one more event in its last ms.
-    expect(corrected.tip.world.time).toBeLessThanOrEqual(moment.world.time);
-  });
+  it.each(allBugs)(
+    'repeats all commands at the same times, for the bug %s',
+    { tags: 'slow' },
+    (name) => {
+      const { run, moment } = playBugRepro(name);
+      const corrected = rerunToEnd(run, 0, moment)!;
+      expect(commandsOf(run, corrected)).toEqual(commandsOf(run, run.branch(0)));
+      // Not longer than the run itself, apart from one more event in its last ms.
+      expect(corrected.tip.world.time).toBeLessThanOrEqual(moment.world.time);
+    },
+  );
 
   it('returns null when no bug is active', () => {
     const run = new Run({ seed: 1 });

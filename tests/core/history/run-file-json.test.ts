@@ -33,7 +33,6 @@ import {
   problemInAllLanguages,
   arbitrarySampleDocument,
 } from '../../support/random-documents.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { words } from '../../support/words.js';
 
 const DEFAULT_VIEW: SavedPlaybackPosition = RUN_FILE_DEFAULTS.view;
@@ -61,7 +60,7 @@ function problemIn(value: unknown): ValidationProblem {
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('A run file', () => {
-  it('is read back as the run and the view that were written', () => {
+  it('is read back as the run and the view that were written', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(arbitraryDocument, (document) => {
         expect(read(viaJson(toRunFileJson(document.run, document.view)))).toEqual(document);
@@ -69,7 +68,7 @@ describe('A run file', () => {
     );
   });
 
-  it('replays to the same worlds after it is written and read', () => {
+  it('replays to the same worlds after it is written and read', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(arbitraryDocument, ({ run, view }) => {
         const opened = SavedRunReplayer.of(read(toRunFileJson(run, view)).run).run;
@@ -78,7 +77,7 @@ describe('A run file', () => {
           SavedRunReplayer.of(run).run.branches.map(({ tip }) => tip.world),
         );
       }),
-      { numRuns: sampleSize(20) },
+      { numRuns: 20 },
     );
   });
 
@@ -559,7 +558,7 @@ describe('A run file is rejected', () => {
     expect(problemIn(withBranchCount(most + 1))).toEqual(problem);
   });
 
-  it.runIf(IS_FULL_SIZE)('if it has more than 10,000 actions, in one branch or in all', () => {
+  it('if it has more than 10,000 actions, in one branch or in all', { tags: 'slow' }, () => {
     const most = RUN_FILE_LIMITS.actions;
     const problem = { kind: 'too-many', count: most + 1, most };
     const full = { events: most, actions: killActions(most) };
@@ -644,7 +643,7 @@ describe('Reading a run file', () => {
     );
   });
 
-  it('never throws when one value of a valid file is replaced', () => {
+  it('never throws when one value of a valid file is replaced', { tags: 'slow' }, () => {
     const other = fc.oneof(
       fc.jsonValue(),
       fc.constantFrom(undefined, null, -1, 0.5, 1e15, Number.NaN, '', 'S9', 'toString', [], {}),
@@ -656,7 +655,7 @@ describe('Reading a run file', () => {
         const other = replaceAt(value, paths[where % paths.length]!, by);
         expect(OUTCOMES).toContain(outcomeOf(other));
       }),
-      { numRuns: sampleSize(200) },
+      { numRuns: 200 },
     );
   });
 

@@ -13,7 +13,6 @@ import {
 } from '../../../src/core/simulation/command.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** A user's action. Nodes, messages and places are numbers, modulo the number available. */
@@ -338,7 +337,7 @@ function forAll(
       };
       check(playerOf(script), random);
     }),
-    { numRuns: sampleSize(numRuns) },
+    { numRuns: numRuns },
   );
 }
 
@@ -348,7 +347,7 @@ function shuffled(length: number, random: () => number): readonly number[] {
     .map(({ value }) => value);
 }
 
-describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
+describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
   it('returns the original moment for any event of any branch, in any order', () => {
     const coverage = { branches: 0, events: 0, kinds: new Set<string>() };
     forAll(20, ({ run, records }, random) => {
@@ -370,7 +369,6 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
       }
       expect(mismatches).toEqual([]);
     });
-    if (!IS_FULL_SIZE) return;
     // Ensures that the test is meaningful.
     expect(coverage.branches).toBeGreaterThan(40);
     expect(coverage.events).toBeGreaterThan(512);
@@ -631,12 +629,16 @@ describe('a script', () => {
     ['kill', 'you'],
   ];
 
-  it('runs its commands for the current time before a user’s command, and drops the later ones', () => {
-    const run = new Run(origin);
-    run.addAction(0, run.at(0, 0), { at: 0, command: kill });
-    while (run.branch(0).tip.world.time < 600) run.next(0, run.branch(0).tip);
-    expect(commandsOf(run, 0)).toEqual(asScripted);
-  });
+  it(
+    'runs its commands for the current time before a user’s command, and drops the later ones',
+    { tags: 'slow' },
+    () => {
+      const run = new Run(origin);
+      run.addAction(0, run.at(0, 0), { at: 0, command: kill });
+      while (run.branch(0).tip.world.time < 600) run.next(0, run.branch(0).tip);
+      expect(commandsOf(run, 0)).toEqual(asScripted);
+    },
+  );
 
   it.each([0, 1, 2])(
     'runs its commands for the current time first on a branch that forks after event %d',

@@ -33,26 +33,30 @@ describe('the lanes', () => {
     expect(later.timeline.lanes[index]).toBe(moment.timeline.lanes[index]);
   });
 
-  it('end with each node’s current term and role after every event of a run with faults', () => {
-    let moment = createFirstMoment({ seed: 3, nodes: 5, settings: { loss: 0.2 } });
-    const faults = ['time-out', 'kill', 'time-out', 'restart'] as const;
-    for (let events = 1; events < 2000; events++) {
-      moment =
-        events % 40 === 0
-          ? applyUserCommand(moment, {
-              do: faults[(events / 40) % 4]!,
-              node: `S${1 + ((events / 160) & 3)}`,
-            })
-          : nextMoment(moment);
-      const last = moment.timeline.lanes.map((lane) => lane.last());
-      const expected = moment.world.servers.map(({ node, status }) => ({
-        term: node.currentTerm,
-        role: status === 'down' ? status : roleOf(node),
-      }));
-      expect(last).toMatchObject(expected);
-    }
-    expect(moment.timeline.termPeriods.length).toBeGreaterThan(10);
-  });
+  it(
+    'end with each node’s current term and role after every event of a run with faults',
+    { tags: 'slow' },
+    () => {
+      let moment = createFirstMoment({ seed: 3, nodes: 5, settings: { loss: 0.2 } });
+      const faults = ['time-out', 'kill', 'time-out', 'restart'] as const;
+      for (let events = 1; events < 2000; events++) {
+        moment =
+          events % 40 === 0
+            ? applyUserCommand(moment, {
+                do: faults[(events / 40) % 4]!,
+                node: `S${1 + ((events / 160) & 3)}`,
+              })
+            : nextMoment(moment);
+        const last = moment.timeline.lanes.map((lane) => lane.last());
+        const expected = moment.world.servers.map(({ node, status }) => ({
+          term: node.currentTerm,
+          role: status === 'down' ? status : roleOf(node),
+        }));
+        expect(last).toMatchObject(expected);
+      }
+      expect(moment.timeline.termPeriods.length).toBeGreaterThan(10);
+    },
+  );
 
   it('show a crash and a restart', () => {
     const { id } = findLeader(firstLeaderMoment().world)!;

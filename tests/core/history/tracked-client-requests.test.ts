@@ -187,7 +187,7 @@ describe('A client', () => {
     );
   });
 
-  it('is the same after seeking to a moment as after playing to it', () => {
+  it('is the same after seeking to a moment as after playing to it', { tags: 'slow' }, () => {
     const run = new Run({ seed: 1 });
     let { tip } = run.branch(0);
     for (const [i, every] of [600, 20, 20, 700, 200].entries()) {

@@ -28,7 +28,6 @@ import {
   stepNode,
 } from '../../support/nodes.js';
 import { checkProgress } from '../../support/progress.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 describe('capabilities', () => {
@@ -75,16 +74,14 @@ function playSafely(one: CapabilityFaultScript): TestRun {
   return run;
 }
 
-describe('random faults', () => {
+describe('random faults', { tags: 'slow' }, () => {
   describe('with any capability or pair of capabilities', () => {
     let runs: readonly TestRun[] = [];
 
     beforeAll(() => {
-      const pairs = sampleOf(
-        CAPABILITY_NAMES.flatMap((one, i) =>
-          CAPABILITY_NAMES.slice(i).map((other) => [one, other]),
-        ).filter(areCapabilitiesCompatible),
-      );
+      const pairs = CAPABILITY_NAMES.flatMap((one, i) =>
+        CAPABILITY_NAMES.slice(i).map((other) => [one, other]),
+      ).filter(areCapabilitiesCompatible);
       const scripts = fc.sample(fc.noBias(arbitraryScriptWith(fc.constant([]))), pairs.length);
       runs = scripts.map((one, i) =>
         playCapabilityScript({ ...one, capabilities: withRequiredCapabilities(pairs[i]!) }),
@@ -96,7 +93,7 @@ describe('random faults', () => {
       expect(runs.flatMap((run) => run.factsOfKind('panicked'))).toEqual([]);
     });
 
-    it.runIf(IS_FULL_SIZE)('make use of the capabilities', () => {
+    it('make use of the capabilities', () => {
       const factKinds = new Set(runs.flatMap(({ facts }) => facts.map(({ kind }) => kind)));
       const used =
         'pre-vote-refused stepped-down timeout-now-sent read-confirmed read-by-lease snapshot-installed duplicate-skipped configured';
@@ -108,7 +105,7 @@ describe('random faults', () => {
     const recovers = fc.property(arbitraryScriptWith(arbitraryCapabilities), (one) => {
       expect(() => checkProgress(playSafely(one), one.seed)).not.toThrow();
     });
-    fc.assert(recovers, { numRuns: sampleSize(30) });
+    fc.assert(recovers, { numRuns: 30 });
   });
 });
 

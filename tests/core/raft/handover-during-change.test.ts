@@ -4,13 +4,12 @@ import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { ledByS1 } from '../../support/led-cluster.js';
 import { checkProgress } from '../../support/progress.js';
-import { sampleSize } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 const members = ['S1', 'S2', 'S3'];
 const all = [...members, 'S4'];
 
-describe('a leadership transfer 5 ms after a membership change', () => {
+describe('a leadership transfer 5 ms after a membership change', { tags: 'slow' }, () => {
   it.each<[CapabilityName, string[], string[], string]>([
     ['single-server', members, members, 'S2'],
     ['single-server', members, all, 'S2'],
@@ -18,7 +17,7 @@ describe('a leadership transfer 5 ms after a membership change', () => {
     ['joint-consensus', members, all, 'S2'],
     ['joint-consensus', members, ['S2', 'S3', 'S4'], 'S4'],
   ])('succeeds with %s, from %j to %j, and the change finishes', (capability, old, voters, to) => {
-    for (let seed = 1; seed <= sampleSize(100); seed++) {
+    for (let seed = 1; seed <= 100; seed++) {
       const run = new TestRun({
         seed,
         nodes: 4,
@@ -87,7 +86,7 @@ function limitsWith(...capabilities: readonly CapabilityName[]) {
 }
 
 describe('a removal with a follower far behind', () => {
-  it('stalls until the removed server is shut down', () => {
+  it('stalls until the removed server is shut down', { tags: 'slow' }, () => {
     expect(limitsWith()).toEqual(['removed-server']);
   });
 

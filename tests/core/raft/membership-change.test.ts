@@ -144,7 +144,7 @@ describe('a learner (D§4.2.1)', () => {
     expect(changeMembers(run, '123')).toMatchObject({ configuration: { learners: [] } });
   });
 
-  it('is not promoted if it cannot keep up', () => {
+  it('is not promoted if it cannot keep up', { tags: 'slow' }, () => {
     const run = cluster('learners', 'single-server');
     run.do({ do: 'link', from: 'S1', to: 'S4', latency: [480, 480], loss: null });
     run.do({ do: 'stream', to: 'S1', every: 90 });

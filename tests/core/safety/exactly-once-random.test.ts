@@ -1,10 +1,10 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { checkSafety, initialSafetyState } from '../../../src/core/safety/check-safety.js';
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import type { SimulationCommand, TimedCommand } from '../../../src/core/simulation/command.js';
 import { createWorld, type Origin, type World } from '../../../src/core/simulation/world.js';
 import { Dice } from '../../../src/teaching/model-check/dice.js';
-import { sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 const write = (command: string, sequence?: number, client = 'C1'): SimulationCommand => ({
@@ -75,7 +75,7 @@ function judge(origin: Origin): Outcome {
 }
 
 it('agrees with a count of executions on generated mistakes', { timeout: 120_000 }, () => {
-  const seeds = Array.from({ length: sampleSize(1000) }, (_, i) => 10_000 * SEED + i);
+  const seeds = Array.from({ length: 1000 }, (_, i) => 10_000 * SEED + i);
   const byOutcome: Record<Outcome, number[]> = { clean: [], found: [], missed: [], accused: [] };
   for (const seed of seeds) byOutcome[judge(randomRun(seed))].push(seed);
   const { clean, found, ...wrong } = byOutcome;

@@ -5,7 +5,6 @@ import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { checkByHand } from '../../support/by-hand/check-by-hand.js';
 import { randomCluster } from '../../support/driven-runs.js';
-import { sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** Returns the first problem in random runs, with its seed. `npm run soak -- --by-hand` shrinks it to a file. */
@@ -29,13 +28,13 @@ const withEdits = (origins: readonly Origin[], edits: LineEdits): readonly Origi
 
 const RUNS_WITH_READS = 100;
 
-describe('correct Raft, driven by hand at random', () => {
+describe('correct Raft, driven by hand at random', { tags: 'slow' }, () => {
   it('is safe and recovers, with any capabilities', () => {
-    expect(findProblem(clusters(sampleSize(1040)))).toBeNull();
+    expect(findProblem(clusters(1040))).toBeNull();
   });
 
   it('returns no stale value by ReadIndex', () => {
-    expect(findProblem(clusters(sampleSize(RUNS_WITH_READS), ['read-index']))).toBeNull();
+    expect(findProblem(clusters(RUNS_WITH_READS, ['read-index']))).toBeNull();
   });
 });
 
@@ -53,7 +52,7 @@ describe('the checks of runs by hand', () => {
     ['crash', [], BUG_EDITS['no-bounds-check']],
     ['no leader', [], { vote: 'false' }],
     ['no write on every member', [], { 'follower-commit': 'commitIndex' }],
-  ])('report "%s" when an edit causes it', (problem, capabilities, edits) => {
+  ])('report "%s" when an edit causes it', { tags: 'slow' }, (problem, capabilities, edits) => {
     expect(findProblem(withEdits(clusters(500, capabilities, 1), edits))).toContain(problem);
   });
 });

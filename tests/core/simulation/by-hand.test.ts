@@ -12,7 +12,6 @@ import {
   scriptOrigin,
 } from '../../support/capability-fault-scripts.js';
 import { WorldCollectingRun } from '../../support/fault-scripts.js';
-import { sampleSize } from '../../support/sample.js';
 import { StillRun } from '../../support/still-run.js';
 import type { TestRun } from '../../support/test-run.js';
 
@@ -175,36 +174,40 @@ const effectsOf = ({ event, exchanges }: World) => ({
     .map(({ to, path, request }) => ({ to, path, request })),
 });
 
-it('a timer that is fired early has the effects that it has when it runs out', () => {
-  let compared = 0;
-  const property = fc.property(arbitraryScriptWith(arbitraryCapabilities), (script) => {
-    const run = new WorldCollectingRun(scriptOrigin(script));
-    playCapabilityScript(script, run);
-    for (const world of run.worlds.filter((_, i) => i % 20 === 0)) {
-      for (const { node, timer, command } of listNextEventChoices(world).timers) {
-        // Nothing else may happen until the timer runs out.
-        const alone: World = {
-          ...world,
-          settings: { ...world.settings, snapshotAfter: 0 },
-          servers: world.servers.map((server) =>
-            server.id === node ? server : { ...server, status: 'paused' },
-          ),
-          exchanges: [],
-          stream: null,
-          weather: null,
-        };
-        const { node: state } = world.servers.find(({ id }) => id === node)!;
-        const isTie =
-          state.candidacy?.retryTimer.deadline === (state.electionTimer?.deadline ?? NaN);
-        if (nextDeadline(state) !== timer.deadline || timer.deadline <= world.time || isTie)
-          continue;
-        compared++;
-        expect(effectsOf(applyUserCommand(alone, { at: world.time, command }))).toEqual(
-          effectsOf(advanceWorldOneEvent(alone)),
-        );
+it(
+  'a timer that is fired early has the effects that it has when it runs out',
+  { tags: 'slow' },
+  () => {
+    let compared = 0;
+    const property = fc.property(arbitraryScriptWith(arbitraryCapabilities), (script) => {
+      const run = new WorldCollectingRun(scriptOrigin(script));
+      playCapabilityScript(script, run);
+      for (const world of run.worlds.filter((_, i) => i % 20 === 0)) {
+        for (const { node, timer, command } of listNextEventChoices(world).timers) {
+          // Nothing else may happen until the timer runs out.
+          const alone: World = {
+            ...world,
+            settings: { ...world.settings, snapshotAfter: 0 },
+            servers: world.servers.map((server) =>
+              server.id === node ? server : { ...server, status: 'paused' },
+            ),
+            exchanges: [],
+            stream: null,
+            weather: null,
+          };
+          const { node: state } = world.servers.find(({ id }) => id === node)!;
+          const isTie =
+            state.candidacy?.retryTimer.deadline === (state.electionTimer?.deadline ?? NaN);
+          if (nextDeadline(state) !== timer.deadline || timer.deadline <= world.time || isTie)
+            continue;
+          compared++;
+          expect(effectsOf(applyUserCommand(alone, { at: world.time, command }))).toEqual(
+            effectsOf(advanceWorldOneEvent(alone)),
+          );
+        }
       }
-    }
-  });
-  fc.assert(property, { numRuns: sampleSize(60) });
-  expect(compared).toBeGreaterThan(sampleSize(100));
-});
+    });
+    fc.assert(property, { numRuns: 60 });
+    expect(compared).toBeGreaterThan(100);
+  },
+);

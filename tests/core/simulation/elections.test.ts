@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
 
 describe('the first leader (§5.2, §9.3)', () => {
-  it.runIf(IS_FULL_SIZE)('is elected after about 205 ms, and in 99 % of runs within 450 ms', () => {
+  it('is elected after about 205 ms, and in 99 % of runs within 450 ms', { tags: 'slow' }, () => {
     const times = seeds
       .map((seed) => new TestRun({ seed, settings: { latency: [5, 20] } }).untilLeader().world.time)
       .toSorted((a, b) => a - b);
@@ -24,8 +23,8 @@ describe('the first leader (§5.2, §9.3)', () => {
     expect(followers.every((node) => roleOf(node) === 'follower')).toBe(true);
   });
 
-  it('prevents further elections for ten seconds without faults', () => {
-    for (const seed of seeds.slice(0, sampleSize(20))) {
+  it('prevents further elections for ten seconds without faults', { tags: 'slow' }, () => {
+    for (const seed of seeds.slice(0, 20)) {
       const run = new TestRun({ seed, nodes: 3 + 2 * (seed % 2) }).untilLeader().pass(200);
       const before = run.factsOfKind('election-started').length;
       run.pass(10_000);
@@ -35,23 +34,20 @@ describe('the first leader (§5.2, §9.3)', () => {
   });
 });
 
-describe('a healthy leader with 1 % of the messages lost', () => {
-  it.runIf(IS_FULL_SIZE)(
-    'is deposed about 0.7 times in 10 s, as one lost heartbeat can be enough',
-    () => {
-      // In 10 s, 200 heartbeats are sent, and 2 get lost. A third of the timeouts from 150–300 ms then expire before the
-      // next one arrives, after 200 ms.
-      const settings = { latency: [5, 20], loss: 0.01 } as const;
-      const elections = seeds.slice(0, 100).map((seed) => {
-        const run = new TestRun({ seed, settings }).untilLeader().pass(100);
-        const before = run.factsOfKind('election-started').length;
-        return run.pass(10_000).factsOfKind('election-started').length - before;
-      });
-      const mean = elections.reduce((sum, count) => sum + count) / elections.length;
-      expect(mean).toBeGreaterThan(0.4);
-      expect(mean).toBeLessThan(1.1);
-    },
-  );
+describe('a healthy leader with 1 % of the messages lost', { tags: 'slow' }, () => {
+  it('is deposed about 0.7 times in 10 s, as one lost heartbeat can be enough', () => {
+    // In 10 s, 200 heartbeats are sent, and 2 get lost. A third of the timeouts from 150–300 ms then expire before the
+    // next one arrives, after 200 ms.
+    const settings = { latency: [5, 20], loss: 0.01 } as const;
+    const elections = seeds.slice(0, 100).map((seed) => {
+      const run = new TestRun({ seed, settings }).untilLeader().pass(100);
+      const before = run.factsOfKind('election-started').length;
+      return run.pass(10_000).factsOfKind('election-started').length - before;
+    });
+    const mean = elections.reduce((sum, count) => sum + count) / elections.length;
+    expect(mean).toBeGreaterThan(0.4);
+    expect(mean).toBeLessThan(1.1);
+  });
 });
 
 describe('an election', () => {

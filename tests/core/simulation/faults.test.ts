@@ -168,7 +168,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
     expect(run.factsOfKind('call-failed')[0]).toMatchObject({ failure: 'timed-out', to: node });
   });
 
-  it('handles its queued messages in order of arrival when it resumes', () => {
+  it('handles its queued messages in order of arrival when it resumes', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 10; seed++) {
       const run = new TestRun({ seed, nodes: 5, settings: { latency: [1, 120] } }).untilLeader(
         5000,

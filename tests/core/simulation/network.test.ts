@@ -6,7 +6,6 @@ import {
 import { EXCHANGE_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
 import { TestRun } from '../../support/test-run.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** Every world of a run up to a time. */
 function worlds(run: TestRun, until: number): readonly World[] {
@@ -66,7 +65,7 @@ describe('a message', () => {
     }
   });
 
-  it.each(sampleOf([0, 0.1, 0.5]))('is lost at the configured rate of %d', (loss) => {
+  it.each([0, 0.1, 0.5])('is lost at the configured rate of %d', { tags: 'slow' }, (loss) => {
     const run = new TestRun({ seed: 11, settings: { loss } });
     let sent = 0;
     for (const { event } of worlds(run, 60_000)) {

@@ -5,7 +5,6 @@ import {
   type NextEventChoices,
 } from '../../../src/core/simulation/next-event-choices.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
-import { sampleSize } from '../../support/sample.js';
 import { formatMessageEnds, TestRun } from '../../support/test-run.js';
 
 const choices = (run: TestRun) => listNextEventChoices(run.world);
@@ -105,7 +104,7 @@ describe('a run in which the user picks each event', { timeout: 600_000 }, () =>
     expect(run.world.time).toBe(0);
   });
 
-  it('never has a choice refused, and never violates safety', () => {
+  it('never has a choice refused, and never violates safety', { tags: 'slow' }, () => {
     const picks = fc.array(fc.nat(1000), { minLength: 60, maxLength: 120, size: 'max' });
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(3, 5), picks, (seed, nodes, picks) => {
@@ -119,7 +118,7 @@ describe('a run in which the user picks each event', { timeout: 600_000 }, () =>
         expect(run.world.time).toBe(0);
         expect(run.safety.violations).toEqual([]);
       }),
-      { numRuns: sampleSize(30), seed: 1 },
+      { numRuns: 30, seed: 1 },
     );
   });
 });

@@ -40,7 +40,7 @@ describe('the random fault generator', () => {
     ]);
   });
 
-  it('causes faults at a rate proportional to its strength', () => {
+  it('causes faults at a rate proportional to its strength', { tags: 'slow' }, () => {
     const counts = [0.1, 0.3, 1].map(
       (strength) => faultsIn(withRandomFaults(3, strength), 10_000).length,
     );
@@ -51,22 +51,26 @@ describe('the random fault generator', () => {
     expect(Math.abs(low - 50)).toBeLessThan(25);
   });
 
-  it('causes every fault that Raft must survive, but no lost disks or bugs', () => {
-    const kinds = new Set(faultsIn(withRandomFaults(1, 1), 20_000).map((fault) => fault.do));
-    expect([...kinds].toSorted()).toEqual([
-      'cut',
-      'delay',
-      'drop',
-      'duplicate',
-      'freeze',
-      'heal',
-      'kill',
-      'restart',
-      'thaw',
-    ]);
-  });
+  it(
+    'causes every fault that Raft must survive, but no lost disks or bugs',
+    { tags: 'slow' },
+    () => {
+      const kinds = new Set(faultsIn(withRandomFaults(1, 1), 20_000).map((fault) => fault.do));
+      expect([...kinds].toSorted()).toEqual([
+        'cut',
+        'delay',
+        'drop',
+        'duplicate',
+        'freeze',
+        'heal',
+        'kill',
+        'restart',
+        'thaw',
+      ]);
+    },
+  );
 
-  it('keeps a majority of the processes running', () => {
+  it('keeps a majority of the processes running', { tags: 'slow' }, () => {
     const run = withRandomFaults(4, 1);
     run.until(({ world: { servers, time } }) => {
       expect(servers.filter(({ status }) => status === 'up').length).toBeGreaterThanOrEqual(3);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -6,7 +7,6 @@ import {
   type FaultScript,
 } from '../../support/fault-scripts.js';
 import { checkProgress } from '../../support/progress.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
@@ -14,7 +14,7 @@ function assertForAll(numRuns: number, check: (script: FaultScript) => void): vo
   const { failed, counterexample, errorInstance } = fc.check(
     fc.property(arbitraryFaultScript, check),
     {
-      numRuns: sampleSize(numRuns),
+      numRuns: numRuns,
     },
   );
   if (!failed) return;
@@ -35,7 +35,6 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
         if ('reason' in fact && fact.reason) occurred.add(fact.reason);
       }
     });
-    if (!IS_FULL_SIZE) return;
     // Ensures that the test is meaningful.
     const decisions = 'committed entries-deleted next-index-lowered votes-requested-again';
     const refusals = 'stale-term already-voted log-behind no-entry other-term';

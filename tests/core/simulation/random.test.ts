@@ -4,7 +4,6 @@ import {
   RandomPurpose,
   scaleToIntegerRange,
 } from '../../../src/core/simulation/random.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const samples = Array.from({ length: 20_000 }, (_, time) =>
   seededRandom(7, RandomPurpose.loss, 0, 1, time),
@@ -29,7 +28,7 @@ describe('a seeded random value', () => {
     expect(new Set(draws).size).toBe(draws.length);
   });
 
-  it.runIf(IS_FULL_SIZE)('is uniformly distributed from 0 to below 1', () => {
+  it('is uniformly distributed from 0 to below 1', { tags: 'slow' }, () => {
     const tenths = Array.from({ length: 10 }, () => 0);
     for (const sample of samples) {
       expect(sample >= 0 && sample < 1).toBe(true);

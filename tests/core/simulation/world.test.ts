@@ -59,7 +59,7 @@ describe('a new world', () => {
 });
 
 describe('the same seed and the same commands', () => {
-  it('lead to the same worlds at every event', () => {
+  it('lead to the same worlds at every event', { tags: 'slow' }, () => {
     const one = events(createWorld(busy), 3000);
     const two = events(createWorld(busy), 3000);
     let count = 0;

@@ -20,7 +20,7 @@ const withKeys = (count: number) =>
     PersistentMap.empty,
   );
 
-it('has the values, size and JSON of a plain object in every version', () => {
+it('has the values, size and JSON of a plain object in every version', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(changesArbitrary, (changes) => {
       let map: PersistentMap<number> = PersistentMap.empty;

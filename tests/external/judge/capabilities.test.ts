@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
@@ -12,7 +13,6 @@ import {
 import { WorldCollectingRun } from '../../support/fault-scripts.js';
 import { judgeTexts, replayTraceWorlds, formatOwnTrace } from '../../support/traces.js';
 import { rewriteInStyle, STUDENT_LOG_STYLES } from './student-log-styles.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** `RUNS=300` checks more. */
 const RUNS = Number(process.env['RUNS'] ?? 3);
@@ -52,12 +52,10 @@ const displayedState = (worlds: readonly World[]) => ({
 });
 
 describe('a simulated run that is written as a trace and parsed again', () => {
-  it.each(
-    sampleOf([
-      ['any capabilities', arbitraryCapabilities],
-      ['snapshots and members', fc.constant(['snapshots', 'learners', 'joint-consensus'] as const)],
-    ]),
-  )('has no findings and replays to the same state, with %s', (_, names) => {
+  it.each([
+    ['any capabilities', arbitraryCapabilities],
+    ['snapshots and members', fc.constant(['snapshots', 'learners', 'joint-consensus'] as const)],
+  ])('has no findings and replays to the same state, with %s', (_, names) => {
     for (const worlds of runsWith(names)) {
       const text = formatOwnTrace(worlds);
       expect(firstFindingIn(text)).toEqual([]);
@@ -67,7 +65,7 @@ describe('a simulated run that is written as a trace and parsed again', () => {
 
   let texts: readonly string[] | undefined;
 
-  it.each(sampleOf(Object.entries(STUDENT_LOG_STYLES)))(
+  it.each(Object.entries(STUDENT_LOG_STYLES))(
     'has no findings when written like a student’s log with %s',
     (_, style) => {
       texts ??= Array.from(runsWith(fc.constant(['snapshots'])), formatOwnTrace);

@@ -5,7 +5,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { judge } from '../../../src/api/judge.js';
 import { traceFindingWords } from '../../../src/i18n/catalogs/trace-findings.js';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
-import { sampleOf } from '../../support/sample.js';
 
 const words = traceFindingWords.en;
 const blank = { role: 'follower', currentTerm: 0, votedFor: -1, log: [], commitIndex: 0 };
@@ -139,17 +138,22 @@ const etcd = (msg: string) =>
   JSON.stringify({ level: 'info', ts: '2026-01-01T00:00:00.000Z', caller: 'a.go:1', msg });
 const hashicorp = (message: string) => `2026-01-01T00:00:00.000Z [INFO]  raft: ${message}`;
 
-describe('a server’s log whose first election follows thousands of other lines', () => {
-  it.each(
-    sampleOf([
+describe(
+  'a server’s log whose first election follows thousands of other lines',
+  { tags: 'slow' },
+  () => {
+    it.each([
       ['etcd', etcd('finished scheduled compaction'), etcd('a1 became leader at term 3')],
       [
         'hashicorp/raft',
         hashicorp('compacting logs: from=1 to=2'),
         hashicorp('entering leader state: leader="Node at a:1 [Leader]"'),
       ],
-    ]),
-  )('is read for %s', (_, other, election) => {
-    expect(judge(`${other}\n`.repeat(4500) + election)).toMatchObject({ checked: true, wrong: [] });
-  });
-});
+    ])('is read for %s', (_, other, election) => {
+      expect(judge(`${other}\n`.repeat(4500) + election)).toMatchObject({
+        checked: true,
+        wrong: [],
+      });
+    });
+  },
+);

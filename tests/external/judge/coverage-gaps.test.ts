@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { UncheckedAspect } from '../../../src/external/judge/coverage-gaps.js';
 import { judgeTexts, summarizeFindings } from '../../support/traces.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** A line as an object, with its server's whole state. */
 type Line = Readonly<Record<string, unknown>> & {
@@ -42,8 +41,9 @@ const KINDS = ['start', 'timeout', 'send', 'request', 'reply', 'command', 'stop'
 describe('an incomplete trace', () => {
   const correct = sample('right');
 
-  it.each(sampleOf(KINDS))(
+  it.each(KINDS)(
     'has no findings when %s lines are missing, or are the only lines',
+    { tags: 'slow' },
     (kind) => {
       expect(
         summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev !== kind)))),
@@ -56,12 +56,13 @@ describe('an incomplete trace', () => {
 
   it.each(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex', 'deadline'])(
     'has no findings when the field %s is missing',
+    { tags: 'slow' },
     (field) => {
       expect(summarizeFindings(judgeTexts(withoutField(correct, field)))).toEqual([]);
     },
   );
 
-  it('lists the aspects that could not be checked', () => {
+  it('lists the aspects that could not be checked', { tags: 'slow' }, () => {
     expect(gapsOf(toNdjson(correct))).toEqual([]);
     expect(gapsOf(withoutField(correct, 'log'))).toEqual(['logs']);
     expect(gapsOf(toNdjson(correct.filter(({ ev }) => ev !== 'reply')))).toEqual(['answers']);

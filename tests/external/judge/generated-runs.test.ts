@@ -1,6 +1,6 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Divergence } from '../../../src/external/judge/finding.js';
-import { sampleOf } from '../../support/sample.js';
 import { judgeTexts } from '../../support/traces.js';
 import { recordGeneratedRun } from './generated-runs.js';
 import { DESIGNS, type Mistake, type Trait } from './generated-server.js';
@@ -44,11 +44,11 @@ const MISTAKES: readonly (readonly [Mistake, Divergence['kind'], seed: number])[
 ];
 
 describe('a recording of generated servers under faults', () => {
-  it.each(sampleOf(MISTAKES))('reports the mistake %s as %s', (mistake, kind, seed) => {
+  it.each(MISTAKES)('reports the mistake %s as %s', (mistake, kind, seed) => {
     expect(errorKindsOf(mistake, seed)).toContain(kind);
   });
 
-  it.each(sampleOf(DESIGNS))('has no errors with the correct design %s', (design) => {
+  it.each(DESIGNS)('has no errors with the correct design %s', (design) => {
     expect([...errorKindsOf(design, 1), ...errorKindsOf(design, 2)]).toEqual([]);
   });
 });

@@ -8,7 +8,6 @@ import {
   playFaultScript,
   arbitraryFaultScript,
 } from '../../support/fault-scripts.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 import {
   firstWorldWithFinding,
   firstDivergentWorld,
@@ -21,14 +20,14 @@ import {
 
 describe('a simulated run that is written as a trace and parsed again', () => {
   // `npm run soak` judges a thousand of them.
-  it('has no findings under random faults', () => {
+  it('has no findings under random faults', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(arbitraryFaultScript, (one) => {
         const run = new WorldCollectingRun({ seed: one.seed, nodes: one.nodes });
         playFaultScript(one, run);
         expect(summarizeFindings(judgeTexts(formatOwnTrace(run.worlds)))).toEqual([]);
       }),
-      { numRuns: sampleSize(12) },
+      { numRuns: 12 },
     );
   });
 
@@ -60,7 +59,7 @@ const FOUND_AT_OTHER_EVENT: Partial<Record<BugName, string>> = {
   'commits-blindly': 'nothing',
 };
 
-describe.each(sampleOf(FIGURE_2_BUG_NAMES))('a run with the bug %s', (bug) => {
+describe.each(FIGURE_2_BUG_NAMES)('a run with the bug %s', { tags: 'slow' }, (bug) => {
   const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
 
   it('has its first finding at the event that the engine marks as wrong', () => {
@@ -80,16 +79,14 @@ describe.each(sampleOf(FIGURE_2_BUG_NAMES))('a run with the bug %s', (bug) => {
   });
 });
 
-describe('a run with a bug in snapshots or members', () => {
-  it.each(
-    sampleOf([
-      ['old-snapshot-installed', 'snapshot-deletes'],
-      ['one-majority', 'committed-by-few'],
-      ['removed-leader-counts-itself', 'committed-by-few'],
-      ['learner-stands', 'elected-by-few'],
-      ['no-joint', 'promise-broken'],
-    ] as const),
-  )('%s is judged as %s', (bug, kind) => {
+describe('a run with a bug in snapshots or members', { tags: 'slow' }, () => {
+  it.each([
+    ['old-snapshot-installed', 'snapshot-deletes'],
+    ['one-majority', 'committed-by-few'],
+    ['removed-leader-counts-itself', 'committed-by-few'],
+    ['learner-stands', 'elected-by-few'],
+    ['no-joint', 'promise-broken'],
+  ] as const)('%s is judged as %s', (bug, kind) => {
     const { findings } = judgeTexts(
       formatOwnTrace(simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500)),
     );

@@ -4,7 +4,6 @@ import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import { sampleSize } from '../../support/sample.js';
 import { SimulatedProcesses, type EventArrival } from '../../support/simulated-processes.js';
 import { arrivalsWhenAttachedLate, type Absence } from '../../support/late-attach.js';
 import { playLiveRun } from '../../support/live-runs.js';
@@ -47,14 +46,14 @@ function simulate(seed: number, actions: readonly Action[]): readonly EventArriv
   return processes.arrivals;
 }
 
-describe('A live run of a correct cluster', () => {
+describe('A live run of a correct cluster', { tags: 'slow' }, () => {
   it('reports no violation when the page attaches late or loses contact with nodes', () => {
     fc.assert(
       fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, actions, since, outages) => {
         const run = playLiveRun(arrivalsWhenAttachedLate(simulate(seed, actions), since, outages));
         expect(run.tip.safety.violations).toEqual([]);
       }),
-      { numRuns: sampleSize(60) },
+      { numRuns: 60 },
     );
   });
 });

@@ -32,19 +32,23 @@ function simulateCrash(): SimulatedProcesses {
 describe('The outcome headlines of a live cluster', () => {
   const { arrivals } = simulateCrash();
 
-  it.each([0, 1500, 3500])('are true if the page attaches after %i ms', (since) => {
-    const moments = liveMoments(playLiveRun(arrivalsWhenAttachedLate(arrivals, since)));
-    const outcomes = new Map(
-      moments.map((moment) => [moment.world, findRequestOutcome(moment) ?? findOutcome(moment)]),
-    );
-    const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
-    for (const scene of scenesOf(outcomes.keys(), { isObserved: true })) {
-      const outcome = outcomes.get(scene.after);
-      if (outcome) checker.check(outcomeHeadlinePhrases(outcome), scene, 'live');
-    }
-    expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
-    expect([...outcomes.values()].at(-1)).toMatchObject({ kind: 'committed' });
-  });
+  it.each([0, 1500, 3500])(
+    'are true if the page attaches after %i ms',
+    { tags: 'slow' },
+    (since) => {
+      const moments = liveMoments(playLiveRun(arrivalsWhenAttachedLate(arrivals, since)));
+      const outcomes = new Map(
+        moments.map((moment) => [moment.world, findRequestOutcome(moment) ?? findOutcome(moment)]),
+      );
+      const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
+      for (const scene of scenesOf(outcomes.keys(), { isObserved: true })) {
+        const outcome = outcomes.get(scene.after);
+        if (outcome) checker.check(outcomeHeadlinePhrases(outcome), scene, 'live');
+      }
+      expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
+      expect([...outcomes.values()].at(-1)).toMatchObject({ kind: 'committed' });
+    },
+  );
 
   it('say that the write survived the leader’s crash', () => {
     expect(liveMoments(playLiveRun(arrivals)).map(findOutcome)).toContainEqual(

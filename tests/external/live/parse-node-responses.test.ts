@@ -12,7 +12,6 @@ import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js'
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { displayedTimerOf } from '../../../src/app/diagrams/stage/timer-display.js';
 import { languages } from '../../support/languages.js';
-import { sampleSize } from '../../support/sample.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 import { liveMoments, playLiveRun } from '../../support/live-runs.js';
 
@@ -120,7 +119,7 @@ describe('A reported step', () => {
     expect(read?.facts).toEqual(step?.facts);
   });
 
-  it('never makes the live run throw when it is randomly corrupted', () => {
+  it('never makes the live run throw when it is randomly corrupted', { tags: 'slow' }, () => {
     const places = array(nat({ max: 40 }), { minLength: 1, maxLength: 5 });
     const values = oneof(jsonValue(), constantFrom(-1, 1e9, 'S1', [], {}, null));
     assert(
@@ -136,7 +135,7 @@ describe('A reported step', () => {
         });
         expect(playLiveRun(heard).tip.world.servers).toHaveLength(3);
       }),
-      { numRuns: sampleSize(60) },
+      { numRuns: 60 },
     );
   });
 });
@@ -167,26 +166,32 @@ describe('A reported fact', () => {
     },
   );
 
-  it('has a complete sentence in every language if it is accepted after random corruption', () => {
-    const lines = steps.filter((step) => step.facts.length > 0);
-    const values = [undefined, null, -1, 0.5, 1e300, 'S9', '__proto__', true, [], {}, [null]];
-    const random = seeded(1);
-    const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
-    let factCount = 0;
-    for (let i = 0; i < sampleSize(10_000); i++) {
-      const line = JSON.parse(JSON.stringify(pick(lines))) as NodeStepEvent;
-      const path = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(POSITIONS));
-      damage(random() < 0.5 ? line.facts : line, path, pick(values));
-      for (const fact of parseStepEvent(JSON.stringify(line))?.facts ?? []) {
-        expect(factPriority(fact)).toBeGreaterThanOrEqual(0);
-        for (const { facts: sentences } of Object.values(languages)) {
-          expect(formatFactHeadline(sentences, fact).title).not.toMatch(/undefined|object Object/);
+  it(
+    'has a complete sentence in every language if it is accepted after random corruption',
+    { tags: 'slow' },
+    () => {
+      const lines = steps.filter((step) => step.facts.length > 0);
+      const values = [undefined, null, -1, 0.5, 1e300, 'S9', '__proto__', true, [], {}, [null]];
+      const random = seeded(1);
+      const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
+      let factCount = 0;
+      for (let i = 0; i < 10_000; i++) {
+        const line = JSON.parse(JSON.stringify(pick(lines))) as NodeStepEvent;
+        const path = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(POSITIONS));
+        damage(random() < 0.5 ? line.facts : line, path, pick(values));
+        for (const fact of parseStepEvent(JSON.stringify(line))?.facts ?? []) {
+          expect(factPriority(fact)).toBeGreaterThanOrEqual(0);
+          for (const { facts: sentences } of Object.values(languages)) {
+            expect(formatFactHeadline(sentences, fact).title).not.toMatch(
+              /undefined|object Object/,
+            );
+          }
+          factCount++;
         }
-        factCount++;
       }
-    }
-    expect(factCount).toBeGreaterThan(sampleSize(5000));
-  });
+      expect(factCount).toBeGreaterThan(5000);
+    },
+  );
 });
 
 const POSITIONS = Array.from({ length: 12 }, (_, i) => i);

@@ -7,7 +7,6 @@ import { toSnapshotEvent } from '../../support/late-attach.js';
 import { factTrait } from '../../../src/core/history/fact-traits.js';
 import { SimulatedProcesses, type EventArrival } from '../../support/simulated-processes.js';
 import { liveMoments, liveFactsOfKind, playLiveRun } from '../../support/live-runs.js';
-import { sampleOf } from '../../support/sample.js';
 
 function withLeader(): SimulatedProcesses {
   return new SimulatedProcesses({ seed: 1 })
@@ -343,8 +342,9 @@ describe('The live edge', () => {
     expect(now - 10 - run.liveEdge).toBeLessThan(MIN_DISPLAY_DELAY_MS + 20);
   });
 
-  it.each(sampleOf([0, 100, 240, 700, 3000]))(
+  it.each([0, 100, 240, 700, 3000])(
     'stays a quarter of a second behind when the page was busy for its first %i ms',
+    { tags: 'slow' },
     (busyUntil) => {
       const found = displayDelays(busyUntil);
       expect(found).toHaveLength(10);

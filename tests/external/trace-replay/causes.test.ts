@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
 import { Run } from '../../../src/core/history/run.js';
@@ -5,7 +6,6 @@ import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const END = 2000;
 const KINDS: readonly string[] = ['vote-granted', 'became-leader', 'leader-recognised'];
@@ -38,7 +38,7 @@ function recordedRun(text: string): Run {
 describe('a recorded election', () => {
   const text = formatOwnTrace(simulateWorlds(origin, END));
 
-  it.runIf(IS_FULL_SIZE)('has the same causes as the simulated one', () => {
+  it('has the same causes as the simulated one', () => {
     const simulated = elections(new Run(origin));
     expect(simulated.length).toBeGreaterThan(5);
     expect(elections(recordedRun(text))).toEqual(simulated);

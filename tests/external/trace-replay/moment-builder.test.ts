@@ -19,7 +19,6 @@ import {
   playFaultScript,
   arbitraryFaultScript,
 } from '../../support/fault-scripts.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
 /** All moments of a recording. */
@@ -72,7 +71,7 @@ const comparedFacts = (worlds: readonly World[]) =>
       .map((fact) => [time, fact]),
   );
 
-describe('a simulated run that is replayed from its trace', () => {
+describe('a simulated run that is replayed from its trace', { tags: 'slow' }, () => {
   it('has the same states at every time, under random faults', () => {
     fc.assert(
       fc.property(arbitraryFaultScript, (one) => {
@@ -87,14 +86,14 @@ describe('a simulated run that is replayed from its trace', () => {
         });
         expect(same.map(statesIn).join('\n')).toBe(worlds.map(statesIn).join('\n'));
       }),
-      { numRuns: sampleSize(6) },
+      { numRuns: 6 },
     );
   });
 
   // No recording shows how often one voter was counted.
   const shown = FIGURE_2_BUG_NAMES.filter((name) => name !== 'votes-counted-twice');
 
-  it.each(sampleOf(shown as BugName[]))(
+  it.each(shown as BugName[])(
     'has the same facts, including the flags on wrong steps, with the bug %s',
     (bug) => {
       const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
@@ -124,7 +123,7 @@ describe('a trace with only roles and terms', () => {
   });
 });
 
-describe('a trace with impossible values', () => {
+describe('a trace with impossible values', { tags: 'slow' }, () => {
   const lines = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').trim().split('\n');
   const corruption = fc.record({
     line: fc.nat(lines.length - 1),
@@ -152,7 +151,7 @@ describe('a trace with impossible values', () => {
           expect(moment.world.time).toBeGreaterThanOrEqual(from.world.time);
         }
       }),
-      { numRuns: sampleSize(60) },
+      { numRuns: 60 },
     );
   });
 });

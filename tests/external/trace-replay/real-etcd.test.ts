@@ -13,22 +13,25 @@ import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops
 import { expectationsOfStops } from '../../../src/teaching/scenarios/scenario-stops.js';
 import { findUntrueSentencesIn } from '../../node/etcd/untrue-sentences.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
-it('The recorded etcd loses its leader and elects another, without findings', async () => {
-  const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
-  expect(judgeTexts(text).findings).toEqual([]);
-  const facts = replayTraceWorlds(text).flatMap(({ event }) => event.facts);
-  expect(facts.filter((fact) => 'despite' in fact)).toEqual([]);
-  const story = facts.flatMap((fact) =>
-    fact.kind === 'became-leader' || fact.kind === 'killed' ? fact.node : [],
-  );
-  const [first] = story;
-  expect(story.map((node) => node === first)).toEqual([true, true, false]);
-  const after = facts.slice(facts.findIndex(({ kind }) => kind === 'killed'));
-  const steps = after.filter(({ kind }) => /^(pre-vote|election)-started$/.test(kind));
-  expect(steps.at(0)?.kind).toBe('pre-vote-started');
-});
+it(
+  'The recorded etcd loses its leader and elects another, without findings',
+  { tags: 'slow' },
+  async () => {
+    const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
+    expect(judgeTexts(text).findings).toEqual([]);
+    const facts = replayTraceWorlds(text).flatMap(({ event }) => event.facts);
+    expect(facts.filter((fact) => 'despite' in fact)).toEqual([]);
+    const story = facts.flatMap((fact) =>
+      fact.kind === 'became-leader' || fact.kind === 'killed' ? fact.node : [],
+    );
+    const [first] = story;
+    expect(story.map((node) => node === first)).toEqual([true, true, false]);
+    const after = facts.slice(facts.findIndex(({ kind }) => kind === 'killed'));
+    const steps = after.filter(({ kind }) => /^(pre-vote|election)-started$/.test(kind));
+    expect(steps.at(0)?.kind).toBe('pre-vote-started');
+  },
+);
 
 it('The caption for a recorded etcd heartbeat does not claim that logs were compared', async () => {
   const beats = (await recordedWorlds())
@@ -44,7 +47,7 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
 const UNCHECKABLE =
   /^\d+ of \d+ [^,]*(timer|nextIndex|no.longer.ask|reply-too-late|keep term|accepts-heartbeat|append-entries: return)/;
 
-it.runIf(IS_FULL_SIZE)('Every checkable sentence about the etcd recording is true', async () => {
+it('Every checkable sentence about the etcd recording is true', { tags: 'slow' }, async () => {
   const context = { heartbeats: new WeakSet(), stalls: [] };
   const { said, untrue } = findUntrueSentencesIn(await recordedWorlds(), context);
   expect(untrue.filter((line) => !UNCHECKABLE.test(line))).toEqual([]);
@@ -69,8 +72,9 @@ it('The simulation elects a new leader when the user crashes the recorded one', 
   expect(findLeader(moment.world)?.id).toMatch(/S[23]/);
 });
 
-it.each(sampleOf([4500, 5000, 11_000, 14_000]))(
+it.each([4500, 5000, 11_000, 14_000])(
   'An action at %i ms keeps its time, also when it is replayed',
+  { tags: 'slow' },
   async (at) => {
     const run = await recordedRun();
     const command = { do: 'kill', node: 'S2' } as const;
@@ -92,7 +96,7 @@ it('A recording states no outcomes, because it does not show which links work', 
   expect(new Set(outcomes)).toEqual(new Set([null]));
 });
 
-it('The claims at the recording’s stops hold', async () => {
+it('The claims at the recording’s stops hold', { tags: 'slow' }, async () => {
   const run = await recordedRun();
   const story = RECORDING_STOPS['real-etcd'];
   const claims = expectationsOfStops(story);

@@ -4,15 +4,19 @@ import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/t
 
 const text = formatOwnTrace(simulateWorlds({ seed: 2 }, 1000));
 
-test('A long server name is replaced everywhere by S and an unused number', () => {
-  const long = text.replaceAll('"S1"', '"10.0.0.1:7001"').replaceAll('"S2"', '"db-two"');
-  const { trace, names } = shortenServerNames(parseTraceTexts(long));
-  expect([...names]).toEqual([
-    ['10.0.0.1:7001', 'S1'],
-    ['db-two', 'S2'],
-  ]);
-  expect(trace).toEqual(parseTraceTexts(text));
-});
+test(
+  'A long server name is replaced everywhere by S and an unused number',
+  { tags: 'slow' },
+  () => {
+    const long = text.replaceAll('"S1"', '"10.0.0.1:7001"').replaceAll('"S2"', '"db-two"');
+    const { trace, names } = shortenServerNames(parseTraceTexts(long));
+    expect([...names]).toEqual([
+      ['10.0.0.1:7001', 'S1'],
+      ['db-two', 'S2'],
+    ]);
+    expect(trace).toEqual(parseTraceTexts(text));
+  },
+);
 
 test('Short server names stay unchanged', () => {
   const trace = parseTraceTexts(text);

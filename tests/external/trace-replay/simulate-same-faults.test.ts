@@ -5,7 +5,6 @@ import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simul
 import { advanceWorldToTime } from '../../../src/core/simulation/advance-world.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
-import { sampleOf } from '../../support/sample.js';
 
 const SETTINGS = { heartbeatInterval: 100, electionTimeout: [1000, 2000] } as const;
 
@@ -34,8 +33,9 @@ function liveRunWith(faults: readonly Fault[]): RunSource {
 }
 
 describe('Simulating the faults of a live run', () => {
-  it.each(sampleOf(['S1 S2 S1', 'S1 S2 S3', 'S1 S3 S1', 'S1 S3 S2', 'S3 S1 S2']))(
+  it.each(['S1 S2 S1', 'S1 S2 S3', 'S1 S3 S1', 'S1 S3 S2', 'S3 S1 S2'])(
     'stops the leaders %s, as in the live run',
+    { tags: 'slow' },
     (names) => {
       const leaders = names.split(' ');
       const faults = leaders.flatMap((leader, i): Fault[] => [

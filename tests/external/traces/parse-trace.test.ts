@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
 import { parseTrace } from '../../../src/external/traces/parse-trace.js';
 import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from '../../../src/external/traces/trace.js';
-import { sampleSize } from '../../support/sample.js';
 import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /** Lines in our own format. */
@@ -215,7 +214,7 @@ describe('a damaged file', () => {
   });
 
   // Ten thousand with `SEED=1` to `SEED=20`.
-  it('never makes the parser or the judge throw', () => {
+  it('never makes the parser or the judge throw', { tags: 'slow' }, () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
     const oddValue = fc.constantFrom(
       'null',
@@ -242,7 +241,7 @@ describe('a damaged file', () => {
         const findings = reading.ok ? judgeTrace(reading.trace).findings : [];
         expect(findings).toBeInstanceOf(Array);
       }),
-      { numRuns: sampleSize(200) },
+      { numRuns: 200 },
     );
   });
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { FIGURE_2_BUG_NAMES, withBug, type BugName } from '../../../src/core/edits/bugs.js';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';

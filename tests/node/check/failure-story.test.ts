@@ -13,7 +13,6 @@ import {
   parseScenario,
   scenarioToJson,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 import { simulatedNodes } from './simulated-node.js';
 
 type Request = RequestVote | AppendEntries;
@@ -70,8 +69,9 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
 /** The plays of a case share most expectations, and each is tried once. */
 const triedEndings = new Set<string>();
 
-describe.each(sampleOf(PLAYS))(
+describe.each(PLAYS)(
   'the failure scenario for play $i of $name',
+  { tags: 'slow' },
   ({ testCase, i, ...plan }) => {
     it('is a run of correct servers that delivers the requests of the check', async () => {
       const story = await storyOf(testCase, i, 'No expectation says this.');
@@ -104,27 +104,24 @@ describe.each(sampleOf(PLAYS))(
       );
     });
 
-    it.runIf(IS_FULL_SIZE)(
-      'is a valid scenario that ends at the expectation that failed',
-      async () => {
-        const simulated = await simulatePlay(plan.servers, plan.play);
-        const ends =
-          simulated === null
-            ? []
-            : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
-        for (const [correct, at] of ends) {
-          const ending = `${testCase.name} ${correct}`;
-          if (triedEndings.has(ending)) continue;
-          triedEndings.add(ending);
-          const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
-          expect(story.runDescription?.end).toMatchObject({
-            at,
-            why: expect.stringContaining(correct),
-          });
-          expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
-        }
-      },
-    );
+    it('is a valid scenario that ends at the expectation that failed', async () => {
+      const simulated = await simulatePlay(plan.servers, plan.play);
+      const ends =
+        simulated === null
+          ? []
+          : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
+      for (const [correct, at] of ends) {
+        const ending = `${testCase.name} ${correct}`;
+        if (triedEndings.has(ending)) continue;
+        triedEndings.add(ending);
+        const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
+        expect(story.runDescription?.end).toMatchObject({
+          at,
+          why: expect.stringContaining(correct),
+        });
+        expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
+      }
+    });
   },
 );
 

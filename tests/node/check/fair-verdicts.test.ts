@@ -68,7 +68,7 @@ describe('a leader with a no-op', () => {
   it.each([
     ['lowered', 'commitIndex = Math.min(leaderCommit, prevLogIndex + entries.length);'],
     ['never raised', ''],
-  ])('fails if it %s its commitIndex as a follower', async (_, code) => {
+  ])('fails if it %s its commitIndex as a follower', { tags: 'slow' }, async (_, code) => {
     expect(await decideVirtually('learns-commit', [NO_OP, [ADOPTS, code]])).toMatchObject(
       saying('as leader with leaderCommit 0'),
     );
@@ -84,7 +84,7 @@ describe('a leader with a no-op', () => {
   });
 });
 
-it('passes a server that resets its timer at every higher term', async () => {
+it('passes a server that resets its timer at every higher term', { tags: 'slow' }, async () => {
   const edit: Edit = ["if (role === 'leader') resetElectionTimer();", 'resetElectionTimer();'];
   expect(await check(['refusal-keeps-timer', 'timer-resets'], [edit])).toMatchObject([
     PASSED,
@@ -108,14 +108,18 @@ const retriesAfter = (ms: number, condition: string): Edit => [
   `let votes = 1; setTimeout(() => role === 'candidate' && currentTerm === body.term && ${condition} && startElection(), ${ms});`,
 ];
 
-it('mentions becoming a follower if a candidate only resets its timer', async () => {
-  const edits: Edit[] = [[FOLLOWS_LEADER, 'resetElectionTimer();'], retriesAfter(290, 'true')];
-  expect(await decideVirtually('timer-resets', edits)).toMatchObject({
-    correct: expect.stringContaining('becomes a follower'),
-  });
-});
+it(
+  'mentions becoming a follower if a candidate only resets its timer',
+  { tags: 'slow' },
+  async () => {
+    const edits: Edit[] = [[FOLLOWS_LEADER, 'resetElectionTimer();'], retriesAfter(290, 'true')];
+    expect(await decideVirtually('timer-resets', edits)).toMatchObject({
+      correct: expect.stringContaining('becomes a follower'),
+    });
+  },
+);
 
-it('does not call replies slow if elections overlap', async () => {
+it('does not call replies slow if elections overlap', { tags: 'slow' }, async () => {
   expect(
     await check(['refusal-keeps-timer'], [retriesAfter(3, 'currentTerm === 4')]),
   ).toMatchObject([because('elections follow each other too closely')]);

@@ -4,7 +4,6 @@ import { checkTexts } from '../../../src/node/check/check-texts.js';
 import { whyCheckIsInconclusive } from '../../../src/node/check/missing-evidence.js';
 import { NoReplyError } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes } from './simulated-node.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** The problems without and with --strict, for a correct node that gives no reply to these requests. */
 async function problemsOf(
@@ -25,7 +24,7 @@ async function problemsOf(
 }
 
 describe('a node that breaks no rule', () => {
-  it.runIf(IS_FULL_SIZE)('passes in strict mode even if the options skip some cases', async () => {
+  it('passes in strict mode even if the options skip some cases', { tags: 'slow' }, async () => {
     expect(await problemsOf([], 'no-route')).toEqual([null, null]);
   });
 

@@ -1,7 +1,7 @@
+// @module-tag slow
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ProgramUnderTest } from '../../../src/node/check/program-under-test.js';
 import { editedExampleCommand, OTHER_LANGUAGES } from './example-node.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** Starts the program as the first case does, and then as the others do. */
 async function startSecondNode(command: readonly string[], onCall = () => {}) {
@@ -23,21 +23,18 @@ const HEARTBEAT = {
 };
 
 describe("a user's program", () => {
-  it.runIf(IS_FULL_SIZE)(
-    'has its format detected from its replies, even after a late first request that omits zero fields',
-    async () => {
-      const command = editedExampleCommand(SILENT, ...OTHER_LANGUAGES['snake_case without zeros']);
-      const onCall = vi.fn<() => void>();
-      const node = await startSecondNode(command, onCall);
-      // The vote starts its election timer.
-      expect(await node.requestVote(VOTE)).toEqual({ term: 100, voteGranted: true });
-      while (onCall.mock.calls.length === 0) await node.waitForCall(1000);
-      const afterGap = { ...HEARTBEAT, term: 5000, prevLogIndex: 5, prevLogTerm: 1 };
-      expect(await node.appendEntries(afterGap)).toMatchObject({ success: false });
-    },
-  );
+  it('has its format detected from its replies, even after a late first request that omits zero fields', async () => {
+    const command = editedExampleCommand(SILENT, ...OTHER_LANGUAGES['snake_case without zeros']);
+    const onCall = vi.fn<() => void>();
+    const node = await startSecondNode(command, onCall);
+    // The vote starts its election timer.
+    expect(await node.requestVote(VOTE)).toEqual({ term: 100, voteGranted: true });
+    while (onCall.mock.calls.length === 0) await node.waitForCall(1000);
+    const afterGap = { ...HEARTBEAT, term: 5000, prevLogIndex: 5, prevLogTerm: 1 };
+    expect(await node.appendEntries(afterGap)).toMatchObject({ success: false });
+  });
 
-  it.runIf(IS_FULL_SIZE)('is reported with its output when it crashes in a handler', async () => {
+  it('is reported with its output when it crashes in a handler', async () => {
     const node = await startSecondNode(
       editedExampleCommand(['const ownLastTerm', 'if (term === 100) missing(); const ownLastTerm']),
     );
@@ -47,7 +44,7 @@ describe("a user's program", () => {
     });
   });
 
-  it.runIf(IS_FULL_SIZE)('does not fail for a route that it has not implemented yet', async () => {
+  it('does not fail for a route that it has not implemented yet', async () => {
     const node = await startSecondNode(editedExampleCommand(["['/append_entries'", "['/later'"]));
     await expect(node.appendEntries(HEARTBEAT)).rejects.toMatchObject({
       reason: 'no-route',
@@ -55,23 +52,20 @@ describe("a user's program", () => {
     });
   });
 
-  it.runIf(IS_FULL_SIZE)(
-    'is shown with the output of its first process when it is silent and its routes are unknown',
-    async () => {
-      const command = editedExampleCommand(
-        SILENT,
-        ["['/request_vote'", "['/vote'"],
-        [
-          'const { hostname',
-          `const mark = join(import.meta.dirname, 'started');
+  it('is shown with the output of its first process when it is silent and its routes are unknown', async () => {
+    const command = editedExampleCommand(
+      SILENT,
+      ["['/request_vote'", "['/vote'"],
+      [
+        'const { hostname',
+        `const mark = join(import.meta.dirname, 'started');
         if (!existsSync(mark)) console.error('cannot reach a peer');
         writeFileSync(mark, '');
         const { hostname`,
-        ],
-      );
-      await expect(startSecondNode(command)).rejects.toThrow(
-        /request_vote with status 404[^]*\| cannot reach a peer/,
-      );
-    },
-  );
+      ],
+    );
+    await expect(startSecondNode(command)).rejects.toThrow(
+      /request_vote with status 404[^]*\| cannot reach a peer/,
+    );
+  });
 });

@@ -10,7 +10,6 @@ import { formatReport, toJsonReport } from '../../../src/node/check/report.js';
 import { RpcBodyTranslator } from '../../../src/node/check/translator.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 import { simulatedNodes } from './simulated-node.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 /** The first process sends a burst of requests and then creates a file. The second sends one request. */
 const BURST = `
@@ -25,8 +24,9 @@ const BURST = `
 
 const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
 
-it.runIf(IS_FULL_SIZE)(
+it(
   'delivers no request of a killed process, even if it was not yet accepted',
+  { tags: 'slow' },
   async () => {
     const folder = createTempFolder();
     const mark = join(folder, 'sent');

@@ -4,7 +4,6 @@ import { checkNode } from '../../../src/node/check/check-node.js';
 import type { StartNode } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes } from './simulated-node.js';
 import { seededRandom } from './mutants/virtual-clock.js';
-import { sampleOf } from '../../support/sample.js';
 
 type Timeout = (random: number, election: number) => number;
 
@@ -28,13 +27,18 @@ function countMatches(timeout: Timeout, hasOneSeed: boolean): number {
   ).length;
 }
 
-it.each(sampleOf(Object.entries(TIMEOUTS)))('tells two seeds apart with %s', (_, timeout) => {
-  // An accusation needs six such matches in a row.
-  expect(countMatches(timeout, false)).toBeLessThan(10);
-});
+it.each(Object.entries(TIMEOUTS))(
+  'tells two seeds apart with %s',
+  { tags: 'slow' },
+  (_, timeout) => {
+    // An accusation needs six such matches in a row.
+    expect(countMatches(timeout, false)).toBeLessThan(10);
+  },
+);
 
-it.each(sampleOf(['the usual range', 'seconds', 'a backoff']))(
+it.each(['the usual range', 'seconds', 'a backoff'])(
   'recognizes one seed with %s',
+  { tags: 'slow' },
   (name) => {
     expect(countMatches(TIMEOUTS[name]!, true)).toBeGreaterThan(1980);
   },

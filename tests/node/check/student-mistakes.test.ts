@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, type TestContext } from 'vitest';
 import type { Edit } from './example-node.js';
 import { agreeWith, decideCase } from './example-program.js';

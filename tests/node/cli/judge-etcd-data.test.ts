@@ -13,7 +13,6 @@ import {
   writeWal,
 } from '../etcd/wal-writer.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
-import { sampleOf } from '../../support/sample.js';
 
 const records = [putRecord(1, 1, 'one'), stateRecord(1, 1), putRecord(2, 1, 'two'.repeat(20))];
 
@@ -80,9 +79,9 @@ describe('raftarium judge with etcd’s data directories', () => {
     expect([code, lines[3]]).toEqual([0, words.apart]);
   });
 
-  it('exits with 0 wherever the writing of the log was interrupted', async () => {
+  it('exits with 0 wherever the writing of the log was interrupted', { tags: 'slow' }, async () => {
     const { root, first, second, folder, file, bytes } = writeCluster();
-    for (const end of sampleOf(bytes.keys())) {
+    for (const end of bytes.keys()) {
       // The file either ends there, or continues with the zeros that etcd has preallocated.
       for (const size of [end, bytes.length]) {
         writeFileSync(file, Buffer.concat([bytes.subarray(0, end), Buffer.alloc(size - end)]));
@@ -94,23 +93,27 @@ describe('raftarium judge with etcd’s data directories', () => {
     expect(await judge(root)).toMatchObject({ code: 0 });
   });
 
-  it('exits with 0 if any one sector inside the last record was not written', async () => {
-    const { root, folder } = writeCluster();
-    // The padding moves the start of the last record through every position in a sector.
-    for (const padding of sampleOf(range(0, 512, 8))) {
-      const earlier = [identityRecord(3), ...records, putRecord(3, 1, 'p'.repeat(padding))];
-      const start = writtenLengthOf(writeWal(folder, earlier));
-      const file = writeWal(folder, [...earlier, putRecord(4, 1, 'v'.repeat(1600))]);
-      const bytes = readFileSync(file);
-      for (const sector of [0, 1, 2].map((i) => 512 * (Math.ceil((start + 8) / 512) + i))) {
-        writeFileSync(
-          file,
-          Buffer.from(bytes).fill(0, sector, Math.min(sector + 512, bytes.length)),
-        );
-        expect([padding, sector, (await judge(root)).code]).toEqual([padding, sector, 0]);
+  it(
+    'exits with 0 if any one sector inside the last record was not written',
+    { tags: 'slow' },
+    async () => {
+      const { root, folder } = writeCluster();
+      // The padding moves the start of the last record through every position in a sector.
+      for (const padding of range(0, 512, 8)) {
+        const earlier = [identityRecord(3), ...records, putRecord(3, 1, 'p'.repeat(padding))];
+        const start = writtenLengthOf(writeWal(folder, earlier));
+        const file = writeWal(folder, [...earlier, putRecord(4, 1, 'v'.repeat(1600))]);
+        const bytes = readFileSync(file);
+        for (const sector of [0, 1, 2].map((i) => 512 * (Math.ceil((start + 8) / 512) + i))) {
+          writeFileSync(
+            file,
+            Buffer.from(bytes).fill(0, sector, Math.min(sector + 512, bytes.length)),
+          );
+          expect([padding, sector, (await judge(root)).code]).toEqual([padding, sector, 0]);
+        }
       }
-    }
-  });
+    },
+  );
 
   it.each([
     ['are followed by another record', 512, [stateRecord(1, 3)]],

@@ -12,7 +12,6 @@ import {
   writeWal,
   type EncodedWalRecord,
 } from './wal-writer.js';
-import { sampleOf } from '../../support/sample.js';
 
 const root = mkdtempSync(join(tmpdir(), 'raftarium-logs-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -92,11 +91,11 @@ describe('comparing etcd data directories', () => {
     expect([isConsistent, lines.at(-1)]).toEqual([false, words.otherClusters]);
   });
 
-  it('never misreads a log with a corrupt byte', () => {
+  it('never misreads a log with a corrupt byte', { tags: 'slow' }, () => {
     const whole = compareWals(leaderRecords, leaderRecords).lines.join();
     const file = writeWal(B, [identityRecord(2), ...leaderRecords]);
     const bytes = readFileSync(file);
-    for (const [i, byte] of sampleOf(bytes.entries())) {
+    for (const [i, byte] of bytes.entries()) {
       writeFileSync(file, bytes.with(i, byte ^ 255));
       const { lines, isConsistent, isComplete } = judgeEtcdDataFolders([A, B], 'en', {});
       const isReported = lines.join() === whole || lines.includes(words.damaged(B));

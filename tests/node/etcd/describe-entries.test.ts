@@ -31,7 +31,7 @@ describe('An etcd entry after x = 5', () => {
   );
 });
 
-describe('An etcd entry with a long key and value', () => {
+describe('An etcd entry with a long key and value', { tags: 'slow' }, () => {
   it.each([
     ['binary', Buffer.alloc(10_000, 255), `SET …ff${'%ff'.repeat(7)} = …f${'%ff'.repeat(3)}`],
     ['text', `${'é'.repeat(5000)} end`, `SET …${'é'.repeat(19)}␣end = …${'é'.repeat(6)}␣end`],

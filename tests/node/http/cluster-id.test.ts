@@ -1,3 +1,4 @@
+// @module-tag slow
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ChecksummedJsonLinesFile } from '../../../src/node/http/checksummed-json-lines-file.js';

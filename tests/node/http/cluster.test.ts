@@ -1,3 +1,4 @@
+// @module-tag slow
 import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { MAX_ENTRIES_PER_REQUEST } from '../../../src/core/raft/send-entries.js';

@@ -28,88 +28,100 @@ const waitForEvents = (reader: EventStreamReader, count: number) =>
 const seqs = ({ events }: EventStreamReader) => events.map(({ seq }) => seq);
 
 describe.concurrent('GET /events of a single node', () => {
-  it('sends the whole state first, and then one event for each step', async () => {
-    await withNode(async (node) => {
-      await append(node, 1, [0, 0], 2);
-      const reader = await readEvents(node.url);
-      await waitForEvents(reader, 1);
-      await append(node, 1, [2, 1], 1);
-      await waitForEvents(reader, 2);
-      reader.end();
-      const { boot } = await node.state();
+  it(
+    'sends the whole state first, and then one event for each step',
+    { tags: 'slow' },
+    async () => {
+      await withNode(async (node) => {
+        await append(node, 1, [0, 0], 2);
+        const reader = await readEvents(node.url);
+        await waitForEvents(reader, 1);
+        await append(node, 1, [2, 1], 1);
+        await waitForEvents(reader, 2);
+        reader.end();
+        const { boot } = await node.state();
 
-      expect(reader.type).toContain('text/event-stream');
-      expect(reader.ids).toEqual(['2', '3']);
-      expect(reader.events).toMatchObject([
-        {
-          seq: 2,
-          boot,
-          node: 'S1',
-          input: { kind: 'snapshot' },
-          state: {
-            currentTerm: 1,
-            log: { length: 2, from: 1, entries: [entry(1, 1), entry(1, 2)] },
-          },
-        },
-        {
-          seq: 3,
-          boot,
-          node: 'S1',
-          input: {
-            kind: 'request',
-            exchange: 'S2-test-1.1',
-            from: 'S2',
-            path: '/append_entries',
-            body: { term: 1, prevLogIndex: 2, entries: [entry(1, 3)] },
-          },
-          sends: [],
-          answers: [
-            {
-              exchange: 'S2-test-1.1',
-              status: 200,
-              body: { term: 1, success: true, matchIndex: 3 },
+        expect(reader.type).toContain('text/event-stream');
+        expect(reader.ids).toEqual(['2', '3']);
+        expect(reader.events).toMatchObject([
+          {
+            seq: 2,
+            boot,
+            node: 'S1',
+            input: { kind: 'snapshot' },
+            state: {
+              currentTerm: 1,
+              log: { length: 2, from: 1, entries: [entry(1, 1), entry(1, 2)] },
             },
-          ],
-          facts: [{ kind: 'append-accepted', rule: 'append-entries-4', stored: 1 }],
-          state: { log: { length: 3, from: 3, entries: [entry(1, 3)] }, leaderId: 'S2' },
-        },
-      ]);
-    });
-  });
-
-  it('resumes after the event in ?after or Last-Event-ID, and prefers the header', async () => {
-    await withNode(async (node) => {
-      for (const count of [0, 1, 2]) {
-        await append(node, 1, [0, 0], count);
-      }
-      const all = await readEvents(node.url, '?after=0');
-      const two = await readEvents(node.url, '?after=2');
-      const last = await readEvents(node.url, '?after=0', { 'Last-Event-ID': '3' });
-      await Promise.all([waitForEvents(all, 4), waitForEvents(two, 2), waitForEvents(last, 1)]);
-      for (const reader of [all, two, last]) reader.end();
-      expect(seqs(all)).toEqual([1, 2, 3, 4]);
-      expect(all.events[0]).toMatchObject({
-        input: { kind: 'start' },
-        state: { log: { length: 0 } },
+          },
+          {
+            seq: 3,
+            boot,
+            node: 'S1',
+            input: {
+              kind: 'request',
+              exchange: 'S2-test-1.1',
+              from: 'S2',
+              path: '/append_entries',
+              body: { term: 1, prevLogIndex: 2, entries: [entry(1, 3)] },
+            },
+            sends: [],
+            answers: [
+              {
+                exchange: 'S2-test-1.1',
+                status: 200,
+                body: { term: 1, success: true, matchIndex: 3 },
+              },
+            ],
+            facts: [{ kind: 'append-accepted', rule: 'append-entries-4', stored: 1 }],
+            state: { log: { length: 3, from: 3, entries: [entry(1, 3)] }, leaderId: 'S2' },
+          },
+        ]);
       });
-      expect(seqs(two)).toEqual([3, 4]);
-      expect(seqs(last)).toEqual([4]);
-    });
-  });
+    },
+  );
+
+  it(
+    'resumes after the event in ?after or Last-Event-ID, and prefers the header',
+    { tags: 'slow' },
+    async () => {
+      await withNode(async (node) => {
+        for (const count of [0, 1, 2]) {
+          await append(node, 1, [0, 0], count);
+        }
+        const all = await readEvents(node.url, '?after=0');
+        const two = await readEvents(node.url, '?after=2');
+        const last = await readEvents(node.url, '?after=0', { 'Last-Event-ID': '3' });
+        await Promise.all([waitForEvents(all, 4), waitForEvents(two, 2), waitForEvents(last, 1)]);
+        for (const reader of [all, two, last]) reader.end();
+        expect(seqs(all)).toEqual([1, 2, 3, 4]);
+        expect(all.events[0]).toMatchObject({
+          input: { kind: 'start' },
+          state: { log: { length: 0 } },
+        });
+        expect(seqs(two)).toEqual([3, 4]);
+        expect(seqs(last)).toEqual([4]);
+      });
+    },
+  );
 
   it.each([
     ['belongs to another boot', '?after=1&boot=other'],
     ['is in the future', '?after=77'],
     ['is invalid', '?after=-1'],
-  ])('starts with the whole state when the reader’s position %s', async (_, query) => {
-    await withNode(async (node) => {
-      await append(node, 1, [0, 0], 1);
-      const reader = await readEvents(node.url, query);
-      await waitForEvents(reader, 1);
-      reader.end();
-      expect(reader.events).toMatchObject([{ seq: 2, input: { kind: 'snapshot' } }]);
-    });
-  });
+  ])(
+    'starts with the whole state when the reader’s position %s',
+    { tags: 'slow' },
+    async (_, query) => {
+      await withNode(async (node) => {
+        await append(node, 1, [0, 0], 1);
+        const reader = await readEvents(node.url, query);
+        await waitForEvents(reader, 1);
+        reader.end();
+        expect(reader.events).toMatchObject([{ seq: 2, input: { kind: 'snapshot' } }]);
+      });
+    },
+  );
 
   it('sends only the changed entries, from which a reader can rebuild the log', async () => {
     await withNode(async (node) => {
@@ -156,7 +168,7 @@ function rebuildLog(events: readonly NodeStepEvent[]): readonly Entry[] {
   return log;
 }
 
-describe('the events of three nodes', () => {
+describe('the events of three nodes', { tags: 'slow' }, () => {
   let nodes: InProcessCluster;
   let readers: readonly EventStreamReader[];
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { NodeDriver } from '../../../src/node/http/node-driver.js';
 import { withNode, type NodeClient } from '../../support/real-processes.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const FAULTS = ['--allow-faults'] as const;
 
@@ -24,25 +23,22 @@ async function requestVote(node: NodeClient, candidate: string, term: number, ti
 }
 
 describe.concurrent('a peer that is cut off', () => {
-  it.runIf(IS_FULL_SIZE)(
-    'gets no reply until its link is healed, while other peers do',
-    async () => {
-      await withNode(async (node) => {
-        expect((await node.post('/fault/cut', { peer: 'S2' })).body).toEqual({
-          paused: false,
-          cut: ['S2'],
-        });
-        expect(await requestVote(node, 'S2', 1)).toBe('nothing');
-        expect(await node.state()).toMatchObject({ currentTerm: 0, cut: ['S2'] });
-        expect(await requestVote(node, 'S3', 2, 60_000)).toEqual({ term: 2, voteGranted: true });
-        expect((await node.post('/fault/heal?peer=S2', {})).body).toEqual({
-          paused: false,
-          cut: [],
-        });
-        expect(await requestVote(node, 'S2', 3, 60_000)).toEqual({ term: 3, voteGranted: true });
-      }, FAULTS);
-    },
-  );
+  it('gets no reply until its link is healed, while other peers do', { tags: 'slow' }, async () => {
+    await withNode(async (node) => {
+      expect((await node.post('/fault/cut', { peer: 'S2' })).body).toEqual({
+        paused: false,
+        cut: ['S2'],
+      });
+      expect(await requestVote(node, 'S2', 1)).toBe('nothing');
+      expect(await node.state()).toMatchObject({ currentTerm: 0, cut: ['S2'] });
+      expect(await requestVote(node, 'S3', 2, 60_000)).toEqual({ term: 2, voteGranted: true });
+      expect((await node.post('/fault/heal?peer=S2', {})).body).toEqual({
+        paused: false,
+        cut: [],
+      });
+      expect(await requestVote(node, 'S2', 3, 60_000)).toEqual({ term: 3, voteGranted: true });
+    }, FAULTS);
+  });
 
   it('must be one of the node’s peers, or the fault gets 400', async () => {
     await withNode(async (node) => {
@@ -73,8 +69,9 @@ describe.concurrent('a fault whose body is not an object', () => {
 });
 
 describe.concurrent('a paused node', () => {
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'handles no RPC until it resumes, and then replies to the waiting callers',
+    { tags: 'slow' },
     async () => {
       await withNode(async (node) => {
         await node.post('/fault/pause', {});

@@ -17,7 +17,6 @@ import {
   type NodeClient,
   type TestResponse,
 } from '../../support/real-processes.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** S1 waits long enough for replies on a slow machine. S3 is a normal peer, S2 is not. */
 const TIMING_ARGS = ['--heartbeat', '50', '--election', '1500-1500'] as const;
@@ -121,26 +120,24 @@ const waitForFailures = (reader: EventStreamReader, failure: string, count: numb
   });
 
 describe.concurrent('a peer with invalid replies', () => {
-  it.each(
-    sampleOf([
-      ['not JSON', 200, 'OK'],
-      ['JSON of the wrong shape', 200, '[]'],
-      [
-        'an object with a field of the wrong type',
-        200,
-        '{"term":"1","voteGranted":true,"success":true,"matchIndex":0}',
-      ],
-      ['an object without a term', 200, '{"voteGranted":true,"success":true,"matchIndex":0}'],
-      [
-        'an object with an impossibly high term',
-        200,
-        `{"term":${Number.MAX_SAFE_INTEGER},"voteGranted":true,"success":true,"matchIndex":0}`,
-      ],
-      ['a 500 response', 500, '{"term":1,"voteGranted":true,"success":true,"matchIndex":0}'],
-      ['a 404 page', 404, '<html>'],
-      ['larger than 1 MiB', 200, ' '.repeat(2 * 1024 * 1024)],
-    ]),
-  )('does not stop the node when its reply is %s', (_, status, body) =>
+  it.each([
+    ['not JSON', 200, 'OK'],
+    ['JSON of the wrong shape', 200, '[]'],
+    [
+      'an object with a field of the wrong type',
+      200,
+      '{"term":"1","voteGranted":true,"success":true,"matchIndex":0}',
+    ],
+    ['an object without a term', 200, '{"voteGranted":true,"success":true,"matchIndex":0}'],
+    [
+      'an object with an impossibly high term',
+      200,
+      `{"term":${Number.MAX_SAFE_INTEGER},"voteGranted":true,"success":true,"matchIndex":0}`,
+    ],
+    ['a 500 response', 500, '{"term":1,"voteGranted":true,"success":true,"matchIndex":0}'],
+    ['a 404 page', 404, '<html>'],
+    ['larger than 1 MiB', 200, ' '.repeat(2 * 1024 * 1024)],
+  ])('does not stop the node when its reply is %s', { tags: 'slow' }, (_, status, body) =>
     withMockPeers(async (peers) => {
       await peers.mockPeer('S2', (_, reply) => reply(status, body));
       const node = await peers.startWithHealthyPeer();
@@ -179,8 +176,8 @@ describe.concurrent('a peer that resets its connections', () => {
     }));
 });
 
-describe.concurrent('a peer that never replies', () => {
-  it.runIf(IS_FULL_SIZE)('has at most four RPCs in flight, each of which times out', () =>
+describe.concurrent('a peer that never replies', { tags: 'slow' }, () => {
+  it('has at most four RPCs in flight, each of which times out', () =>
     withMockPeers(async (peers) => {
       let open = 0;
       let maxOpen = 0;
@@ -199,38 +196,34 @@ describe.concurrent('a peer that never replies', () => {
       reader.end();
       expect(maxOpen).toBeGreaterThan(1);
       expect(maxOpen).toBeLessThanOrEqual(4);
-    }),
-  );
+    }));
 });
 
-describe.concurrent('a peer that is down', () => {
-  it.runIf(IS_FULL_SIZE)(
-    'gets at most two RPCs per heartbeat interval, however many commands arrive',
-    () =>
-      withMockPeers(async (peers) => {
-        const node = await peers.startWithHealthyPeer();
-        const reader = await readEvents(node.url, '?after=0');
-        expect(await electAndWrite(node)).toMatchObject(WRITE_SUCCEEDED);
-        await Promise.all(
-          Array.from({ length: 100 }, (_, i) => node.post('/request', { command: `SET y = ${i}` })),
-        );
-        await waitForFailures(reader, 'connection-refused', 10);
-        const leaderEvents = () => reader.events.filter(({ state }) => state.leadership !== null);
-        const heartbeats = () =>
-          leaderEvents().filter(({ input }) => input.kind === 'deadline').length;
-        const sends = () =>
-          leaderEvents()
-            .flatMap((event) => event.sends)
-            .filter(({ to }) => to === 'S2').length;
-        await pollUntil('heartbeats to S2', () => (heartbeats() > 3 && sends() > 3) || null);
-        reader.end();
-        // Each heartbeat, entries between two of them, and the new leader's first heartbeat.
-        expect(sends()).toBeLessThanOrEqual(2 * (heartbeats() + 1));
-      }),
-  );
+describe.concurrent('a peer that is down', { tags: 'slow' }, () => {
+  it('gets at most two RPCs per heartbeat interval, however many commands arrive', () =>
+    withMockPeers(async (peers) => {
+      const node = await peers.startWithHealthyPeer();
+      const reader = await readEvents(node.url, '?after=0');
+      expect(await electAndWrite(node)).toMatchObject(WRITE_SUCCEEDED);
+      await Promise.all(
+        Array.from({ length: 100 }, (_, i) => node.post('/request', { command: `SET y = ${i}` })),
+      );
+      await waitForFailures(reader, 'connection-refused', 10);
+      const leaderEvents = () => reader.events.filter(({ state }) => state.leadership !== null);
+      const heartbeats = () =>
+        leaderEvents().filter(({ input }) => input.kind === 'deadline').length;
+      const sends = () =>
+        leaderEvents()
+          .flatMap((event) => event.sends)
+          .filter(({ to }) => to === 'S2').length;
+      await pollUntil('heartbeats to S2', () => (heartbeats() > 3 && sends() > 3) || null);
+      reader.end();
+      // Each heartbeat, entries between two of them, and the new leader's first heartbeat.
+      expect(sends()).toBeLessThanOrEqual(2 * (heartbeats() + 1));
+    }));
 });
 
-describe.concurrent('a leader that cannot replicate to a majority', () => {
+describe.concurrent('a leader that cannot replicate to a majority', { tags: 'slow' }, () => {
   it('responds to the client with 503 timed-out, and does not commit', () =>
     withMockPeers(async (peers) => {
       await peers.mockPeer('S3', (incoming, reply) => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 import { electLeader } from '../../support/real-processes.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execPath } from 'node:process';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';

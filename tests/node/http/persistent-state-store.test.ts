@@ -216,7 +216,7 @@ describe('--data', () => {
     expect(synced).toEqual(['', 'p', 'p/q'].map((path) => fs.statSync(join(root, path)).ino));
   });
 
-  it('keeps terms, votes and writes through a restart of all nodes', async () => {
+  it('keeps terms, votes and writes through a restart of all nodes', { tags: 'slow' }, async () => {
     const nodes = await InProcessCluster.startWithLeader('');
     await nodes.sendCommand('S1', 'SET x = 1');
     await nodes.stop('S1', 'S2', 'S3');

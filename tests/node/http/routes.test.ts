@@ -4,7 +4,6 @@ import type { NodeEndpoint } from '../../../src/node/http/local-cluster.js';
 import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
 import { startNode, type NodeClient } from '../../support/real-processes.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 let node: NodeClient;
 let endpoints: readonly NodeEndpoint[];
@@ -75,8 +74,9 @@ describe('GET /state', () => {
     expect(electionDeadline).toBeLessThanOrEqual(60_000);
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'returns the first 1000 entries by default, and the range given by ?from and ?limit',
+    { tags: 'slow' },
     async () => {
       const entries = Array.from({ length: 1200 }, (_, i) => ({
         term: 1,

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { UserProgram } from '../../../src/node/processes/user-program.js';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execPath } from 'node:process';
 import { expect, it, onTestFinished } from 'vitest';
 import {

@@ -11,7 +11,6 @@ import {
 } from '../../../src/teaching/annotations/highlight.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 const highlightAt = (name: ScenarioName, time: number) =>
   scenarioAt(name, time).store.getState().highlight;
@@ -135,8 +134,9 @@ describe('A highlight', () => {
   });
 });
 
-it.each(sampleOf(Object.values(SCENARIOS_BY_TOPIC).flat()))(
+it.each(Object.values(SCENARIOS_BY_TOPIC).flat())(
   'Every stop of %s highlights its target',
+  { tags: 'slow' },
   (name) => {
     const raftarium = scenarioAt(name);
     const stops = raftarium.store.getState().runDescription?.outline?.stops.slice(1) ?? [];
@@ -159,14 +159,18 @@ it.each([
   'wiped-voter',
   'without-joint-consensus',
   'without-single-server',
-] as const)('The end of %s shows both conflicting actions of its violation', (name) => {
-  const raftarium = scenarioAt(name);
-  raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);
-  const { highlight, moment } = raftarium.store.getState();
-  expect(verdictsOf(highlight!)).toMatchObject(
-    moment.safety.violations.at(-1)!.nodes.map((node) => ({ node, tone: 'violation' })),
-  );
-});
+] as const)(
+  'The end of %s shows both conflicting actions of its violation',
+  { tags: 'slow' },
+  (name) => {
+    const raftarium = scenarioAt(name);
+    raftarium.goToStop(raftarium.store.getState().runDescription!.outline!.stops.at(-1)!);
+    const { highlight, moment } = raftarium.store.getState();
+    expect(verdictsOf(highlight!)).toMatchObject(
+      moment.safety.violations.at(-1)!.nodes.map((node) => ({ node, tone: 'violation' })),
+    );
+  },
+);
 
 it('A stop that refers to a time without an event highlights nothing', () => {
   const { world } = scenarioAt('leader-crash', 470).playhead().moment;

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { range } from 'd3';
 import { expect, it } from 'vitest';
@@ -12,7 +13,6 @@ import { highlightOf } from '../../../src/teaching/annotations/highlight.js';
 import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { formatOwnTrace, parseTraceTexts } from '../../support/traces.js';
-import { sampleOf } from '../../support/sample.js';
 
 function momentsOfRecording(text: string) {
   const replay = runGeneratorToEnd(prepareTraceReplay(parseTraceTexts(text).recordings[0]!));
@@ -47,30 +47,23 @@ const withoutLogs = (text: string): string =>
     JSON.stringify(JSON.parse(line), (key, value: unknown) => (key === 'log' ? undefined : value)),
   );
 
-it.each(
-  sampleOf([
-    ['early entries', () => withGap(figure8())],
-    ['logs', () => withoutLogs(figure8())],
-    [
-      'early terms',
-      () => withGap(readFileSync('tests/external/judge/samples/right.ndjson', 'utf8')),
-    ],
-  ]),
-)('The verdicts of a recording without %s name no unknown term', (_, recording) => {
+it.each([
+  ['early entries', () => withGap(figure8())],
+  ['logs', () => withoutLogs(figure8())],
+  ['early terms', () => withGap(readFileSync('tests/external/judge/samples/right.ndjson', 'utf8'))],
+])('The verdicts of a recording without %s name no unknown term', (_, recording) => {
   const verdicts = verdictsOfRecording(recording());
   expect(verdicts.length).toBeGreaterThan(0);
   expect(verdicts.filter((verdict) => /term 0|-1/.test(verdict))).toEqual([]);
 });
 
-it.each(
-  sampleOf([
-    ['Figure 8', figure8],
-    [
-      'a follower that always truncates',
-      () => readFileSync('tests/external/judge/samples/always-truncates.ndjson', 'utf8'),
-    ],
-  ]),
-)('The headlines of %s describe no entry that its recording lacks', (_, recording) => {
+it.each([
+  ['Figure 8', figure8],
+  [
+    'a follower that always truncates',
+    () => readFileSync('tests/external/judge/samples/always-truncates.ndjson', 'utf8'),
+  ],
+])('The headlines of %s describe no entry that its recording lacks', (_, recording) => {
   const whole = recording();
   const lines = whole.trim().split('\n');
   const lateStarts = range(1, lines.length - 10, 3).map((start) => lines.slice(start).join('\n'));

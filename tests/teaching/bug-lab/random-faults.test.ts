@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/measure-run.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
@@ -5,7 +6,6 @@ import { EMPTY_SAFETY_CHECKER_STATE, checkSafety } from '../../../src/core/safet
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { createWorld, nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 
 /** Number of runs within which random faults show a bug. */
@@ -85,34 +85,32 @@ function sum(
 }
 
 describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
-  it.each(
-    sampleOf([
-      ['reply-success-ignored', 'leader-completeness'],
-      ['no-bounds-check', 'panic'],
-      ['votes-for-anyone', 'election-safety'],
-      ['log-forgotten', 'leader-completeness'],
-      ['half-is-majority', 'election-safety'],
-      ['no-up-to-date-check', 'leader-completeness'],
-      ['later-term-wins', 'leader-completeness'],
-      ['always-truncates', 'leader-completeness'],
-      ['tail-kept', 'log-matching'],
-      ['appends-blindly', 'log-matching'],
-      ['commits-blindly', 'panic'],
-      ['match-is-last-index', 'leader-completeness'],
-      ['heartbeats-unchecked', 'panic'],
-    ] as const),
-  )('expose the bug %s through %s', (bug, property) => {
+  it.each([
+    ['reply-success-ignored', 'leader-completeness'],
+    ['no-bounds-check', 'panic'],
+    ['votes-for-anyone', 'election-safety'],
+    ['log-forgotten', 'leader-completeness'],
+    ['half-is-majority', 'election-safety'],
+    ['no-up-to-date-check', 'leader-completeness'],
+    ['later-term-wins', 'leader-completeness'],
+    ['always-truncates', 'leader-completeness'],
+    ['tail-kept', 'log-matching'],
+    ['appends-blindly', 'log-matching'],
+    ['commits-blindly', 'panic'],
+    ['match-is-last-index', 'leader-completeness'],
+    ['heartbeats-unchecked', 'panic'],
+  ] as const)('expose the bug %s through %s', (bug, property) => {
     expect(findViolations(bug, MAX_RUNS, property)).toContain(property);
   });
 
   it.each([null, 'commits-old-terms', 'late-acks-counted', 'match-not-reset'] as const)(
     'break nothing with the bug %s, which needs a scripted run or is no bug',
     (bug) => {
-      expect([...findViolations(bug, sampleSize(10), null)]).toEqual([]);
+      expect([...findViolations(bug, 10, null)]).toEqual([]);
     },
   );
 
-  it.runIf(IS_FULL_SIZE).each([
+  it.each([
     ['one-timer', 'elections', 2],
     ['heartbeats-do-not-count', 'elections', 2],
     ['timeouts-not-random', 'leaderless', 1.5],
@@ -121,23 +119,17 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     expect(sum(metric, bug)).toBeGreaterThan(times * sum(metric, null));
   });
 
-  it.runIf(IS_FULL_SIZE)(
-    'with refusals-restart-timer leave the cluster leaderless for longer',
-    () => {
-      const wrong = sum('leaderless', 'refusals-restart-timer', withRandomFaults, 40);
-      expect(wrong).toBeGreaterThan(1.1 * sum('leaderless', null, withRandomFaults, 40));
-    },
-  );
+  it('with refusals-restart-timer leave the cluster leaderless for longer', () => {
+    const wrong = sum('leaderless', 'refusals-restart-timer', withRandomFaults, 40);
+    expect(wrong).toBeGreaterThan(1.1 * sum('leaderless', null, withRandomFaults, 40));
+  });
 
-  it.runIf(IS_FULL_SIZE)(
-    'with reply-term-ignored keep a leader in place after a reply from a later term',
-    () => {
-      expect(sum('stale', 'reply-term-ignored')).toBeGreaterThan(0);
-      expect(sum('stale', null)).toBe(0);
-    },
-  );
+  it('with reply-term-ignored keep a leader in place after a reply from a later term', () => {
+    expect(sum('stale', 'reply-term-ignored')).toBeGreaterThan(0);
+    expect(sum('stale', null)).toBe(0);
+  });
 
-  it.runIf(IS_FULL_SIZE)('with log-from-zero leave a request uncommitted', () => {
+  it('with log-from-zero leave a request uncommitted', () => {
     expect(sum('committed', 'log-from-zero')).toBe(0);
     expect(sum('committed', null)).toBeGreaterThan(15);
   });

@@ -14,7 +14,6 @@ import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/e
 import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /** Time in ms for every run to show its bug. */
 const DURATION_MS = 1500;
@@ -64,15 +63,15 @@ describe('Every bug', () => {
     expect(BUG_GROUPS.first).toEqual(BEGINNER_BUG_NAMES);
   });
 
-  it.each(sampleOf(allRepros))('%s: its repro shows the declared symptom', (bug, run) => {
+  it.each(allRepros)('%s: its repro shows the declared symptom', { tags: 'slow' }, (bug, run) => {
     expect(firstSymptomOf(bug, run)).toBe(run.breaks);
   });
 
-  it.each(sampleOf(allRepros))('%s: its repro breaks nothing in correct Raft', (_, run) => {
+  it.each(allRepros)('%s: its repro breaks nothing in correct Raft', { tags: 'slow' }, (_, run) => {
     expect(violationsIn(null, run)).toEqual([]);
   });
 
-  it.each(sampleOf(allRepros))('%s: no command of its repro is rejected', (bug, run) => {
+  it.each(allRepros)('%s: no command of its repro is rejected', { tags: 'slow' }, (bug, run) => {
     let moment = createFirstMoment(runSetupOfRepro(bug, run));
     const last = run.agenda?.at(-1)?.at ?? 0;
     while (nextEventAt(moment.world) <= last) {
@@ -81,7 +80,7 @@ describe('Every bug', () => {
     }
   });
 
-  it.each(sampleOf(allRepros))('%s: its repro can be saved and read back', (bug, run) => {
+  it.each(allRepros)('%s: its repro can be saved and read back', { tags: 'slow' }, (bug, run) => {
     const origin = runSetupOfRepro(bug, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };
@@ -120,7 +119,7 @@ it('the cluster for a bug gains the capabilities that it needs, and keeps the re
   });
 });
 
-describe('a cluster that is left alone for ten seconds', () => {
+describe('a cluster that is left alone for ten seconds', { tags: 'slow' }, () => {
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 
   function mean(metric: keyof RunMetrics, bug: BugName | null, run: BugRepro): number {
@@ -128,7 +127,7 @@ describe('a cluster that is left alone for ten seconds', () => {
     return all.reduce((sum, one) => sum + one, 0) / all.length;
   }
 
-  it.runIf(IS_FULL_SIZE).each([
+  it.each([
     ['one-timer', 26, 32],
     ['heartbeats-do-not-count', 52, 58],
   ] as const)('keeps holding elections with the bug %s', (bug, min, max) => {
@@ -144,7 +143,7 @@ describe('a cluster that is left alone for ten seconds', () => {
     expect(withBug).toBeGreaterThan(2 * mean('leaderless', null, BUG_REPROS[name]));
   });
 
-  it.runIf(IS_FULL_SIZE)('never elects a leader when all nodes time out together', () => {
+  it('never elects a leader when all nodes time out together', () => {
     expect(mean('leaderless', 'timeouts-not-random', BUG_REPROS['timeouts-not-random'])).toBe(
       10_000,
     );

@@ -23,7 +23,7 @@ describe('The history of a branch', () => {
     expect(() => history.worldAt(run.branch(0).tip.world.events + 1)).toThrow(RangeError);
   });
 
-  it('finds the event since which a condition has held', () => {
+  it('finds the event since which a condition has held', { tags: 'slow' }, () => {
     for (const began of [1, 2, 127, 128, 129, 700, 1990, 2000]) {
       expect(history.findStartOfCondition(2000, ({ events }) => events >= began)).toBe(began);
     }

@@ -14,16 +14,20 @@ function firstElection() {
   return { run, moments, first: first!, second: second! };
 }
 
-it('A message’s cached status is right when the user goes forwards and back', () => {
-  const { run, moments, first, second } = firstElection();
-  const cached = createExchangeStatusCache();
-  const visits = [...moments, ...moments.toReversed()];
-  for (const exchange of [first, second])
-    for (const moment of visits)
-      expect(cached(run, 0, exchange, moment)).toEqual(
-        replayExchangeStatus(run, 0, exchange, moment),
-      );
-});
+it(
+  'A message’s cached status is right when the user goes forwards and back',
+  { tags: 'slow' },
+  () => {
+    const { run, moments, first, second } = firstElection();
+    const cached = createExchangeStatusCache();
+    const visits = [...moments, ...moments.toReversed()];
+    for (const exchange of [first, second])
+      for (const moment of visits)
+        expect(cached(run, 0, exchange, moment)).toEqual(
+          replayExchangeStatus(run, 0, exchange, moment),
+        );
+  },
+);
 
 it('A message’s status is not replayed for the same moment, or once its exchange is over', () => {
   const { run, moments, first } = firstElection();

@@ -10,7 +10,6 @@ import { arrivalTimeOf, isInFlight, type Exchange } from '../../../src/core/simu
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 /** A run with this number of events, including losses, a request and a crash. */
 function runWithFaults(seed: number, events: number, loss = 0.1): Run {
@@ -44,7 +43,7 @@ function endedMessagesIn(run: Run): readonly EndedMessage[] {
 }
 
 describe('The status of an exchange', () => {
-  it('has the time and the facts of each arrival', { timeout: 600_000 }, () => {
+  it('has the time and the facts of each arrival', { tags: 'slow', timeout: 600_000 }, () => {
     fc.assert(
       fc.property(fc.nat(9999), (seed) => {
         const run = runWithFaults(seed, 260);
@@ -54,11 +53,11 @@ describe('The status of an exchange', () => {
           expect([arrival?.at, arrival?.facts]).toEqual([moment.world.time, facts]);
         }
       }),
-      { numRuns: sampleSize(6) },
+      { numRuns: 6 },
     );
   });
 
-  it('is open while the message is in flight, and not-sent before that', () => {
+  it('is open while the message is in flight, and not-sent before that', { tags: 'slow' }, () => {
     const run = runWithFaults(1, 200, 0);
     const { moment, exchange } = endedMessagesIn(run).find(({ exchange: { id } }) => id === 9)!;
     const earlier = run.at(0, moment.world.events - 1);
@@ -121,7 +120,7 @@ describe('The status of an exchange', () => {
     expect(replayExchangeStatus(run, 0, request, run.branch(0).tip).received?.at).toBe(thawedAt);
   });
 
-  it.runIf(IS_FULL_SIZE)('is the same from the cache as when it is computed afresh', () => {
+  it('is the same from the cache as when it is computed afresh', { tags: 'slow' }, () => {
     const run = runWithFaults(3, 200);
     const cached = createExchangeStatusCache();
     for (const { exchange } of endedMessagesIn(run).filter((_, i) => i % 9 === 0)) {

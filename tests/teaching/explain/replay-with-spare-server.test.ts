@@ -8,7 +8,6 @@ import { configurationOf } from '../../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { findLeader, findServer, type Origin } from '../../../src/core/simulation/world.js';
 import { applyUserCommand, playFor } from '../../support/moments.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** Replacing a server in one change takes joint consensus. */
 const capabilities = ETCD_CAPABILITIES.map((name) =>
@@ -33,17 +32,15 @@ function playAndAddSpare(origin: Origin, ...commands: readonly SimulationCommand
 const feedSummary = ({ feed }: Moment) => [...feed].map(({ at, fact }) => `${at} ${fact.kind}`);
 
 describe('A spare server', () => {
-  it.each<[string, Partial<Origin>, readonly SimulationCommand[]]>(
-    sampleOf([
-      ['a crashed server', { capabilities }, [ELECT, WRITE, { do: 'kill', node: 'S3' }]],
-      ['one of a later cluster', { nodes: 5 }, [CLUSTER, ELECT, WRITE, { do: 'kill', node: 'S3' }]],
-      [
-        'one that is cut off',
-        { capabilities },
-        [ELECT, WRITE, { do: 'partition', groups: [['S1', 'S2'], ['S3']] }],
-      ],
-    ]),
-  )('can replace %s without changing the history', (_, origin, commands) => {
+  it.each<[string, Partial<Origin>, readonly SimulationCommand[]]>([
+    ['a crashed server', { capabilities }, [ELECT, WRITE, { do: 'kill', node: 'S3' }]],
+    ['one of a later cluster', { nodes: 5 }, [CLUSTER, ELECT, WRITE, { do: 'kill', node: 'S3' }]],
+    [
+      'one that is cut off',
+      { capabilities },
+      [ELECT, WRITE, { do: 'partition', groups: [['S1', 'S2'], ['S3']] }],
+    ],
+  ])('can replace %s without changing the history', { tags: 'slow' }, (_, origin, commands) => {
     for (let seed = 1; seed <= 10; seed++) {
       const { was, is } = playAndAddSpare({ seed, ...origin }, ...commands);
       if (is === 'differs') throw new Error(`seed ${seed} goes differently`);

@@ -13,7 +13,6 @@ import {
 } from '../../../src/core/simulation/command.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** A run up to a time, with these commands. */
 function runTo(
@@ -74,9 +73,9 @@ describe('the messages in a time window', () => {
     expect(collected).toHaveLength(new Set(collected).size);
   });
 
-  it('match the world’s messages in flight at every ms', () => {
+  it('match the world’s messages in flight at every ms', { tags: 'slow' }, () => {
     const { flights } = collectSpaceTimeData(run, branch, 300, 900);
-    for (const time of sampleOf(range(300, 901))) {
+    for (const time of range(300, 901)) {
       const here = flights.filter(({ sentAt, endsAt }) => sentAt <= time && time < endsAt);
       const { world } = run.atTime(branch.id, time);
       expect(sorted(here.map(({ exchange }) => messageKeyOf(exchange)))).toEqual(
@@ -141,9 +140,9 @@ describe('the messages in a time window', () => {
 describe('the election timers of a window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
 
-  it('match the world’s deadlines at every ms', () => {
+  it('match the world’s deadlines at every ms', { tags: 'slow' }, () => {
     const { timers } = collectSpaceTimeData(run, branch, 250, 800);
-    for (const time of sampleOf(range(250, 801))) {
+    for (const time of range(250, 801)) {
       for (const { id, node } of run.atTime(branch.id, time).world.servers) {
         const here = timers.filter((one) => one.node === id && one.from <= time && time < one.to);
         const deadline = node.electionTimer?.deadline;

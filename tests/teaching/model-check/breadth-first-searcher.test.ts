@@ -49,11 +49,15 @@ describe('The breadth-first search', () => {
     expect(paths.some(({ state }) => state.late !== null)).toBe(withFaults);
   });
 
-  it.each([true, false])('overlaps writes only in a search with faults: %s', (withFaults) => {
-    const searcher = searcherOf({}, 3, withFaults);
-    nextLevelOf(searcher);
-    expect(nextLevelOf(searcher).flatMap(actionsOf).includes('two-requests')).toBe(withFaults);
-  });
+  it.each([true, false])(
+    'overlaps writes only in a search with faults: %s',
+    { tags: 'slow' },
+    (withFaults) => {
+      const searcher = searcherOf({}, 3, withFaults);
+      nextLevelOf(searcher);
+      expect(nextLevelOf(searcher).flatMap(actionsOf).includes('two-requests')).toBe(withFaults);
+    },
+  );
 
   it('pauses within a level that has nothing to report', () => {
     const searcher = searcherOf({}, 2);

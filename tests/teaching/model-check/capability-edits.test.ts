@@ -18,7 +18,6 @@ import {
   playRandomRun,
   toCounterexample,
 } from '../../../src/teaching/model-check/search-simulation.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 import { createOracleJudge, playOracleRun, type OracleFinding } from './oracle-runs.js';
 
 const clusterFor = (edits: LineEdits, nodes = 3, more: readonly CapabilityName[] = []) => ({
@@ -41,23 +40,22 @@ function findInRuns(cluster: ReturnType<typeof clusterFor>, count: number): Coun
 }
 
 describe('runs with an edited capability', { timeout: 60_000 }, () => {
-  it.each<[LineEdits, number, OracleFinding]>(
-    sampleOf([
-      [{ 'keeps-entries': 'false' }, 3, 'leader-completeness'],
-      [{ 'keeps-entries': 'true' }, 3, 'log-matching'],
-      [{ 'ready-to-change': 'committedTerm > 0' }, 4, 'leader-completeness'],
-      [{ 'ready-to-change': 'committedTerm > 1' }, 4, 'leader-completeness'],
-      [{ 'ready-to-change': 'committedTerm < currentTerm' }, 4, 'leader-completeness'],
-      [{ 'ready-to-change': 'committedTerm = currentTerm - 1' }, 4, 'leader-completeness'],
-      [{ 'knows-committed': 'committedTerm > 1' }, 3, 'fresh-reads'],
-      [{ lease: '1.2 * electionTimeout' }, 3, 'fresh-reads'],
-      [{ lease: 'electionTimeout + 1' }, 3, 'fresh-reads'],
-      [{ 'lease-in-transfer': 'true' }, 3, 'fresh-reads'],
-      [{ duplicate: 'sequence = lastSequence' }, 3, 'exactly-once'],
-      [{ 'records-session': 'sequence < 0' }, 3, 'exactly-once'],
-    ]),
-  )(
+  it.each<[LineEdits, number, OracleFinding]>([
+    [{ 'keeps-entries': 'false' }, 3, 'leader-completeness'],
+    [{ 'keeps-entries': 'true' }, 3, 'log-matching'],
+    [{ 'ready-to-change': 'committedTerm > 0' }, 4, 'leader-completeness'],
+    [{ 'ready-to-change': 'committedTerm > 1' }, 4, 'leader-completeness'],
+    [{ 'ready-to-change': 'committedTerm < currentTerm' }, 4, 'leader-completeness'],
+    [{ 'ready-to-change': 'committedTerm = currentTerm - 1' }, 4, 'leader-completeness'],
+    [{ 'knows-committed': 'committedTerm > 1' }, 3, 'fresh-reads'],
+    [{ lease: '1.2 * electionTimeout' }, 3, 'fresh-reads'],
+    [{ lease: 'electionTimeout + 1' }, 3, 'fresh-reads'],
+    [{ 'lease-in-transfer': 'true' }, 3, 'fresh-reads'],
+    [{ duplicate: 'sequence = lastSequence' }, 3, 'exactly-once'],
+    [{ 'records-session': 'sequence < 0' }, 3, 'exactly-once'],
+  ])(
     'break %j with %i servers, as a replay and a second judge confirm',
+    { tags: 'slow' },
     (edits, nodes, property) => {
       const { origin, steps } = findInRuns(clusterFor(edits, nodes), 300)!;
       const judge = createOracleJudge();
@@ -76,14 +74,12 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
     },
   );
 
-  it.each<LineEdits>(
-    sampleOf([
-      { lease: 'electionTimeout' },
-      { lease: '1.2 * electionTimeout', 'election-timeout': '2 * random' },
-      { duplicate: 'sequence ≤ lastSequence + 1' },
-    ]),
-  )('do not accuse the safe edit %j', (edits) => {
-    expect(findInRuns(clusterFor(edits), sampleSize(300))).toBeNull();
+  it.each<LineEdits>([
+    { lease: 'electionTimeout' },
+    { lease: '1.2 * electionTimeout', 'election-timeout': '2 * random' },
+    { duplicate: 'sequence ≤ lastSequence + 1' },
+  ])('do not accuse the safe edit %j', { tags: 'slow' }, (edits) => {
+    expect(findInRuns(clusterFor(edits), 300)).toBeNull();
   });
 
   it('do not accuse a safe edit when a restarted server replays a long log', () => {
@@ -111,12 +107,12 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
     expect(runGeneratorToEnd(playScriptedRun(origin, 4000)).finding).toBeNull();
   });
 
-  it.each(sampleOf([3, 4, 5]))('never accuse correct Raft with %i servers', (nodes) => {
+  it.each([3, 4, 5])('never accuse correct Raft with %i servers', { tags: 'slow' }, (nodes) => {
     const all = CAPABILITY_NAMES.filter((name) => name !== 'joint-consensus');
     for (const names of [all, ['joint-consensus', 'snapshots', 'lease-reads']] as const) {
       const cluster = clusterFor({}, nodes, names);
-      expect(findInRuns(cluster, sampleSize(200))).toBeNull();
-      for (let seed = 1; seed <= sampleSize(20); seed++)
+      expect(findInRuns(cluster, 200)).toBeNull();
+      for (let seed = 1; seed <= 20; seed++)
         expect(playOracleRun({ ...cluster, seed }).finding).toBeNull();
     }
   });

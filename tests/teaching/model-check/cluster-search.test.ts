@@ -33,7 +33,7 @@ describe('The exhaustive search of one cluster size', () => {
     expect(search.clearedSteps).toBe(1);
   });
 
-  it('sets the shortest crash aside, and goes on', () => {
+  it('sets the shortest crash aside, and goes on', { tags: 'slow' }, () => {
     const { search, found } = searchLevels(
       { 'log-matches': 'log[prevLogIndex].term = prevLogTerm' },
       4,
@@ -50,10 +50,14 @@ describe('The exhaustive search of one cluster size', () => {
   });
 });
 
-it('A search ends with the shortest counterexample, in the first cluster size that has it', () => {
-  const query = { edits: { vote: 'true' }, capabilities: [], nodes: [3, 5] };
-  const { broken, stall } = runGeneratorToEnd(searchForCounterexample(query));
-  expect(broken).toMatchObject({ violation: 'election-safety', origin: { nodes: 3 } });
-  expect(broken?.steps).toHaveLength(2);
-  expect(stall).toBeNull();
-});
+it(
+  'A search ends with the shortest counterexample, in the first cluster size that has it',
+  { tags: 'slow' },
+  () => {
+    const query = { edits: { vote: 'true' }, capabilities: [], nodes: [3, 5] };
+    const { broken, stall } = runGeneratorToEnd(searchForCounterexample(query));
+    expect(broken).toMatchObject({ violation: 'election-safety', origin: { nodes: 3 } });
+    expect(broken?.steps).toHaveLength(2);
+    expect(stall).toBeNull();
+  },
+);

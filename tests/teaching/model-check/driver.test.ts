@@ -19,7 +19,6 @@ import type { RunJudge } from '../../../src/core/simulation/script-recorder.js';
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { shrinkDrivenRun } from '../../../src/teaching/model-check/driver/shrink-driven-run.js';
 import { randomCluster } from '../../support/driven-runs.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 
 function createSafetyJudge(first: World): RunJudge<SafetyProperty> {
   let safety = initialSafetyState(first);
@@ -63,13 +62,14 @@ describe('the random driver', () => {
     expect(drive(20).origin).toEqual(drive(20).origin);
   });
 
-  it('produces runs that play identically from a saved file', () => {
-    for (const run of seedsUpTo(sampleSize(260)).map((seed) => drive(seed)))
+  it('produces runs that play identically from a saved file', { tags: 'slow' }, () => {
+    for (const run of seedsUpTo(260).map((seed) => drive(seed)))
       expect(JSON.parse(stateOf(playSavedFile(run)))).toEqual(JSON.parse(stateOf(run.world)));
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'uses every kind of command, and leaves the clock still in most runs',
+    { tags: 'slow' },
     () => {
       const runs = seedsUpTo(100).map((seed) => drive(seed));
       const kinds =
@@ -85,15 +85,13 @@ describe('the random driver', () => {
   });
 });
 
-describe('shrinking a driven run', () => {
-  it.each(
-    sampleOf([
-      ['half-is-majority', 12],
-      ['no-up-to-date-check', 16],
-      ['commits-own-tail', 30],
-      ['commits-old-terms', 40],
-    ] as const),
-  )('shows the bug %s in at most %i steps', (bug, maxSteps) => {
+describe('shrinking a driven run', { tags: 'slow' }, () => {
+  it.each([
+    ['half-is-majority', 12],
+    ['no-up-to-date-check', 16],
+    ['commits-own-tail', 30],
+    ['commits-old-terms', 40],
+  ] as const)('shows the bug %s in at most %i steps', (bug, maxSteps) => {
     const found = findViolation(bug);
     const shrunk = runGeneratorToEnd(
       shrinkDrivenRun(found, ({ finding }) => finding === found.finding),

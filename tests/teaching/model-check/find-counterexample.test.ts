@@ -31,7 +31,6 @@ import {
   findServer,
 } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 
 /* Whole searches with all sizes take minutes: see soak.ts. */
 
@@ -128,9 +127,6 @@ const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number,
     'commits-old-terms': [6],
   };
 
-/** The bugs from that table that `npm test` searches for. */
-const QUICKLY_FOUND = new Set(['half-is-majority', 'term-forgotten', 'commits-blindly']);
-
 /** Bugs for which any run will do, with the size of their cluster. */
 const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
   'match-not-reset': 5,
@@ -142,24 +138,25 @@ const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
 };
 
 describe('The search for a counterexample', { timeout: 120_000 }, () => {
-  it.each(
-    Object.entries(SHORTEST_COUNTEREXAMPLES).filter(
-      ([name]) => IS_FULL_SIZE || QUICKLY_FOUND.has(name),
-    ),
-  )('finds the shortest one with %s', (name, [steps, nodes = 3]) => {
-    const verdict = name === 'no-bounds-check' ? 'crash' : 'unsafe';
-    const { broken } = search({ edits: BUG_EDITS[name as BugName], nodes: [nodes] }, (found) => {
-      const run = found.broken?.steps ?? [];
-      return (
-        verdictOf(found) === verdict && run.length <= steps && run.every((step) => 'move' in step)
-      );
-    });
-    expect(broken?.steps).toHaveLength(steps);
-    expectValidCounterexample(broken);
-  });
+  it.each(Object.entries(SHORTEST_COUNTEREXAMPLES))(
+    'finds the shortest one with %s',
+    { tags: 'slow' },
+    (name, [steps, nodes = 3]) => {
+      const verdict = name === 'no-bounds-check' ? 'crash' : 'unsafe';
+      const { broken } = search({ edits: BUG_EDITS[name as BugName], nodes: [nodes] }, (found) => {
+        const run = found.broken?.steps ?? [];
+        return (
+          verdictOf(found) === verdict && run.length <= steps && run.every((step) => 'move' in step)
+        );
+      });
+      expect(broken?.steps).toHaveLength(steps);
+      expectValidCounterexample(broken);
+    },
+  );
 
-  it.runIf(IS_FULL_SIZE).each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
+  it.each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
     'finds a counterexample with %s',
+    { tags: 'slow' },
     (name, nodes) => {
       const { capabilities = [] } = BUG_REPROS[name];
       const { broken } = search({ edits: BUG_EDITS[name], capabilities, nodes: [nodes] }, isUnsafe);
@@ -193,14 +190,14 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(runGeneratorToEnd(confirmInSimulation(cluster, needed)));
   });
 
-  it.runIf(IS_FULL_SIZE)('names the edited line at the step in which it changes the result', () => {
+  it('names the edited line at the step in which it changes the result', { tags: 'slow' }, () => {
     const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
     expect(
       broken?.steps.map((step) => ['move' in step && step.move.action.what, ...step.lines]),
     ).toEqual([['time-out'], ['restart', 'disk-vote'], ['time-out']]);
   });
 
-  it.runIf(IS_FULL_SIZE)('finds no counterexample for Figure 2, and reports its coverage', () => {
+  it('finds no counterexample for Figure 2, and reports its coverage', { tags: 'slow' }, () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
       stall: null,
@@ -216,16 +213,17 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
 
   it.each(lists.map((names) => [withRequiredCapabilities(names)]))(
     'raises no false alarm with %j',
+    { tags: 'slow' },
     (capabilities) => {
       const random = new RandomSearcher(createModelCluster(3, {}, capabilities), SEED);
-      for (let i = 0; i < sampleSize(500); i++) expect(random.next()).toBeNull();
+      for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
     },
   );
 
-  it.runIf(IS_FULL_SIZE).each([
+  it.each([
     ['an empty heartbeat', { 'follower-commit': 'leaderCommit' }, 'early-beat'],
     ['a late reply, for any edited line', { 'newer-reply': 'term ≠ currentTerm' }, 'late'],
-  ])('has a model that includes %s', (_, edits, what) => {
+  ])('has a model that includes %s', { tags: 'slow' }, (_, edits, what) => {
     const result = search({ edits }, (found) => actionsIn(found).includes(what));
     expect(actionsIn(result)).toContain(what);
     expectValidCounterexample(result.broken);
@@ -245,8 +243,9 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(broken);
   });
 
-  it.runIf(IS_FULL_SIZE).each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
+  it.each([{ 'append-reply': 'true' }, { 'first-match': 'oldMatchIndex' }])(
     'finds a long variant of Figure 8 with three servers for %j',
+    { tags: 'slow' },
     (edits) => {
       const { broken } = search({ edits }, isUnsafe);
       expect(broken?.steps.length).toBeGreaterThan(6);
@@ -254,7 +253,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     },
   );
 
-  it.runIf(IS_FULL_SIZE)('finds the same counterexample when a size without one is added', () => {
+  it('finds the same counterexample when a size without one is added', { tags: 'slow' }, () => {
     // This edit needs a long random run, and is harmless with a single server.
     const edits = { 'log-after-leading': 'commitIndex + 1' };
     const firstFound = (nodes: readonly number[]): Counterexample | null =>
@@ -265,7 +264,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expect(firstFound([3, 4, 5])).not.toBeNull();
   });
 
-  it.runIf(IS_FULL_SIZE)('counts a crash in the runs that measure performance', () => {
+  it('counts a crash in the runs that measure performance', { tags: 'slow' }, () => {
     // No other run of the search has such a long log.
     const edits = {
       'log-matches':
@@ -276,8 +275,9 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
     expectValidCounterexample(broken);
   });
 
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'finds a bug that needs four nodes only when clusters of four are searched',
+    { tags: 'slow' },
     () => {
       const edits = { majority: '⌊(n + 1) / 2⌋' };
       expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
@@ -286,7 +286,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
   );
 });
 
-it.runIf(IS_FULL_SIZE)('the cost of an edit includes elections that nobody wins', () => {
+it('the cost of an edit includes elections that nobody wins', { tags: 'slow' }, () => {
   const { figure2, edited } = runGeneratorToEnd(
     measureEditPerformance({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
   );

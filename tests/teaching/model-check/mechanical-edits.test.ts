@@ -7,7 +7,6 @@ import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-ra
 import { DrivenRun } from '../../../src/teaching/model-check/driver/driven-run.js';
 import { createFigure3Judge, type Figure3Finding } from '../../support/figure-3-judge.js';
 import { mechanicalEdits, mechanicalEditsOfLine, REPORTED_EDITS } from './mechanical-edits.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 describe('mechanical edits', () => {
   it.each([
@@ -23,24 +22,34 @@ describe('mechanical edits', () => {
     expect(mechanicalEditsOfLine(line)).toContain(text);
   });
 
-  it('begin with 300 different edits that the editor accepts, and that cover all of Figure 2', () => {
-    const edits = mechanicalEdits().slice(0, 300);
-    expect(new Set(edits.map(({ line, text }) => `${line} ${text}`)).size).toBe(300);
-    for (const { line, text } of edits) {
-      expect(validateEditedLine(line, text)).toEqual({ ok: true, text });
-      expect(text).not.toBe(EDITABLE_LINES[line].text);
-    }
-    const figure2 = Object.entries(EDITABLE_LINES).filter(([, { needs }]) => needs.length === 0);
-    expect(new Set(edits.map(({ line }) => line))).toEqual(new Set(figure2.map(([line]) => line)));
-  });
+  it(
+    'begin with 300 different edits that the editor accepts, and that cover all of Figure 2',
+    { tags: 'slow' },
+    () => {
+      const edits = mechanicalEdits().slice(0, 300);
+      expect(new Set(edits.map(({ line, text }) => `${line} ${text}`)).size).toBe(300);
+      for (const { line, text } of edits) {
+        expect(validateEditedLine(line, text)).toEqual({ ok: true, text });
+        expect(text).not.toBe(EDITABLE_LINES[line].text);
+      }
+      const figure2 = Object.entries(EDITABLE_LINES).filter(([, { needs }]) => needs.length === 0);
+      expect(new Set(edits.map(({ line }) => line))).toEqual(
+        new Set(figure2.map(([line]) => line)),
+      );
+    },
+  );
 
-  it('cover every line of the capabilities, and include the reported edits', () => {
-    const edits = mechanicalEdits('capabilities');
-    expect(new Set(edits.map(({ line }) => line))).toEqual(
-      new Set(Object.keys(CAPABILITY_EDITABLE_LINES)),
-    );
-    expect(edits).toEqual(expect.arrayContaining([...REPORTED_EDITS]));
-  });
+  it(
+    'cover every line of the capabilities, and include the reported edits',
+    { tags: 'slow' },
+    () => {
+      const edits = mechanicalEdits('capabilities');
+      expect(new Set(edits.map(({ line }) => line))).toEqual(
+        new Set(Object.keys(CAPABILITY_EDITABLE_LINES)),
+      );
+      expect(edits).toEqual(expect.arrayContaining([...REPORTED_EDITS]));
+    },
+  );
 });
 
 const findingsOf = (edits: LineEdits): (Figure3Finding | null)[] =>
@@ -49,23 +58,18 @@ const findingsOf = (edits: LineEdits): (Figure3Finding | null)[] =>
     (_, seed) => driveRandomly(new DrivenRun({ seed, edits }, createFigure3Judge), seed).finding,
   );
 
-describe('the judge of Figure 3', () => {
-  it.each<[Figure3Finding, LineEdits]>(
-    sampleOf([
-      ['election-safety', { vote: 'true' }],
-      ['log-matching', BUG_EDITS['appends-blindly']],
-      ['leader-completeness', { 'up-to-date': 'true' }],
-      ['state-machine-safety', { 'follower-commit': 'lastLogIndex' }],
-      ['panic', { 'log-matches': 'log[prevLogIndex + 1].term = prevLogTerm' }],
-    ]),
-  )('finds a failure of the kind %s', (kind, edits) => {
+describe('the judge of Figure 3', { tags: 'slow' }, () => {
+  it.each<[Figure3Finding, LineEdits]>([
+    ['election-safety', { vote: 'true' }],
+    ['log-matching', BUG_EDITS['appends-blindly']],
+    ['leader-completeness', { 'up-to-date': 'true' }],
+    ['state-machine-safety', { 'follower-commit': 'lastLogIndex' }],
+    ['panic', { 'log-matches': 'log[prevLogIndex + 1].term = prevLogTerm' }],
+  ])('finds a failure of the kind %s', (kind, edits) => {
     expect(findingsOf(edits)).toContain(kind);
   });
 
-  it.runIf(IS_FULL_SIZE)(
-    'finds nothing if an edit is safe, although the edit breaks a finer invariant',
-    () => {
-      expect(new Set(findingsOf({ 'vote-after-yielding': 'null' }))).toEqual(new Set([null]));
-    },
-  );
+  it('finds nothing if an edit is safe, although the edit breaks a finer invariant', () => {
+    expect(new Set(findingsOf({ 'vote-after-yielding': 'null' }))).toEqual(new Set([null]));
+  });
 });

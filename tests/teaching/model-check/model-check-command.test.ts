@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { runModelCheckCommand } from '../../../src/node/cli/model-check-command.js';
 import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 function run(...args: readonly string[]) {
   const out: string[] = [];
@@ -13,7 +12,7 @@ function run(...args: readonly string[]) {
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-it.runIf(IS_FULL_SIZE)('exits with 1 and prints a valid run when an edit breaks Raft', () => {
+it('exits with 1 and prints a valid run when an edit breaks Raft', { tags: 'slow' }, () => {
   const { code, out } = run('majority=floor(n / 2)', '--json');
   const output = JSON.parse(out) as { readonly run: unknown };
   expect(code).toBe(1);
@@ -21,8 +20,9 @@ it.runIf(IS_FULL_SIZE)('exits with 1 and prints a valid run when an edit breaks 
   expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
 });
 
-it.runIf(IS_FULL_SIZE)(
+it(
   'exits with 0 and prints the coverage and the cost when an edit is safe but gets stuck',
+  { tags: 'slow' },
   () => {
     const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
     expect(code).toBe(0);
@@ -36,7 +36,7 @@ it.runIf(IS_FULL_SIZE)(
   },
 );
 
-it.runIf(IS_FULL_SIZE)('says when an edited line needs a capability that is switched off', () => {
+it('says when an edited line needs a capability that is switched off', { tags: 'slow' }, () => {
   const args = ['majority=1', 'duplicate=false', '--nodes', '2'];
   const note = /“skip the command if” matters only with client sessions\. .* not tested/;
   expect(run(...args, '--capabilities', 'no-op').out).toMatch(note);
@@ -44,7 +44,7 @@ it.runIf(IS_FULL_SIZE)('says when an edited line needs a capability that is swit
   expect(run(...args).out).not.toContain('matters only');
 });
 
-it.runIf(IS_FULL_SIZE)('searches seven servers by default', () => {
+it('searches seven servers by default', { tags: 'slow' }, () => {
   const { code, out } = run('majority=3');
   expect(code).toBe(1);
   expect(out).toMatch(/^No\. .* after 2 steps with 7 servers\./);

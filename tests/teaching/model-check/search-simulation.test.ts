@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
@@ -18,7 +19,6 @@ import {
   toCounterexample,
 } from '../../../src/teaching/model-check/search-simulation.js';
 import { randomCluster } from '../../support/driven-runs.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../support/sample.js';
 
 const { en, zh } = counterexampleSearchWords;
 
@@ -33,7 +33,7 @@ function findByHand(bug: BugName): Counterexample {
 }
 
 describe('random runs on the simulation', { timeout: 60_000 }, () => {
-  it.runIf(IS_FULL_SIZE).each([
+  it.each([
     ['half-is-majority', 3],
     ['vote-forgotten', 6],
     ['no-bounds-check', 4],
@@ -55,14 +55,14 @@ describe('random runs on the simulation', { timeout: 60_000 }, () => {
     expect(hasPanicked ? 'panic' : moment.safety.violations[0]?.property).toBe(broken.violation);
   });
 
-  it.each(sampleOf(CAPABILITY_NAMES))('never accuse correct Raft with %s', (name) => {
+  it.each(CAPABILITY_NAMES)('never accuse correct Raft with %s', (name) => {
     const capabilities = withRequiredCapabilities([name]);
-    for (let seed = 1; seed <= sampleSize(60); seed++)
+    for (let seed = 1; seed <= 60; seed++)
       expect(runGeneratorToEnd(toCounterexample(playRandomRun({ seed, capabilities })))).toBeNull();
   });
 
   it('have a sentence in both languages for every move', () => {
-    for (let seed = 1; seed <= sampleSize(26); seed++) {
+    for (let seed = 1; seed <= 26; seed++) {
       const run = driveRandomly(new DrivenRun(randomCluster(seed), () => () => null), seed);
       for (const move of listHandMoves(run)) {
         expect(formatHandMove(move, en).join(' ')).toMatch(/^[A-Z](?!.*(?:undefined| {2})).*\.$/);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { canReuseSearchFor } from '../../../src/app/features/break-it/counterexample-controller.js';
 import {

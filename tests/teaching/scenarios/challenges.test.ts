@@ -23,7 +23,6 @@ import {
   type Solution,
 } from '../../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { sampleOf } from '../../support/sample.js';
 
 const names = Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[];
 
@@ -56,7 +55,7 @@ const isDone = ({ solvedAt }: ChallengeVerdict) => solvedAt !== null;
 
 const OTHER_BUG: SimulationCommand = { do: 'mistake', mistake: 'no-bounds-check', node: null };
 
-describe.each(sampleOf(names))('The challenge %s', (name) => {
+describe.each(names)('The challenge %s', { tags: 'slow' }, (name) => {
   const { steps, by } = CHALLENGE_SOLUTIONS[name];
 
   it('has goals that are reached one after the other', () => {
@@ -74,13 +73,11 @@ describe.each(sampleOf(names))('The challenge %s', (name) => {
     expect(isDone(attempt(name, OTHER_CHALLENGE_SOLUTIONS[name]))).toBe(true);
   });
 
-  it.each<[string, SimulationCommand]>(
-    sampleOf([
-      ['bug', name === 'own-fault' ? { ...OTHER_BUG, mistake: null } : OTHER_BUG],
-      ['rules', { do: 'edit', edits: { vote: 'true' } }],
-      ['cluster', { do: 'cluster', nodes: 5, preset: 'memory-only' }],
-    ]),
-  )('is voided by changing the %s, unless it is already solved', (voidedBy, command) => {
+  it.each<[string, SimulationCommand]>([
+    ['bug', name === 'own-fault' ? { ...OTHER_BUG, mistake: null } : OTHER_BUG],
+    ['rules', { do: 'edit', edits: { vote: 'true' } }],
+    ['cluster', { do: 'cluster', nodes: 5, preset: 'memory-only' }],
+  ])('is voided by changing the %s, unless it is already solved', (voidedBy, command) => {
     expect(attempt(name, { steps: [...steps, [0, command]], by })).toMatchObject({
       solvedAt: null,
       voidedBy,
@@ -116,7 +113,7 @@ const wipe = (at: number, ...ids: string[]): Solution['steps'] =>
       ] as const,
   );
 
-describe('A shortcut does not solve', () => {
+describe('A shortcut does not solve', { tags: 'slow' }, () => {
   const write: SimulationCommand = { do: 'request', to: 'leader', command: 'SET x = 2' };
   const idle = [200, { do: 'clock', node: 'S1', rate: 1 }] as const;
 

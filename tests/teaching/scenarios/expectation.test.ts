@@ -189,7 +189,7 @@ describe('The expectation tracker', () => {
     { next: true, role: 'down', on: ['S1'] },
   ];
 
-  it('returns the same statuses in whatever order moments are requested', () => {
+  it('returns the same statuses in whatever order moments are requested', { tags: 'slow' }, () => {
     const run = SavedRunReplayer.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
@@ -204,7 +204,7 @@ describe('The expectation tracker', () => {
     }
   });
 
-  it('agrees with a new tracker after any actions and reverts', () => {
+  it('agrees with a new tracker after any actions and reverts', { tags: 'slow' }, () => {
     const anyStep = fc.record({
       kind: fc.constantFrom('play', 'kill', 'restart', 'fork', 'revert'),
       n: fc.nat(60),

@@ -27,7 +27,6 @@ import {
   stepNode,
   termsOf,
 } from '../../support/nodes.js';
-import { IS_FULL_SIZE, sampleOf } from '../../support/sample.js';
 
 /* A lesson shows one run, but its answer keys must not depend on that run's luck. */
 
@@ -136,8 +135,8 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
   ['edit-figure-2 6', 'It is safe, but one crash stops the cluster', fromStart, 3000, holds({ committed: 'SET x = 2' }), [false]],
 ];
 
-describe('With other seeds', () => {
-  it.each(sampleOf(KEYS))(
+describe('With other seeds', { tags: 'slow' }, () => {
+  it.each(KEYS)(
     '%s still has the correct answer “%s”',
     (place, key, from, time, observe, values) => {
       const runs = from(stepWithKey(place, key)).map((run) => playOn(run, reaches(time)));
@@ -151,7 +150,7 @@ describe('With other seeds', () => {
     return step.answers !== undefined && endsWithClaim && !isListed ? [{ ...step, until }] : [];
   });
 
-  it.each(sampleOf(others))('the question in $place is followed by the same outcome', (step) => {
+  it.each(others)('the question in $place is followed by the same outcome', (step) => {
     const hasEnded = holds(step.until);
     const isOver = (played: Played) => hasEnded(played) || reaches(5000)(played);
     const runs = fromQuestion(step).map((run) => playOn(run, isOver));
@@ -161,13 +160,14 @@ describe('With other seeds', () => {
 
 function hasWonWithSlowMessages(electionTimeout: readonly [number, number]): Set<boolean> {
   const settings = { latency: [200, 200], electionTimeout } as const;
-  const runs = sampleOf(SEEDS).map((seed) => [createFirstMoment({ seed, nodes: 5, settings })]);
+  const runs = SEEDS.map((seed) => [createFirstMoment({ seed, nodes: 5, settings })]);
   return new Set(runs.map((run) => hasWon(playOn(run, reaches(10_000)))));
 }
 
 describe('In test A', () => {
-  it.runIf(IS_FULL_SIZE)(
+  it(
     'five servers with messages of 200 ms elect a leader only with longer timeouts',
+    { tags: 'slow' },
     () => {
       stepWithKey('test-a 10', 'Longer election timeouts');
       expect(hasWonWithSlowMessages([150, 300])).toEqual(new Set([false]));
@@ -302,7 +302,7 @@ describe('In test B', () => {
     expect(termsOf(cluster.node('S2').log)).toHaveLength(7);
   });
 
-  it('five servers with messages of 200 ms elect a leader', () => {
+  it('five servers with messages of 200 ms elect a leader', { tags: 'slow' }, () => {
     stepWithKey('test-b 10', 'Yes, they can keep all their settings');
     expect(hasWonWithSlowMessages([2000, 4000])).toEqual(new Set([true]));
   });

@@ -22,7 +22,6 @@ import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/l
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { roleOrStatusOf } from '../../../src/core/server/raft-server.js';
 import { runLinkCodec } from '../../../src/formats/run-link-codec.js';
-import { sampleOf } from '../../support/sample.js';
 
 const FOLDER = 'src/teaching/scenarios/lessons';
 
@@ -65,6 +64,7 @@ describe('The course', () => {
 
   it.each(LESSON_NAMES)(
     '%s has valid steps, replays as saved and meets its expectations',
+    { tags: 'slow' },
     (name) => {
       const { parts } = lessonIn(fileOf(name));
       for (const part of parts) {
@@ -79,8 +79,9 @@ describe('The course', () => {
     },
   );
 
-  it.each(sampleOf(LESSON_NAMES))(
+  it.each(LESSON_NAMES)(
     '%s keeps roles, terms and logs unchanged while a step waits for the learner',
+    { tags: 'slow' },
     (name) => {
       for (const part of lessonIn(fileOf(name)).parts) {
         const run = SavedRunReplayer.of(part.run).run;
@@ -217,7 +218,7 @@ describe('A lesson', () => {
     expect(computeStepRanges(parts[0]!)).toMatchObject([{ acts: 20, at: 649, lacks: null }]);
   });
 
-  it('is restored unchanged from a file and from a link', () => {
+  it('is restored unchanged from a file and from a link', { tags: 'slow' }, () => {
     for (const name of LESSON_NAMES) {
       const file = fileOf(name) as { readonly next?: readonly unknown[] };
       const last = file.next?.length ?? 0;

@@ -7,7 +7,6 @@ import { visibleClientRequests } from '../../../src/core/history/tracked-client-
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { termsOf } from '../../support/nodes.js';
-import { sampleOf } from '../../support/sample.js';
 
 /** The moment at the end of each step. Tests count the steps from 0. */
 function stepEndsOf(name: string) {
@@ -134,21 +133,20 @@ describe('The lesson on the names in Figure 2', () => {
 });
 
 // The leader is S1. Entry 1 is its no-op.
-it.each(
-  sampleOf([
-    ['fourth-server', 0, 1, [2, 0]],
-    ['fourth-server', 2, 1, [3, 0]],
-    ['fourth-server', 3, 3, [3, 3, 1, 0]],
-    ['fourth-server', 4, 4, [4, 4, 1, 4]],
-    ['fourth-server', 6, 1, [1, 1, 1, 1]],
-    ['fourth-server', 7, 2, [2, 2, 2, 1]],
-    ['joint-consensus', 2, 1, [2, 1, 1, 0, 0]],
-    ['joint-consensus', 4, 2, [3, 2, 2, 2, 2]],
-    ['joint-consensus', 5, 3, [3, 2, 2, 3, 3]],
-    ['joint-consensus', 6, 1, [2, 1, 1, 2, 2]],
-  ]),
-)(
+it.each([
+  ['fourth-server', 0, 1, [2, 0]],
+  ['fourth-server', 2, 1, [3, 0]],
+  ['fourth-server', 3, 3, [3, 3, 1, 0]],
+  ['fourth-server', 4, 4, [4, 4, 1, 4]],
+  ['fourth-server', 6, 1, [1, 1, 1, 1]],
+  ['fourth-server', 7, 2, [2, 2, 2, 1]],
+  ['joint-consensus', 2, 1, [2, 1, 1, 0, 0]],
+  ['joint-consensus', 4, 2, [3, 2, 2, 2, 2]],
+  ['joint-consensus', 5, 3, [3, 2, 2, 3, 3]],
+  ['joint-consensus', 6, 1, [2, 1, 1, 2, 2]],
+])(
   'In %s, step %i ends with commit index %i and logs of lengths %j',
+  { tags: 'slow' },
   (name, step, commitIndex, lengths) => {
     const nodes = stepEndsOf(name)[step]!.world.servers.map(({ node }) => node);
     expect([nodes[0]!.commitIndex, nodes.map(({ log }) => log.length)]).toEqual([

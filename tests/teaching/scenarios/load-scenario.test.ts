@@ -17,7 +17,6 @@ import {
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
-import { sampleOf } from '../../support/sample.js';
 import { TestRun } from '../../support/test-run.js';
 
 /** The scenarios that tell a story, whether or not the gallery lists them. */
@@ -80,7 +79,7 @@ describe('The scenario library', () => {
   });
 });
 
-describe.each(sampleOf(names))('The scenario %s', (name) => {
+describe.each(names)('The scenario %s', { tags: 'slow' }, (name) => {
   const { moments, standings, last } = playNamed(name);
   const expectations = expected(name);
 

@@ -4,15 +4,19 @@ import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.
 import { QUESTION_SET_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 
-describe.each(Object.entries(QUESTION_SET_LOADERS))('the questions %s', (name, load) => {
-  it('are a valid lesson without unknown fields', async () => {
-    const read = parseScenario((await load()).default);
-    expect(read).toMatchObject({ ok: true, value: { runDescription: { lesson: { name } } } });
-    const lesson = read.ok ? read.value.runDescription?.lesson : undefined;
-    expect(lesson && validateLesson(lesson)).toEqual([]);
-    expect(read.ok && read.ignored).toBeFalsy();
-  });
-});
+describe.each(Object.entries(QUESTION_SET_LOADERS))(
+  'the questions %s',
+  { tags: 'slow' },
+  (name, load) => {
+    it('are a valid lesson without unknown fields', async () => {
+      const read = parseScenario((await load()).default);
+      expect(read).toMatchObject({ ok: true, value: { runDescription: { lesson: { name } } } });
+      const lesson = read.ok ? read.value.runDescription?.lesson : undefined;
+      expect(lesson && validateLesson(lesson)).toEqual([]);
+      expect(read.ok && read.ignored).toBeFalsy();
+    });
+  },
+);
 
 it('the question about needing every server shows that one crash stops the cluster', async () => {
   const read = parseScenario((await QUESTION_SET_LOADERS['edit-figure-2']()).default);

@@ -15,7 +15,6 @@ import {
   problemInAllLanguages,
   arbitrarySampleDocument,
 } from '../../support/random-documents.js';
-import { sampleSize } from '../../support/sample.js';
 
 const run = { raftarium: 1, seed: 1 };
 
@@ -93,7 +92,7 @@ describe('A scenario as a file', () => {
     });
   });
 
-  it('is restored unchanged from a file and from a link', async () => {
+  it('is restored unchanged from a file and from a link', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(
         arbitrarySampleDocument,
@@ -112,7 +111,7 @@ describe('A scenario as a file', () => {
           );
         },
       ),
-      { numRuns: sampleSize(60) },
+      { numRuns: 60 },
     );
   });
 

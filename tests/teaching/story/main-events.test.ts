@@ -16,7 +16,6 @@ import {
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
 import { toLetteredStops } from '../../../src/teaching/scenarios/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
-import { sampleOf, sampleSize } from '../../support/sample.js';
 
 const elected = firstLeaderMoment();
 const leader = findLeader(elected.world)?.id ?? '';
@@ -118,7 +117,7 @@ describe('The main events', () => {
   it.each([
     ['commits', 0],
     ['has no majority', 4],
-  ])('stay short while automatic requests go to a leader that %s', (_, count) => {
+  ])('stay short while automatic requests go to a leader that %s', { tags: 'slow' }, (_, count) => {
     let moment = playFor(createFirstMoment({ seed: 1, nodes: 7 }), 500);
     const followers = moment.world.servers.filter(({ node }) => node.leadership === null);
     for (const { id } of followers.slice(0, count))
@@ -153,8 +152,9 @@ describe('The main events', () => {
   describe('of a long run', () => {
     const streaming = applyUserCommand(elected, { do: 'stream', every: 100, to: 'leader' });
 
-    it.each(sampleOf([0, 0.5]))(
+    it.each([0, 0.5])(
       'do not depend on the branches seen before, with faults of strength %s',
+      { tags: 'slow' },
       (strength) => {
         const moments = [applyUserCommand(streaming, { do: 'weather', strength })];
         while (moments.length < 3000) moments.push(nextMoment(moments.at(-1)!));
@@ -168,7 +168,7 @@ describe('The main events', () => {
             known = mainEventsOf(feed, known);
             expect(known.items).toEqual(mainEventsOf(feed).items);
           }),
-          { numRuns: sampleSize(40) },
+          { numRuns: 40 },
         );
       },
     );
@@ -180,8 +180,9 @@ describe('The main events', () => {
     });
   });
 
-  it.each(sampleOf(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const))(
+  it.each(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const)(
     'are the same when computed incrementally, and name only committed entries: %s',
+    { tags: 'slow' },
     (name) => {
       let moment = createFirstMoment(loadScenario(name).run.origin);
       let known = NO_MAIN_EVENTS;

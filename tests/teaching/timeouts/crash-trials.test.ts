@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { hasCrash, runCrashTrials } from '../../../src/teaching/timeouts/crash-trials.js';
-import { IS_FULL_SIZE } from '../../support/sample.js';
 
 const COUNT = 1000;
 
@@ -33,15 +32,15 @@ describe('A trial', () => {
   });
 });
 
-describe('The simulator agrees with chapter 9 of the dissertation', () => {
+describe('The simulator agrees with chapter 9 of the dissertation', { tags: 'slow' }, () => {
   // D§9.2: Pr(D₃,₄ ≤ 0.2) = 18.1 %, where the fixed latency is 0.2 of the range of timeouts.
-  it.runIf(IS_FULL_SIZE)('splits 18 % of first elections with one of five servers down', () => {
+  it('splits 18 % of first elections with one of five servers down', () => {
     const crashes = crashesIn({ settings: { electionTimeout: [300, 600], latency: [60, 60] } });
     const splits = crashes.map(({ hasSplitVote }) => Number(hasSplitVote));
     expect(Math.abs((mean(splits) ?? 0) - 0.181)).toBeLessThan(samplingErrorOf(splits));
   });
 
-  it.runIf(IS_FULL_SIZE)('elects a leader in about 650 ms with two of five servers down', () => {
+  it('elects a leader in about 650 ms with two of five servers down', () => {
     const crashes = crashesIn({
       agenda: [{ at: 0, command: { do: 'kill', node: 'S5' } }],
       // The chapter starts with fresh timers. Ours are fresh on average if half a heartbeat interval equals the latency.

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { en } from '../../../src/i18n/en/words.js';
 import { SEED } from '../../support/seed.js';

@@ -3,7 +3,6 @@ import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-c
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { languages } from '../../support/languages.js';
-import { sampleSize } from '../../support/sample.js';
 import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
 import { CLUSTERS, cutExcerpt } from './excerpts.js';
 import { isProven } from './oracle.js';
@@ -20,8 +19,9 @@ function headlinesOf(...files: readonly string[]): readonly string[] {
   });
 }
 
-it.each(Array.from({ length: sampleSize(200) }, (_, seed) => seed))(
+it.each(Array.from({ length: 200 }, (_, seed) => seed))(
   'Excerpt %i of a real etcd is not accused, and the complete logs prove its headlines',
+  { tags: 'slow' },
   (seed) => {
     const { files, complete } = cutExcerpt(seed);
     expect(judgeTexts(...files)).toMatchObject({ findings: [], violations: [] });

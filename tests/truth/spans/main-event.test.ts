@@ -1,11 +1,11 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
-import { sampleSize } from '../../support/sample.js';
 import { SEED } from '../../support/seed.js';
 import { findFailures } from './main-event-oracle.js';
 import { playRandomMoves } from './random-moves.js';
 
 /** `RUNS=300 npx vitest run main-event` also prints how many moves of each kind were explained badly. */
-const RUNS = Number(process.env['RUNS'] ?? sampleSize(40));
+const RUNS = Number(process.env['RUNS'] ?? 40);
 
 it('The headline, the note and the highlight explain the main event of every move', () => {
   const counts: Record<string, { moves: number; failed: number }> = {};

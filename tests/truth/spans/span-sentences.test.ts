@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
@@ -12,7 +13,6 @@ import {
 import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { IS_FULL_SIZE, sampleSize } from '../../support/sample.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { playRandomMoves } from './random-moves.js';
 import {
@@ -277,7 +277,7 @@ function checkPiledUpFaults() {
 
 beforeAll(() => {
   checkPiledUpFaults();
-  for (let seed = 0; seed < sampleSize(60); seed++) {
+  for (let seed = 0; seed < 60; seed++) {
     const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];
     const moves = playRandomMoves(seed, ['batch', 'batch', 'delivery', 'step'], capabilities);
     for (const { page, worlds } of moves) checkMove(`Seed ${seed}`, page, worlds);
@@ -288,6 +288,6 @@ it('Every sentence about a span is true of the servers’ states', () => {
   expect(failures).toEqual([]);
 });
 
-it.runIf(IS_FULL_SIZE)('Each sentence about a span is used in at least one run', () => {
+it('Each sentence about a span is used in at least one run', () => {
   expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual([]);
 });

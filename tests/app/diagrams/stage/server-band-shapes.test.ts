@@ -1,3 +1,4 @@
+// @module-tag slow
 import { cross, pairs, polygonContains, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Point } from '../../../../src/app/diagrams/stage/geometry.js';
@@ -7,7 +8,6 @@ import {
 } from '../../../../src/app/diagrams/stage/server-band-shapes.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { distanceToSegment } from '../../../support/distance-to-segment.js';
-import { sampleOf } from '../../../support/sample.js';
 
 function covers(polygon: readonly Point[], neck: number, point: Point): boolean {
   return (
@@ -33,7 +33,7 @@ describe.each([
   const bands = range(2, 10).flatMap((count) => {
     const ids = range(count).map((i) => `S${i + 1}`);
     const geometry = layOutStage(ids, size, 14);
-    return cross(sampleOf(range(1, 2 ** count - 1)), [true, false], (bits, isLowest) => {
+    return cross(range(1, 2 ** count - 1), [true, false], (bits, isLowest) => {
       const side = ids.filter((_, i) => (bits >> i) % 2 === 1);
       const others = geometry.spots.filter(({ id }) => !side.includes(id));
       const below = isLowest ? [] : [others.map(({ id }) => id)];

@@ -12,7 +12,6 @@ import {
   pointOnLane,
 } from '../../../../src/app/diagrams/stage/messages/message-lanes.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
-import { sampleOf } from '../../../support/sample.js';
 
 const idsOf = (nodes: number) => range(nodes).map((i) => `S${i + 1}`);
 const NODES = range(1, 10);
@@ -59,7 +58,7 @@ const PAGE_STAGES = [
 ] as const;
 
 describe('The stage’s layout', () => {
-  it.each(sampleOf(NODES))('has no overlaps with %i nodes, at any size', (nodes) => {
+  it.each(NODES)('has no overlaps with %i nodes, at any size', { tags: 'slow' }, (nodes) => {
     for (const size of SIZES) {
       const geometry = layOutStage(idsOf(nodes), size, EM);
       expect(findOverlaps(geometry), `${size.width} × ${size.height}`).toEqual([]);
@@ -117,8 +116,8 @@ describe('The path between two nodes', () => {
     expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(1.4 * EM);
   });
 
-  it('does not cross a third node', () => {
-    for (const [nodes, size] of sampleOf(cross(NODES.slice(5), SIZES))) {
+  it('does not cross a third node', { tags: 'slow' }, () => {
+    for (const [nodes, size] of cross(NODES.slice(5), SIZES)) {
       const stage = layOutStage(idsOf(nodes), size, EM);
       for (const [from, to] of linksOf(stage)) {
         const axis = linkCurveBetween(stage, from, to);

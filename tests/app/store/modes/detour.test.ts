@@ -48,6 +48,7 @@ describe('A detour', () => {
 
   it.each(cases)(
     'from $run ends with $way, and the run continues unchanged',
+    { tags: 'slow' },
     ({ open, goBack }) => {
       const [raftarium, other] = [open(), open()];
       step(raftarium, 4);

@@ -8,7 +8,6 @@ import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.j
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { Run } from '../../../../src/core/history/run.js';
 import { createRunState, pickRunState } from '../../../../src/app/store/state/run-state.js';
-import { sampleSize } from '../../../support/sample.js';
 
 const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -114,7 +113,7 @@ function stateOf(page: Raftarium, mode: PageMode) {
 const modeOf = ({ store }: Raftarium) => currentPageMode(store.getState());
 
 describe('Entering and leaving a mode', () => {
-  it.each(Object.keys(ENTER) as PageMode[])('restores the state: %s', (mode) => {
+  it.each(Object.keys(ENTER) as PageMode[])('restores the state: %s', { tags: 'slow' }, (mode) => {
     fc.assert(
       fc.property(fc.subarray(modesUnder(mode)), changes, changes, (under, outside, inside) => {
         const page = openFreePlay();
@@ -137,7 +136,7 @@ describe('Entering and leaving a mode', () => {
         expect(page.run()).toBe(run);
         expect(stateOf(page, mode)).toEqual(before);
       }),
-      { seed: 1, numRuns: sampleSize(40) },
+      { seed: 1, numRuns: 40 },
     );
   });
 

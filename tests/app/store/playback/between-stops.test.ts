@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
 import { STARTER_SCENARIOS } from '../../../../src/app/features/scenarios/gallery-sections.js';

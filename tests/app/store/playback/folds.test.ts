@@ -10,7 +10,6 @@ import { en } from '../../../../src/i18n/en/words.js';
 import { numberStops } from '../../../../src/teaching/story/scenario-outline.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 import { crash, isolate, restart } from '../../../support/short-runs.js';
 import {
   arbitraryTalk,
@@ -97,7 +96,7 @@ it('The first two elections of a cut-off server get their steps, and one step pa
   ).toEqual(['partitioned', 'election-started', 'election-started', 'fold']);
 });
 
-it('Steps back visit the same places as steps forward', () => {
+it('Steps back visit the same places as steps forward', { tags: 'slow' }, () => {
   const property = fc.property(arbitraryTalk, fc.constantFrom(330, 1500), (talk, waitMs) => {
     const page = giveTalk(talk, waitMs);
     page.dispatch(crash('S1'));
@@ -108,10 +107,10 @@ it('Steps back visit the same places as steps forward', () => {
       page.stepOver(-1);
     }
   });
-  fc.assert(property, { numRuns: sampleSize(25) });
+  fc.assert(property, { numRuns: 25 });
 });
 
-it('Waiting longer adds no steps, and no time to a replay', () => {
+it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, () => {
   const property = fc.property(arbitraryTalk, (talk) => {
     // A longer wait between actions would lead to another run, so only the last one grows.
     const [short, long] = [3000, FIVE_MINUTES].map((lastWait) => {
@@ -123,7 +122,7 @@ it('Waiting longer adds no steps, and no time to a replay', () => {
     expect(long!.steps).toBe(short!.steps);
     expect(long!.ms).toBeLessThan(short!.ms + 1000);
   });
-  fc.assert(property, { numRuns: sampleSize(25) });
+  fc.assert(property, { numRuns: 25 });
 });
 
 function watchingTimeAfterTalking({ origin, actions }: Talk, realMs: number): number {
@@ -139,17 +138,21 @@ function watchingTimeAfterTalking({ origin, actions }: Talk, realMs: number): nu
   return watchingTimeOf(page);
 }
 
-it.runIf(IS_FULL_SIZE).each(
+it.each(
   Object.entries({
     'a crash, a write and a restart': README_TALK,
     'a leader in the minority': partitionTalk('S1', 'S2'),
     'two followers in the minority': partitionTalk('S4', 'S5'),
   }),
-)('Watching %s takes hardly longer with waits of five minutes than of 15 seconds', (_, talk) => {
-  const [short, long] = [15_000, 300_000].map((ms) => watchingTimeAfterTalking(talk, ms));
+)(
+  'Watching %s takes hardly longer with waits of five minutes than of 15 seconds',
+  { tags: 'slow' },
+  (_, talk) => {
+    const [short, long] = [15_000, 300_000].map((ms) => watchingTimeAfterTalking(talk, ms));
 
-  expect(long! / short!).toBeLessThanOrEqual(1.3);
-});
+    expect(long! / short!).toBeLessThanOrEqual(1.3);
+  },
+);
 
 function openAtFold() {
   const page = giveTalk(README_TALK);
@@ -178,7 +181,7 @@ describe('A recorded fold', () => {
     expect(page.playhead().time).toBeLessThanOrEqual(fold.from + 200);
   });
 
-  it('is interrupted by every stop', () => {
+  it('is interrupted by every stop', { tags: 'slow' }, () => {
     const times = fc.uniqueArray(fc.integer({ min: 1, max: 5900 }), { minLength: 1, maxLength: 5 });
     const property = fc.property(times, (unsorted) => {
       const page = giveTalk(README_TALK, 1500);
@@ -191,11 +194,11 @@ describe('A recorded fold', () => {
         expect.arrayContaining(unsorted),
       );
     });
-    fc.assert(property, { numRuns: sampleSize(20) });
+    fc.assert(property, { numRuns: 20 });
   });
 });
 
-it('A step of a lesson from the editor crosses the wait after its action', () => {
+it('A step of a lesson from the editor crosses the wait after its action', { tags: 'slow' }, () => {
   const author = giveTalk({ ...README_TALK, actions: [crash('S1')] });
   setLessonSteps(
     author,

@@ -10,7 +10,6 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.j
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
-import { sampleOf, sampleSize } from '../../../support/sample.js';
 
 const FRAME_MS = 20;
 /** The time of the frames in ms, which must never go back. */
@@ -111,7 +110,7 @@ describe('Playback', () => {
     expect(raftarium.playhead().moment.world.servers[0]?.node.commitIndex).toBeGreaterThan(5);
   });
 
-  it('pauses only for the first election of an isolated server', () => {
+  it('pauses only for the first election of an isolated server', { tags: 'slow' }, () => {
     const raftarium = freePlayAt(1100);
     raftarium.dispatch({ do: 'partition', groups: [['S1'], ['S2', 'S3']] });
     expect(waitingMs(raftarium, 1500)).toBeGreaterThan(0);
@@ -175,12 +174,13 @@ describe('A running highlight animation', () => {
   });
 });
 
-it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
+it.each(['figure-8', 'figure-7', 'storm'] as const)(
   'The annotations of %s are the same after playing as after seeking',
+  { tags: 'slow' },
   (name) => {
     const [played, sought] = [scenarioAt(name), scenarioAt(name)];
     let highlights = 0;
-    for (const time of sampleOf(range(played.playhead().time + 7, 1200, 7))) {
+    for (const time of range(played.playhead().time + 7, 1200, 7)) {
       playUntil(played, () => played.playhead().time >= time);
       played.pause();
       const { moment, time: reached } = played.playhead();
@@ -191,7 +191,7 @@ it.each(sampleOf(['figure-8', 'figure-7', 'storm'] as const))(
       expect(annotationsOf(played)).toEqual(annotationsOf(sought));
       if (annotationsOf(played).events !== undefined) highlights++;
     }
-    expect(highlights).toBeGreaterThanOrEqual(sampleSize(21));
+    expect(highlights).toBeGreaterThanOrEqual(21);
   },
 );
 

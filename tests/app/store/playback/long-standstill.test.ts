@@ -32,7 +32,7 @@ describe('While the clock stands still', () => {
   it.each<[string, (page: Raftarium) => void]>([
     ['a step back', (page) => page.stepOver(-1)],
     ['a jump to an event', (page) => page.seekEvent(worldOf(page).events - 2)],
-  ])('%s replays no more events in a long run than in a short one', (_, move) => {
+  ])('%s replays no more events in a long run than in a short one', { tags: 'slow' }, (_, move) => {
     const inShortRun = countReplayedEvents(runByHand(10), move);
     expect(countReplayedEvents(runByHand(30), move)).toBe(inShortRun);
   });
@@ -43,7 +43,7 @@ describe('While the clock stands still', () => {
     expect(countReplayedEvents(page, click)).toBe(0);
   });
 
-  it('a jump strikes out a deleted entry for as long as the clicks did', () => {
+  it('a jump strikes out a deleted entry for as long as the clicks did', { tags: 'slow' }, () => {
     // S1 has just deleted an entry.
     const page = scenarioAt('conflicting-tail', 157);
     const isStruckOut = () => page.store.getState().struckOutEntries.length > 0;

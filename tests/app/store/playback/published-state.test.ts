@@ -1,10 +1,10 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { differOnlyInAnimatedParts } from '../../../../src/app/store/playback/redraw-throttle.js';
 import { toRunDocument, openRunDocument } from '../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleOf, sampleSize } from '../../../support/sample.js';
 
 /** User actions that change what is shown. Numbers are ms or places, modulo the number available. */
 const actions: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
@@ -48,12 +48,12 @@ it('The store’s moment is the playhead’s after any actions that leave the ru
         }
       },
     ),
-    { numRuns: sampleSize(300) },
+    { numRuns: 300 },
   );
 });
 
 it('The animated playhead matches the store’s moment at any speed, with redraws throttled', () => {
-  for (const speed of sampleOf([1 / 50, 1 / 2, 5, 20])) {
+  for (const speed of [1 / 50, 1 / 2, 5, 20]) {
     const raftarium = createRaftarium({ seed: 1, nodes: 9 }, returningVisitorPreferences);
     raftarium.dispatch({ do: 'weather', strength: 1 });
     raftarium.dispatch({ do: 'stream', to: 'leader', every: 200 });

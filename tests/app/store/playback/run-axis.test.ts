@@ -7,7 +7,6 @@ import { createTimeScale } from '../../../../src/app/diagrams/timeline/timeline-
 import type { Raftarium } from '../../../../src/app/store/store.js';
 import { axisOf } from '../../../../src/core/history/run-axis.js';
 import { arbitraryMixedScript, playMixedScript } from '../../../support/mixed-runs.js';
-import { sampleSize } from '../../../support/sample.js';
 
 function eventsOf(page: Raftarium) {
   const branch = page.branch();
@@ -29,10 +28,10 @@ function chosenByHand(page: Raftarium) {
 const forMixedRuns = (check: (page: Raftarium) => void) =>
   fc.assert(
     fc.property(arbitraryMixedScript, (script) => check(playMixedScript(script))),
-    { numRuns: sampleSize(50) },
+    { numRuns: 50 },
   );
 
-describe('The axis of a mixed run', () => {
+describe('The axis of a mixed run', { tags: 'slow' }, () => {
   it('keeps the order of events, and gives each its real time back', () => {
     forMixedRuns((page) => {
       for (const [before, after] of pairs(eventsOf(page))) {

@@ -20,7 +20,6 @@ import {
 } from '../../../../src/teaching/scenarios/scenario-document.js';
 import type { ScenarioName } from '../../../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleOf } from '../../../support/sample.js';
 
 const FRAME_MS = 100;
 
@@ -90,6 +89,7 @@ describe('Seeking from the console', () => {
 describe('A built-in scenario', () => {
   it.each(['first-election', 'replication', 'split-vote'] as const)(
     'fills the timeline, before and after playing: %s',
+    { tags: 'slow' },
     (name) => {
       const page = openNamed(name);
       const length = () => fullTimelineLength(page.store.getState(), page.playhead().time);
@@ -106,8 +106,9 @@ describe('A built-in scenario', () => {
     expect([page.store.getState().playing, shownStop(page)?.place]).toEqual([false, 'start']);
   });
 
-  it.each(sampleOf(['first-election', 'figure-8-mistake'] as const))(
+  it.each(['first-election', 'figure-8-mistake'] as const)(
     'pauses at each stop after Next stop, and not at a violation: %s',
+    { tags: 'slow' },
     (name) => {
       const page = openNamed(name);
       const pauses = writtenTimes(name).map(() => {
@@ -147,7 +148,7 @@ describe('A built-in scenario', () => {
     expect(page.playhead().time).toBeGreaterThanOrEqual(1500);
   });
 
-  it('goes forward and back stop by stop with a clicker', () => {
+  it('goes forward and back stop by stop with a clicker', { tags: 'slow' }, () => {
     const page = openNamed('figure-8');
     const times = stopTimes(page);
     const press = (...directions: (1 | -1)[]) => {

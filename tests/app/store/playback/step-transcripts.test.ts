@@ -1,3 +1,4 @@
+// @module-tag slow
 /*
  * Records every step of the "Start here" scenarios in `transcripts/`. After an intended change, update the files with
  * `npx vitest run step-transcripts --update`, and read their diff.

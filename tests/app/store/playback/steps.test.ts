@@ -11,7 +11,6 @@ import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../../support/random-runs.js';
-import { sampleOf, sampleSize } from '../../../support/sample.js';
 import { factPattern } from '../../../support/words.js';
 
 const STEPS = 12;
@@ -46,7 +45,7 @@ function open({ origin, delay, time }: { origin: Origin; delay: number; time: nu
   return page;
 }
 
-describe('Without folds, a step back', () => {
+describe('Without folds, a step back', { tags: 'slow' }, () => {
   it('undoes exactly one step forward, from any time of any run', () => {
     const property = fc.property(arbitraryStart, (start) => {
       const page = open(start);
@@ -56,7 +55,7 @@ describe('Without folds, a step back', () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: sampleSize(40) });
+    fc.assert(property, { numRuns: 40 });
   });
 
   it('stops where steps forward do, also after a jump', () => {
@@ -70,7 +69,7 @@ describe('Without folds, a step back', () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: sampleSize(60) });
+    fc.assert(property, { numRuns: 60 });
   });
 });
 
@@ -101,7 +100,7 @@ it('A step stops at a vote that arrives after the win', () => {
   expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
 });
 
-it('Stepping never skips a change to a variable', () => {
+it('Stepping never skips a change to a variable', { tags: 'slow' }, () => {
   const property = fc.property(arbitraryStart, (start) => {
     const page = open(start);
     page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 1' });
@@ -112,7 +111,7 @@ it('Stepping never skips a change to a variable', () => {
       from = event;
     }
   });
-  fc.assert(property, { numRuns: sampleSize(40) });
+  fc.assert(property, { numRuns: 40 });
 });
 
 it('In an idle cluster, each step goes to the next round of heartbeats', () => {
@@ -123,25 +122,30 @@ it('In an idle cluster, each step goes to the next round of heartbeats', () => {
   expect(page.playhead().moment.world.event.facts).toMatchObject([{ kind: 'heartbeat-sent' }]);
 });
 
-it('After the leader of three servers crashes, an uncontested election takes at most four steps', () => {
-  const counts = Array.from({ length: 30 }, (_, seed) => {
-    const page = createRaftarium({ seed }, preferences);
-    const world = () => page.playhead().moment.world;
-    page.seekBy(1000 + seed);
-    page.dispatch({ do: 'kill', node: findLeader(world())!.id });
-    let [steps, elections] = [0, 0];
-    for (; findLeader(world()) == null; steps++) {
-      page.stepOver(1);
-      if (world().event.facts.some(({ kind }) => kind === 'election-started')) elections++;
-    }
-    return elections === 1 ? [steps] : [];
-  }).flat();
-  expect(counts.length).toBeGreaterThan(15);
-  expect(Math.max(...counts)).toBeLessThanOrEqual(4);
-});
+it(
+  'After the leader of three servers crashes, an uncontested election takes at most four steps',
+  { tags: 'slow' },
+  () => {
+    const counts = Array.from({ length: 30 }, (_, seed) => {
+      const page = createRaftarium({ seed }, preferences);
+      const world = () => page.playhead().moment.world;
+      page.seekBy(1000 + seed);
+      page.dispatch({ do: 'kill', node: findLeader(world())!.id });
+      let [steps, elections] = [0, 0];
+      for (; findLeader(world()) == null; steps++) {
+        page.stepOver(1);
+        if (world().event.facts.some(({ kind }) => kind === 'election-started')) elections++;
+      }
+      return elections === 1 ? [steps] : [];
+    }).flat();
+    expect(counts.length).toBeGreaterThan(15);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(4);
+  },
+);
 
-it.each(sampleOf(['split-vote', 'leader-crash', 'figure-8'] as const))(
+it.each(['split-vote', 'leader-crash', 'figure-8'] as const)(
   'Steps through %s visit every stop, in both directions',
+  { tags: 'slow' },
   (name) => {
     const page = scenarioAt(name);
     const stops = activeStops(page.store.getState());
@@ -176,34 +180,38 @@ describe('An animated step', () => {
     expect(page.visiblePlayhead()).toBe(page.playhead());
   });
 
-  it('ends in the same state as an instant step, however it is interrupted', () => {
-    const calls = fc.constantFrom<(page: Raftarium) => unknown>(
-      (page) => page.stepOver(1),
-      (page) => page.stepOver(1),
-      (page) => page.stepOver(-1),
-      (page) => page.advanceStepAnimation(200),
-      (page) => page.seekBy(30),
-      (page) => page.pause(),
-      (page) => page.undo(),
-      (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
-      (page) => page.sendClientRequest('SET x = 1'),
-    );
-    const property = fc.property(fc.array(calls, { minLength: 20 }), (sequence) => {
-      const [animated, immediate] = [true, false].map((isAnimated) => {
-        const page = createRaftarium({ seed: 1 }, preferences);
-        page.animateStepsWhile(() => isAnimated);
-        for (const call of sequence) call(page);
-        page.advanceStepAnimation(STEP_ANIMATION_MS);
-        const state = page.store.getState();
-        return [
-          positionOf(page),
-          page.visiblePlayhead().time,
-          state.clientRequest,
-          currentHeadline(state, en),
-        ];
+  it(
+    'ends in the same state as an instant step, however it is interrupted',
+    { tags: 'slow' },
+    () => {
+      const calls = fc.constantFrom<(page: Raftarium) => unknown>(
+        (page) => page.stepOver(1),
+        (page) => page.stepOver(1),
+        (page) => page.stepOver(-1),
+        (page) => page.advanceStepAnimation(200),
+        (page) => page.seekBy(30),
+        (page) => page.pause(),
+        (page) => page.undo(),
+        (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
+        (page) => page.sendClientRequest('SET x = 1'),
+      );
+      const property = fc.property(fc.array(calls, { minLength: 20 }), (sequence) => {
+        const [animated, immediate] = [true, false].map((isAnimated) => {
+          const page = createRaftarium({ seed: 1 }, preferences);
+          page.animateStepsWhile(() => isAnimated);
+          for (const call of sequence) call(page);
+          page.advanceStepAnimation(STEP_ANIMATION_MS);
+          const state = page.store.getState();
+          return [
+            positionOf(page),
+            page.visiblePlayhead().time,
+            state.clientRequest,
+            currentHeadline(state, en),
+          ];
+        });
+        expect(animated).toEqual(immediate);
       });
-      expect(animated).toEqual(immediate);
-    });
-    fc.assert(property, { numRuns: sampleSize(60) });
-  });
+      fc.assert(property, { numRuns: 60 });
+    },
+  );
 });

@@ -25,7 +25,7 @@ function runWithRequest(): Raftarium {
 }
 
 describe('Going back and forward', () => {
-  it('visits the same moments when stepping back and then forward', () => {
+  it('visits the same moments when stepping back and then forward', { tags: 'slow' }, () => {
     const raftarium = runWithRequest();
     const visited = [];
     for (let i = 0; i < 30; i++) {

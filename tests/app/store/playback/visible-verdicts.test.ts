@@ -28,6 +28,7 @@ it.each([
 
 it.each(['automatic requests', 'joint change'] as const)(
   'No verdict flashes or blinks during a run with %s',
+  { tags: 'slow' },
   (name) => {
     const { reader } = startEpisode(EPISODE_RUNS[name], en);
     reader.watch(20_000);
@@ -45,6 +46,7 @@ async function atQuestionOnOverwrite() {
 
 it.each([false, true])(
   'A lesson’s question hides verdicts if presenting is %s',
+  { tags: 'slow' },
   async (presenting) => {
     const { highlight } = scenarioAt('replication', 332).store.getState();
     const state = { ...(await atQuestionOnOverwrite()).store.getState(), highlight, presenting };
@@ -53,21 +55,25 @@ it.each([false, true])(
   },
 );
 
-it('An overwrite’s verdict also counts the copies deleted in earlier highlights', async () => {
-  const raftarium = await atQuestionOnOverwrite();
-  answerLessonQuestion(raftarium, 0);
-  performLessonAction(raftarium);
-  const { lesson } = raftarium.store.getState().runDescription!;
-  const { ends } = locateLessonStep(lesson!, 6)!.range;
-  for (
-    let clock = 0;
-    raftarium.playhead().moment.world.events < ends && clock < 100_000;
-    clock += 20
-  )
-    raftarium.tick(20, clock);
-  raftarium.seekEvent(ends);
-  expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toEqual({
-    had: 3,
-    left: 1,
-  });
-});
+it(
+  'An overwrite’s verdict also counts the copies deleted in earlier highlights',
+  { tags: 'slow' },
+  async () => {
+    const raftarium = await atQuestionOnOverwrite();
+    answerLessonQuestion(raftarium, 0);
+    performLessonAction(raftarium);
+    const { lesson } = raftarium.store.getState().runDescription!;
+    const { ends } = locateLessonStep(lesson!, 6)!.range;
+    for (
+      let clock = 0;
+      raftarium.playhead().moment.world.events < ends && clock < 100_000;
+      clock += 20
+    )
+      raftarium.tick(20, clock);
+    raftarium.seekEvent(ends);
+    expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toEqual({
+      had: 3,
+      left: 1,
+    });
+  },
+);

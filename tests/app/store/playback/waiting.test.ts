@@ -6,7 +6,6 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.j
 import { STEP_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleOf } from '../../../support/sample.js';
 
 const FRAME_MS = 50;
 /** The time of the frames in ms, which must never go back. */
@@ -62,15 +61,13 @@ describe.each([
   ['a new headline', () => playScenarioUntil((page) => (page.playhead().readingMs ?? 0) > 0)],
   ['a step’s animation', inStepAnimation],
   ['the panels', behindPanels],
-])('The wait for %s', (_, startWaiting) => {
-  it.each<[string, (page: Raftarium) => void]>(
-    sampleOf([
-      ['pauses', (page) => page.pause()],
-      ['seeks', (page) => page.seekBy(1)],
-      ['goes back by an event', (page) => page.stepBackEvent()],
-      ['opens another run', (page) => page.startNewRun({ seed: 2 })],
-    ]),
-  )('ends when the user %s', (_action, act) => {
+])('The wait for %s', { tags: 'slow' }, (_, startWaiting) => {
+  it.each<[string, (page: Raftarium) => void]>([
+    ['pauses', (page) => page.pause()],
+    ['seeks', (page) => page.seekBy(1)],
+    ['goes back by an event', (page) => page.stepBackEvent()],
+    ['opens another run', (page) => page.startNewRun({ seed: 2 })],
+  ])('ends when the user %s', (_action, act) => {
     const page = startWaiting();
     act(page);
     const { moment, time, spanLength } = page.playhead();

@@ -44,87 +44,107 @@ const SAMPLES = readdirSync('tests/external/judge/samples').flatMap(
 );
 
 describe('A trace of another Raft implementation', () => {
-  it('shows both conflicting actions of a violation, even without safety checker state', async () => {
-    const halves = new Set<string>();
-    for (const name of SAMPLES) {
-      const { raftarium, run } = await openTexts(sample(name));
-      for (const { event } of run.branch(0).tip.safety.violations) {
-        raftarium.seekEvent(event);
-        const { latest } = raftarium.store.getState().highlight!;
-        halves.add(
-          `${contradictionOf(latest)
-            ?.acts.map(({ did }) => did)
-            .join()}`,
-        );
+  it(
+    'shows both conflicting actions of a violation, even without safety checker state',
+    { tags: 'slow' },
+    async () => {
+      const halves = new Set<string>();
+      for (const name of SAMPLES) {
+        const { raftarium, run } = await openTexts(sample(name));
+        for (const { event } of run.branch(0).tip.safety.violations) {
+          raftarium.seekEvent(event);
+          const { latest } = raftarium.store.getState().highlight!;
+          halves.add(
+            `${contradictionOf(latest)
+              ?.acts.map(({ did }) => did)
+              .join()}`,
+          );
+        }
       }
-    }
-    expect([...halves]).toMatchInlineSnapshot(`
+      expect([...halves]).toMatchInlineSnapshot(`
       [
         "marked-committed,won-without",
         "applied-entry,applied-entry",
         "won-term,won-term",
       ]
     `);
-  });
+    },
+  );
 
-  it('opens at its first wrong step, and plays to its end but no further', async () => {
-    const { raftarium, run, world } = await openTexts(sample('always-truncates'));
-    expect(world().event.facts).toContainEqual(
-      expect.objectContaining({ kind: 'entries-deleted', node: 'S0', despite: 'no-conflict' }),
-    );
-    const atWrongStep = world();
-    raftarium.stepBackEvent();
-    raftarium.stepEvent();
-    expect(world()).toEqual(atWrongStep);
+  it(
+    'opens at its first wrong step, and plays to its end but no further',
+    { tags: 'slow' },
+    async () => {
+      const { raftarium, run, world } = await openTexts(sample('always-truncates'));
+      expect(world().event.facts).toContainEqual(
+        expect.objectContaining({ kind: 'entries-deleted', node: 'S0', despite: 'no-conflict' }),
+      );
+      const atWrongStep = world();
+      raftarium.stepBackEvent();
+      raftarium.stepEvent();
+      expect(world()).toEqual(atWrongStep);
 
-    const { tip } = run.branch(0);
-    raftarium.setSpeed(20);
-    for (let now = 0; now < 20_000 && world().events < tip.world.events; now += 1000) {
-      // It pauses where a safety property breaks.
-      raftarium.play();
-      raftarium.tick(1000, now);
-    }
-    raftarium.tick(1000, Infinity);
-    expect([world(), raftarium.playhead().time]).toEqual([tip.world, tip.world.time]);
-    raftarium.stepEvent();
-    expect(world()).toEqual(tip.world);
-  });
+      const { tip } = run.branch(0);
+      raftarium.setSpeed(20);
+      for (let now = 0; now < 20_000 && world().events < tip.world.events; now += 1000) {
+        // It pauses where a safety property breaks.
+        raftarium.play();
+        raftarium.tick(1000, now);
+      }
+      raftarium.tick(1000, Infinity);
+      expect([world(), raftarium.playhead().time]).toEqual([tip.world, tip.world.time]);
+      raftarium.stepEvent();
+      expect(world()).toEqual(tip.world);
+    },
+  );
 
-  it('continues as a simulated branch after a command, and the recording stays unchanged', async () => {
-    const { raftarium, run, world } = await openTexts(sample('right'));
-    raftarium.seekEnd();
-    const { tip } = run.branch(0);
-    raftarium.dispatch({ do: 'kill', node: 'S2' });
-    expect(world().servers[2]).toMatchObject({ id: 'S2', status: 'down' });
-    raftarium.seekBy(3000);
-    // Unrecorded timers run too.
-    expect(world().events).toBeGreaterThan(tip.world.events + 20);
-    expect(run.branch(0).tip).toBe(tip);
-    expect(run.at(1, tip.world.events)).toEqual(tip);
-  });
+  it(
+    'continues as a simulated branch after a command, and the recording stays unchanged',
+    { tags: 'slow' },
+    async () => {
+      const { raftarium, run, world } = await openTexts(sample('right'));
+      raftarium.seekEnd();
+      const { tip } = run.branch(0);
+      raftarium.dispatch({ do: 'kill', node: 'S2' });
+      expect(world().servers[2]).toMatchObject({ id: 'S2', status: 'down' });
+      raftarium.seekBy(3000);
+      // Unrecorded timers run too.
+      expect(world().events).toBeGreaterThan(tip.world.events + 20);
+      expect(run.branch(0).tip).toBe(tip);
+      expect(run.at(1, tip.world.events)).toEqual(tip);
+    },
+  );
 
-  it('replays a wrong step correctly on a branch, with the same message', async () => {
-    const { raftarium, run, world } = await openTexts(sample('always-truncates'));
-    const { step } = run.worstFinding!;
-    const [recordedServer] = world().servers;
-    openCorrectedBranch(raftarium, run, step, 'right');
-    const { event, servers, time } = world();
-    expect(event).toMatchObject({ kind: 'message', exchange: { to: 'S0', from: step.peer } });
-    expect(time).toBe(run.at(0, run.eventNumberOf(step)!).world.time);
-    expect(servers[0]!.node.log.length).toBeGreaterThan(recordedServer!.node.log.length);
-    // The second time, it is the same branch.
-    openCorrectedBranch(raftarium, run, step, 'right');
-    expect(run.branches).toHaveLength(2);
-  });
+  it(
+    'replays a wrong step correctly on a branch, with the same message',
+    { tags: 'slow' },
+    async () => {
+      const { raftarium, run, world } = await openTexts(sample('always-truncates'));
+      const { step } = run.worstFinding!;
+      const [recordedServer] = world().servers;
+      openCorrectedBranch(raftarium, run, step, 'right');
+      const { event, servers, time } = world();
+      expect(event).toMatchObject({ kind: 'message', exchange: { to: 'S0', from: step.peer } });
+      expect(time).toBe(run.at(0, run.eventNumberOf(step)!).world.time);
+      expect(servers[0]!.node.log.length).toBeGreaterThan(recordedServer!.node.log.length);
+      // The second time, it is the same branch.
+      openCorrectedBranch(raftarium, run, step, 'right');
+      expect(run.branches).toHaveLength(2);
+    },
+  );
 
-  it('judges the run again when the user says whether the servers have a disk', async () => {
-    const { raftarium, run } = await openTexts(sample('vote-forgotten'));
-    const worstRule = () => (raftarium.run() as typeof run).worstFinding?.rule;
-    await setTraceNoDisk(raftarium, run, true);
-    expect(worstRule()).toBeUndefined();
-    await setTraceNoDisk(raftarium, run, false);
-    expect(worstRule()).toBe('persistent-state');
-  });
+  it(
+    'judges the run again when the user says whether the servers have a disk',
+    { tags: 'slow' },
+    async () => {
+      const { raftarium, run } = await openTexts(sample('vote-forgotten'));
+      const worstRule = () => (raftarium.run() as typeof run).worstFinding?.rule;
+      await setTraceNoDisk(raftarium, run, true);
+      expect(worstRule()).toBeUndefined();
+      await setTraceNoDisk(raftarium, run, false);
+      expect(worstRule()).toBe('persistent-state');
+    },
+  );
 
   it('delivers that message in the corrected replay even when its sending was not recorded', async () => {
     const [, text = ''] =
@@ -180,33 +200,37 @@ describe('A trace of another Raft implementation', () => {
     expect(raftarium.run()).toBe(run);
   });
 
-  it('is restored after a reload with its cluster, position and branches', async () => {
-    const before = createStore();
-    const text = `${sample('half')}${sample('right')}`;
-    expect(await openUserFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
-    const cluster = 1;
-    await goToTraceCluster(before, before.run() as RecordedRun, cluster);
-    before.seekEvent(7);
-    before.dispatch({ do: 'kill', node: 'S2' });
-    before.seekBy(500);
-    const tried = before.branch().tip.world;
-    before.seekEvent(tried.events - 3);
-    await expect.poll(() => traceFilesToStore(before)?.packed).toHaveLength(1);
+  it(
+    'is restored after a reload with its cluster, position and branches',
+    { tags: 'slow' },
+    async () => {
+      const before = createStore();
+      const text = `${sample('half')}${sample('right')}`;
+      expect(await openUserFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
+      const cluster = 1;
+      await goToTraceCluster(before, before.run() as RecordedRun, cluster);
+      before.seekEvent(7);
+      before.dispatch({ do: 'kill', node: 'S2' });
+      before.seekBy(500);
+      const tried = before.branch().tip.world;
+      before.seekEvent(tried.events - 3);
+      await expect.poll(() => traceFilesToStore(before)?.packed).toHaveLength(1);
 
-    const saved = traceFilesToStore(before)!;
-    const after = createStore();
-    expect(await restoreSavedBrowserTab(after, savedTab(saved))).toBe(true);
-    expect(traceFilesToStore(after)).toMatchObject({
-      cluster,
-      branch: 1,
-      events: tried.events - 3,
-    });
-    expect(after.branch().tip.world).toEqual(tried);
+      const saved = traceFilesToStore(before)!;
+      const after = createStore();
+      expect(await restoreSavedBrowserTab(after, savedTab(saved))).toBe(true);
+      expect(traceFilesToStore(after)).toMatchObject({
+        cluster,
+        branch: 1,
+        events: tried.events - 3,
+      });
+      expect(after.branch().tip.world).toEqual(tried);
 
-    const other = createStore();
-    expect(await restoreSavedBrowserTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
-    expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
-  });
+      const other = createStore();
+      expect(await restoreSavedBrowserTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
+      expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
+    },
+  );
 
   it('marks the fields that the file lacks as unrecorded', async () => {
     const { run } = await openTexts('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');

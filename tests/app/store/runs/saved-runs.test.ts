@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SavedRunReplayer } from '../../../../src/core/history/saved-run-replayer.js';
@@ -12,7 +13,6 @@ import { decodeRunLink, encodeRunLink } from '../../../../src/formats/run-link.j
 import { toRunDocument, openRunDocument } from '../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { sampleSize } from '../../../support/sample.js';
 
 /** A user's actions; numbers are ms or positions, modulo the available range. */
 const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void>> = {
@@ -113,6 +113,6 @@ it('A run reopens from its link with the same branches and playhead after any ac
       expect(Math.abs(other.playhead().time - raftarium.playhead().time)).toBeLessThan(1);
       expect(SavedRunReplayer.of(read.value.run).difference).toBeNull();
     }),
-    { numRuns: Number(process.env['RUNS'] ?? sampleSize(40)) },
+    { numRuns: Number(process.env['RUNS'] ?? 40) },
   );
 });

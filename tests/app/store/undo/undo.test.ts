@@ -15,7 +15,6 @@ import type { SimulationCommand } from '../../../../src/core/simulation/command.
 import { announcementWords } from '../../../../src/i18n/catalogs/screen-reader-announcements.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { ExpectationTracker } from '../../../../src/teaching/scenarios/expectation-tracker.js';
-import { sampleSize } from '../../../support/sample.js';
 
 const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -46,33 +45,37 @@ const stateOf = (page: Raftarium) => ({
 });
 
 describe('Undo', () => {
-  it('returns to just before each action, with the branches of that time, and Redo reverses it', () => {
-    fc.assert(
-      fc.property(fc.boolean(), actions, (isScenario, all) => {
-        const page = openFreePlay();
-        if (isScenario) openScenario(page);
-        const before = all.map(([ms, commands]) => {
-          page.seekBy(ms);
-          const state = stateOf(page);
-          page.dispatchAll(commands);
-          return state;
-        });
-        page.seekBy(300);
-        const last = stateOf(page);
-        for (const state of before.toReversed()) {
+  it(
+    'returns to just before each action, with the branches of that time, and Redo reverses it',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(fc.boolean(), actions, (isScenario, all) => {
+          const page = openFreePlay();
+          if (isScenario) openScenario(page);
+          const before = all.map(([ms, commands]) => {
+            page.seekBy(ms);
+            const state = stateOf(page);
+            page.dispatchAll(commands);
+            return state;
+          });
+          page.seekBy(300);
+          const last = stateOf(page);
+          for (const state of before.toReversed()) {
+            page.undo();
+            expect(stateOf(page)).toEqual(state);
+          }
           page.undo();
-          expect(stateOf(page)).toEqual(state);
-        }
-        page.undo();
-        page.seekBy(300);
-        for (const state of [...before.slice(1), last, last]) {
-          page.redo();
-          expect(stateOf(page)).toEqual(state);
-        }
-      }),
-      { seed: 1, numRuns: sampleSize(40) },
-    );
-  });
+          page.seekBy(300);
+          for (const state of [...before.slice(1), last, last]) {
+            page.redo();
+            expect(stateOf(page)).toEqual(state);
+          }
+        }),
+        { seed: 1, numRuns: 40 },
+      );
+    },
+  );
 
   it('pauses, and the run goes on as if the action had never happened', () => {
     const [page, untouched] = [openFreePlay(), openFreePlay()];
@@ -199,24 +202,28 @@ describe('Start over', () => {
   });
 });
 
-it('Tracked expectations match a fresh computation at any playhead, whenever tracking began', () => {
-  const expectations = loadScenario('lost-write').runDescription!.expect!;
-  const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
-    const page = openFreePlay();
-    page.sendClientRequest('SET x = 2');
-    page.seekBy(600);
-    page.seekBy(-beforeFork);
-    page.dispatch({ do: 'kill', node: 'S1' });
-    page.dispatch({ do: 'restart', node: 'S1' });
-    page.seekBy(-beforeTracking);
-    const statusesOf = (tracker: ExpectationTracker) =>
-      tracker.at(page.branch().id, page.playhead().moment.world.events);
-    const tracker = new ExpectationTracker(page.run(), expectations);
-    statusesOf(tracker);
-    page.undo();
-    expect(statusesOf(tracker)).toEqual(
-      statusesOf(new ExpectationTracker(page.run(), expectations)),
-    );
-  });
-  fc.assert(property, { numRuns: sampleSize(20) });
-});
+it(
+  'Tracked expectations match a fresh computation at any playhead, whenever tracking began',
+  { tags: 'slow' },
+  () => {
+    const expectations = loadScenario('lost-write').runDescription!.expect!;
+    const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
+      const page = openFreePlay();
+      page.sendClientRequest('SET x = 2');
+      page.seekBy(600);
+      page.seekBy(-beforeFork);
+      page.dispatch({ do: 'kill', node: 'S1' });
+      page.dispatch({ do: 'restart', node: 'S1' });
+      page.seekBy(-beforeTracking);
+      const statusesOf = (tracker: ExpectationTracker) =>
+        tracker.at(page.branch().id, page.playhead().moment.world.events);
+      const tracker = new ExpectationTracker(page.run(), expectations);
+      statusesOf(tracker);
+      page.undo();
+      expect(statusesOf(tracker)).toEqual(
+        statusesOf(new ExpectationTracker(page.run(), expectations)),
+      );
+    });
+    fc.assert(property, { numRuns: 20 });
+  },
+);

@@ -1,4 +1,5 @@
 import { nextTick } from 'node:process';
+import { binarySearch } from '../../../../src/core/util/binary-search.js';
 
 interface Task {
   readonly at: number;
@@ -13,13 +14,8 @@ export class VirtualClock {
 
   after(ms: number, run: () => void): void {
     const at = this.now + ms;
-    let [low, high] = [0, this.#tasks.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#tasks[middle]!.at > at) low = middle + 1;
-      else high = middle;
-    }
-    this.#tasks.splice(low, 0, { at, run });
+    const index = binarySearch(0, this.#tasks.length, (i) => this.#tasks[i]!.at <= at);
+    this.#tasks.splice(index, 0, { at, run });
   }
 
   /** Runs tasks for `ms`, or until `isDone`. After each task, all promises that it has settled run too. */

@@ -19,7 +19,6 @@ import { findLeader, type Origin } from '../../../../src/core/simulation/world.j
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
 import { CachedRun } from '../../../support/cached-run.js';
-import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 type TimedFactOf<K extends Fact['kind']> = TimedFact & { readonly fact: Of<K> };
@@ -360,7 +359,7 @@ function missingCauses(chain: CausalChain, fact: Fact): readonly string[] {
   return [];
 }
 
-describe('A causal chain', () => {
+describe('A causal chain', { tags: 'slow' }, () => {
   it('is connected, ordered and complete in runs with random faults', { timeout: 120_000 }, () => {
     fc.assert(
       fc.property(arbitraryFaultyOrigin, (origin) => {
@@ -371,11 +370,11 @@ describe('A causal chain', () => {
         });
         expect(wrong).toEqual([]);
       }),
-      { numRuns: sampleSize(8) },
+      { numRuns: 8 },
     );
   });
 
-  it.runIf(IS_FULL_SIZE)('ends as “far” when a cause is beyond the search limit', () => {
+  it('ends as “far” when a cause is beyond the search limit', () => {
     const alone = { do: 'kill', node: 'S1' } as const;
     const run = runTo(
       800_000,

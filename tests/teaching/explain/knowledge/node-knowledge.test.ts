@@ -27,7 +27,6 @@ import {
   type World,
 } from '../../../../src/core/simulation/world.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
-import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 /** A run that can be continued and asked about a node's knowledge at its end. */
 class TestRun {
@@ -220,7 +219,7 @@ describe('A node’s knowledge', () => {
     expect(testRun.peerKnowledge(one, leader)).toEqual(newer);
   });
 
-  it.runIf(IS_FULL_SIZE)('is replayed from a limited number of events, and says since when', () => {
+  it('is replayed from a limited number of events, and says since when', { tags: 'slow' }, () => {
     const testRun = runUntilElected({ seed: 1 });
     while (testRun.world.events < MAX_KNOWLEDGE_REPLAY_EVENTS + 500)
       testRun.run.next(0, testRun.run.branch(0).tip);
@@ -261,28 +260,32 @@ function falseBeliefs(worlds: readonly World[], known: PeerKnowledge): readonly 
 }
 
 describe('A node’s knowledge of a peer', () => {
-  it('was true at some earlier time, in runs with random faults', { timeout: 120_000 }, () => {
-    fc.assert(
-      fc.property(arbitraryFaultyOrigin, fc.boolean(), (origin, hasCapabilities) => {
-        const beyond = {
-          capabilities: ETCD_CAPABILITIES,
-          settings: { ...origin.settings, snapshotAfter: 1 },
-        };
-        const run = playEvents({ ...origin, ...(hasCapabilities && beyond) }, 500);
-        const worlds: World[] = [];
-        for (let moment = run.at(0, 0); worlds.push(moment.world) <= 500;) {
-          moment = run.next(0, moment);
-          if (worlds.length % 60 !== 0) continue;
-          for (const { id } of moment.world.servers) {
-            for (const known of replayNodeKnowledge(run, 0, id, moment).others) {
-              expect(falseBeliefs([...worlds, moment.world], known)).toEqual([]);
+  it(
+    'was true at some earlier time, in runs with random faults',
+    { tags: 'slow', timeout: 120_000 },
+    () => {
+      fc.assert(
+        fc.property(arbitraryFaultyOrigin, fc.boolean(), (origin, hasCapabilities) => {
+          const beyond = {
+            capabilities: ETCD_CAPABILITIES,
+            settings: { ...origin.settings, snapshotAfter: 1 },
+          };
+          const run = playEvents({ ...origin, ...(hasCapabilities && beyond) }, 500);
+          const worlds: World[] = [];
+          for (let moment = run.at(0, 0); worlds.push(moment.world) <= 500;) {
+            moment = run.next(0, moment);
+            if (worlds.length % 60 !== 0) continue;
+            for (const { id } of moment.world.servers) {
+              for (const known of replayNodeKnowledge(run, 0, id, moment).others) {
+                expect(falseBeliefs([...worlds, moment.world], known)).toEqual([]);
+              }
             }
           }
-        }
-      }),
-      { numRuns: sampleSize(8) },
-    );
-  });
+        }),
+        { numRuns: 8 },
+      );
+    },
+  );
 
   it('includes a snapshot that it received or that the other confirmed', () => {
     const run = playEvents(loadScenario('with-snapshots').run.origin, 1000);
@@ -296,7 +299,7 @@ describe('A node’s knowledge of a peer', () => {
     expect(seen).toEqual([true, true]);
   });
 
-  it('is the same from the cache as when it is computed afresh', () => {
+  it('is the same from the cache as when it is computed afresh', { tags: 'slow' }, () => {
     const run = playEvents({ seed: 7, nodes: 5, settings: { loss: 0.1 } }, 700);
     const cached = createNodeKnowledgeCache();
     for (const events of [10, 11, 60, 300, 299, 0, 650, 700]) {

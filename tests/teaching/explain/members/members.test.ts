@@ -34,7 +34,6 @@ import { hasQuorum } from '../../../../src/core/raft/quorum.js';
 import type { SimulationCommand } from '../../../../src/core/simulation/command.js';
 import { findServer } from '../../../../src/core/simulation/world.js';
 import { applyUserCommand, playFor, playUntil } from '../../../support/moments.js';
-import { sampleOf } from '../../../support/sample.js';
 
 const OLD = ['S1', 'S2', 'S3'];
 const NEW = ['S1', 'S4', 'S5'];
@@ -178,19 +177,21 @@ function succeeds(moment: Moment, method: MembershipChangeMethod): boolean {
 }
 
 describe('A membership plan', () => {
-  it.each<[MembershipChangeMethod, CapabilityName[]]>(
-    sampleOf([
-      ['joint', ['joint-consensus']],
-      ['joint', ['joint-consensus', 'learners']],
-      ['single', ['single-server']],
-      ['single', ['single-server', 'learners']],
-    ]),
-  )('predicts getting stuck exactly when the run gets stuck (%#)', (method, names) => {
-    const moments = FOLLOWERS.map((down) => withKilled(clusterWithLeader(...names), down));
-    const predicted = moments.map((moment) => planIn(moment, NEW, method).stuck === null);
-    expect(predicted).toEqual(moments.map((moment) => succeeds(moment, method)));
-    expect(new Set(predicted).size).toBe(2);
-  });
+  it.each<[MembershipChangeMethod, CapabilityName[]]>([
+    ['joint', ['joint-consensus']],
+    ['joint', ['joint-consensus', 'learners']],
+    ['single', ['single-server']],
+    ['single', ['single-server', 'learners']],
+  ])(
+    'predicts getting stuck exactly when the run gets stuck (%#)',
+    { tags: 'slow' },
+    (method, names) => {
+      const moments = FOLLOWERS.map((down) => withKilled(clusterWithLeader(...names), down));
+      const predicted = moments.map((moment) => planIn(moment, NEW, method).stuck === null);
+      expect(predicted).toEqual(moments.map((moment) => succeeds(moment, method)));
+      expect(new Set(predicted).size).toBe(2);
+    },
+  );
 
   it('removes crashed servers first, then adds, then removes healthy ones, and the leader last', () => {
     const { phases } = planIn(

@@ -36,7 +36,6 @@ import {
 import type { Fact } from '../../../../src/core/simulation/facts.js';
 import { createWorld, findServer, type World } from '../../../../src/core/simulation/world.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
-import { IS_FULL_SIZE, sampleSize } from '../../../support/sample.js';
 
 type Answer = readonly [DecisionKind, DecisionOutcome];
 
@@ -225,7 +224,7 @@ const randomFaults: readonly TimedCommand[] = [
 describe('The prediction question for an event', () => {
   it(
     'has the outcome that Figure 2 prescribes, in runs with random faults',
-    { timeout: 600_000 },
+    { tags: 'slow', timeout: 600_000 },
     () => {
       const seen = new Set<string>();
       fc.assert(
@@ -239,14 +238,13 @@ describe('The prediction question for an event', () => {
             ...(String(answer) === String(right) ? [] : [{ after, answer, right }]),
           ];
         }),
-        { numRuns: sampleSize(60) },
+        { numRuns: 60 },
       );
-      if (!IS_FULL_SIZE) return;
       expect(seen.size).toBeGreaterThan(10);
     },
   );
 
-  it('refutes wrong predictions only with true reasons', { timeout: 600_000 }, () => {
+  it('refutes wrong predictions only with true reasons', { tags: 'slow', timeout: 600_000 }, () => {
     const seen = new Set<string>();
     fc.assert(
       anyRun((before, after) => {
@@ -258,39 +256,35 @@ describe('The prediction question for an event', () => {
           return !isSound(before, question, predicted, refutation);
         });
       }),
-      { numRuns: sampleSize(40) },
+      { numRuns: 40 },
     );
-    if (!IS_FULL_SIZE) return;
     expect(seen.size).toBeGreaterThan(8);
   });
 
-  it.runIf(IS_FULL_SIZE)(
-    'gives correct Raft’s outcome too when a bug miscounts the majority',
-    () => {
-      const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;
-      const agenda = [
-        { at: 0, command: mistake },
-        { at: 600, command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const },
-      ];
-      const run = playEvents({ seed: 1, nodes: 5, agenda }, 150);
-      const { events } = run.branch(0).tip.world;
-      const asked = Array.from({ length: events }, (_, i) =>
-        predictionQuestionFor(run.at(0, i).world, run.at(0, i + 1).world),
-      );
-      const wrong = asked.filter((question) => question?.byPaper !== question?.outcome);
-      expect(wrong).toMatchObject([
-        { outcome: 'leads', byPaper: 'waits', fact: { despite: 'too-few' } },
-        { outcome: 'commits', byPaper: 'too-few', fact: { despite: 'too-few' } },
-      ]);
-    },
-  );
+  it('gives correct Raft’s outcome too when a bug miscounts the majority', { tags: 'slow' }, () => {
+    const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;
+    const agenda = [
+      { at: 0, command: mistake },
+      { at: 600, command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const },
+    ];
+    const run = playEvents({ seed: 1, nodes: 5, agenda }, 150);
+    const { events } = run.branch(0).tip.world;
+    const asked = Array.from({ length: events }, (_, i) =>
+      predictionQuestionFor(run.at(0, i).world, run.at(0, i + 1).world),
+    );
+    const wrong = asked.filter((question) => question?.byPaper !== question?.outcome);
+    expect(wrong).toMatchObject([
+      { outcome: 'leads', byPaper: 'waits', fact: { despite: 'too-few' } },
+      { outcome: 'commits', byPaper: 'too-few', fact: { despite: 'too-few' } },
+    ]);
+  });
 
   it('is asked of a candidate but not of a follower when a late reply has a higher term', () => {
     expect(decisionOnHigherTerm('follower')).toBeNull();
     expect(decisionOnHigherTerm('candidate')).toEqual(['election', 'steps-down']);
   });
 
-  it.runIf(IS_FULL_SIZE)('reaches every offered outcome in some scenario or random run', () => {
+  it('reaches every offered outcome in some scenario or random run', { tags: 'slow' }, () => {
     const seen = new Set<string>();
     for (const name of SCENARIO_NAMES) {
       let before: World | null = null;

@@ -23,7 +23,6 @@ import {
   requestVote,
   stepNode,
 } from '../../../support/nodes.js';
-import { sampleSize } from '../../../support/sample.js';
 
 const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ lines }) => lines);
 
@@ -54,36 +53,44 @@ function disagreements({ event: { facts } }: World): readonly string[] {
 }
 
 describe('the pseudocode', () => {
-  it('highlights a line exactly when a fact cites a rule, in runs of all kinds', () => {
-    fc.assert(
-      fc.property(arbitraryDocument, ({ run: data }) => {
-        const run = SavedRunReplayer.of(data).run;
-        for (const { id, tip } of run.branches) {
-          for (let events = 0; events <= tip.world.events; events++) {
-            expect(disagreements(run.at(id, events).world)).toEqual([]);
+  it(
+    'highlights a line exactly when a fact cites a rule, in runs of all kinds',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(arbitraryDocument, ({ run: data }) => {
+          const run = SavedRunReplayer.of(data).run;
+          for (const { id, tip } of run.branches) {
+            for (let events = 0; events <= tip.world.events; events++) {
+              expect(disagreements(run.at(id, events).world)).toEqual([]);
+            }
           }
-        }
-      }),
-      { numRuns: sampleSize(30) },
-    );
-  });
+        }),
+        { numRuns: 30 },
+      );
+    },
+  );
 
-  it('highlights a line exactly when a fact cites a rule, in long runs with message loss', () => {
-    fc.assert(
-      fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
-        const agenda = [500, 600, 700].map((at) => ({
-          at,
-          command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const,
-        }));
-        let world = createWorld({ seed, nodes: 5, settings: { loss }, agenda });
-        for (let events = 0; events < 600; events++) {
-          world = advanceWorldOneEvent(world);
-          expect(disagreements(world)).toEqual([]);
-        }
-      }),
-      { numRuns: sampleSize(20) },
-    );
-  });
+  it(
+    'highlights a line exactly when a fact cites a rule, in long runs with message loss',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
+          const agenda = [500, 600, 700].map((at) => ({
+            at,
+            command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const,
+          }));
+          let world = createWorld({ seed, nodes: 5, settings: { loss }, agenda });
+          for (let events = 0; events < 600; events++) {
+            world = advanceWorldOneEvent(world);
+            expect(disagreements(world)).toEqual([]);
+          }
+        }),
+        { numRuns: 20 },
+      );
+    },
+  );
 
   it('does not show fast backup as a deviation from the pseudocode', () => {
     const fact = {

@@ -8,7 +8,6 @@ import { Run } from '../../../../src/core/history/run.js';
 import { BUG_REPROS } from '../../../../src/teaching/bug-lab/repros.js';
 import type { BugName } from '../../../../src/core/edits/bugs.js';
 import { playBugToViolation, playBugRepro } from '../../../support/bug-repros.js';
-import { sampleOf } from '../../../support/sample.js';
 
 /** A short form of the evidence, with a cross for wrong steps. */
 function summarize(evidence: readonly ViolationEvidence[]): readonly string[] {
@@ -78,20 +77,22 @@ describe('The evidence for a violation', () => {
     expect(evidence[3]?.step).toMatchObject({ copies: 2, nodes: 3 });
   });
 
-  it.each(
-    sampleOf([
-      ['reply-success-ignored', 1, 3],
-      ['match-is-last-index', 1, 3],
-      ['late-acks-counted', 2, 5],
-      ['match-not-reset', 2, 5],
-    ] as const),
-  )('shows a commit with too few copies for %s', (bug, copies, nodes) => {
-    const wrong = evidenceFor(bug).filter((one) => one.wrong);
-    expect(wrong.map(({ step }) => step)).toMatchObject([
-      { kind: 'commit', copies, nodes },
-      { kind: 'leader' },
-    ]);
-  });
+  it.each([
+    ['reply-success-ignored', 1, 3],
+    ['match-is-last-index', 1, 3],
+    ['late-acks-counted', 2, 5],
+    ['match-not-reset', 2, 5],
+  ] as const)(
+    'shows a commit with too few copies for %s',
+    { tags: 'slow' },
+    (bug, copies, nodes) => {
+      const wrong = evidenceFor(bug).filter((one) => one.wrong);
+      expect(wrong.map(({ step }) => step)).toMatchObject([
+        { kind: 'commit', copies, nodes },
+        { kind: 'leader' },
+      ]);
+    },
+  );
 
   it.each(['no-up-to-date-check', 'longer-log-wins', 'later-term-wins'] as const)(
     'marks the votes for a candidate without the entry as wrong for %s',
@@ -119,12 +120,16 @@ describe('The evidence for a violation', () => {
     expect(evidence.at(-1)?.step.kind).toBe(kind);
   });
 
-  it.each(Object.keys(BUG_REPROS) as BugName[])('ends with the violating event for %s', (bug) => {
-    const { run, violation } = playBugRepro(bug);
-    const last =
-      violation === undefined ? undefined : collectViolationEvidence(run, 0, violation).at(-1);
-    expect([last?.event, last?.wrong ?? true]).toEqual([violation?.event, true]);
-  });
+  it.each(Object.keys(BUG_REPROS) as BugName[])(
+    'ends with the violating event for %s',
+    { tags: 'slow' },
+    (bug) => {
+      const { run, violation } = playBugRepro(bug);
+      const last =
+        violation === undefined ? undefined : collectViolationEvidence(run, 0, violation).at(-1);
+      expect([last?.event, last?.wrong ?? true]).toEqual([violation?.event, true]);
+    },
+  );
 
   it('marks the crash as wrong when the cluster keeps everything in memory', () => {
     const { agenda = [] } = BUG_REPROS['vote-forgotten'];

@@ -16,7 +16,6 @@ import {
   taskOptions,
   type ExerciseTask,
 } from '../../../../src/teaching/log-questions/exercises/exercise-task.js';
-import { IS_FULL_SIZE, sampleOf, sampleSize } from '../../../support/sample.js';
 import { toText } from '../solver/brute-force.js';
 
 const ASSIGNMENT: Assignment = {
@@ -34,7 +33,7 @@ function holdersOf({ logs }: ExerciseTask, option: string) {
   return logs.filter((log) => log[index - 1] === term);
 }
 
-describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => {
+describe.each(SERVER_COUNTS)('exercises for %i servers', { tags: 'slow' }, (servers) => {
   const exercises = Array.from({ length: 12 }, (_, i) =>
     generateExercise(
       { ...ASSIGNMENT, servers, generator: LATEST_GENERATOR_VERSION },
@@ -86,8 +85,9 @@ describe.each(sampleOf(SERVER_COUNTS))('exercises for %i servers', (servers) => 
   });
 });
 
-it.runIf(IS_FULL_SIZE)(
+it(
   'gives no student the same logs twice, even with other row orders or term numbers',
+  { tags: 'slow' },
   () => {
     // Three logs have the fewest shapes, so they would repeat most often.
     const assignment: Assignment = {
@@ -96,7 +96,7 @@ it.runIf(IS_FULL_SIZE)(
       tasksPerKind: 3,
       generator: LATEST_GENERATOR_VERSION,
     };
-    for (let student = 0; student < sampleSize(60); student++) {
+    for (let student = 0; student < 60; student++) {
       const shapes = generateExercise(assignment, `Student ${student}`).map(({ logs }) => {
         const rankOf = (term: number) => new Set(logs.flat().filter((other) => other < term)).size;
         return logs
@@ -109,35 +109,29 @@ it.runIf(IS_FULL_SIZE)(
   },
 );
 
-describe('the seed', () => {
-  it.runIf(IS_FULL_SIZE)(
-    'ignores case, spacing, Unicode form and invisible characters in a name',
-    () => {
-      expect(generateExercise(ASSIGNMENT, ' ZOE\u0308\u200B  Ｌi ')).toEqual(
-        generateExercise(ASSIGNMENT, 'Zoë Li'),
-      );
-    },
-  );
+describe('the seed', { tags: 'slow' }, () => {
+  it('ignores case, spacing, Unicode form and invisible characters in a name', () => {
+    expect(generateExercise(ASSIGNMENT, ' ZOE\u0308\u200B  Ｌi ')).toEqual(
+      generateExercise(ASSIGNMENT, 'Zoë Li'),
+    );
+  });
 
-  it.runIf(IS_FULL_SIZE)('changes with the assignment', () => {
+  it('changes with the assignment', () => {
     expect(generateExercise({ ...ASSIGNMENT, id: 'k3f8' }, 'Ann')).not.toEqual(
       generateExercise(ASSIGNMENT, 'Ann'),
     );
   });
 
-  it.runIf(IS_FULL_SIZE).each([1, 2, 3] as const)(
-    'always gives the same logs with generator %i',
-    (generator) => {
-      const samples = SERVER_COUNTS.flatMap((servers) =>
-        ['Ann', '李雷'].map((name) =>
-          generateExercise({ ...ASSIGNMENT, servers, generator }, name)
-            .map(formatLogs)
-            .join(' '),
-        ),
-      );
-      expect(samples).toMatchSnapshot();
-    },
-  );
+  it.each([1, 2, 3] as const)('always gives the same logs with generator %i', (generator) => {
+    const samples = SERVER_COUNTS.flatMap((servers) =>
+      ['Ann', '李雷'].map((name) =>
+        generateExercise({ ...ASSIGNMENT, servers, generator }, name)
+          .map(formatLogs)
+          .join(' '),
+      ),
+    );
+    expect(samples).toMatchSnapshot();
+  });
 });
 
 describe('an assignment’s code', () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { LATEST_GENERATOR_VERSION } from '../../../../src/teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../../../../src/teaching/log-questions/exercises/exercise-generator.js';

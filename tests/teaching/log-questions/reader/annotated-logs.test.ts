@@ -7,7 +7,6 @@ import {
   questionOf,
   summarizeReading as read,
 } from '../ask.js';
-import { sampleOf } from '../../../support/sample.js';
 
 /** Writes the logs 1 1 2, 1 1 and 1 3, with I and T in `form` standing for an entry's index and term. */
 const written = (form: string, separator = ' ', names = ['S1: ', 'S2: ', 'S3: ']) =>
@@ -230,27 +229,25 @@ describe('A row named “crashed” among followers', () => {
 });
 
 describe('Entries with a name', () => {
-  it.each(
-    sampleOf([
-      'eI(term=T)',
-      'eI(tT)',
-      'a (term: T)',
-      'a[term T]',
-      'a{t=T}',
-      'a<tT>',
-      'eI:tT',
-      'a: term T',
-      'a@tT',
-      'add/tT',
-      'no-op(tT)',
-      '(a, term=T)',
-      '<term T, a>',
-      'x←7 (term T)',
-      'set x=7@tT',
-      '存款（任期T）',
-      '甲【任期：T】',
-    ]),
-  )('reads %j in any layout', (form) => {
+  it.each([
+    'eI(term=T)',
+    'eI(tT)',
+    'a (term: T)',
+    'a[term T]',
+    'a{t=T}',
+    'a<tT>',
+    'eI:tT',
+    'a: term T',
+    'a@tT',
+    'add/tT',
+    'no-op(tT)',
+    '(a, term=T)',
+    '<term T, a>',
+    'x←7 (term T)',
+    'set x=7@tT',
+    '存款（任期T）',
+    '甲【任期：T】',
+  ])('reads %j in any layout', { tags: 'slow' }, (form) => {
     const texts = [
       ...[' ', ', ', '，', '\t'].map((separator) => written(form, separator)),
       written(form).toUpperCase(),
@@ -307,22 +304,20 @@ describe('Entries with a name', () => {
 const withLine = (line: string, form = 'T') => written(form).replace('\n', `\n    ${line}\n`);
 
 describe('Lines that point at an entry', () => {
-  it.each(
-    sampleOf([
-      '^',
-      '^^^',
-      '^ ^',
-      '↓',
-      '⬆️',
-      ',,^,',
-      '| | ▲ |',
-      '↑ committed',
-      '^--- conflict at index 3',
-      '^ commitIndex = 2',
-      'committed ↑',
-      '↑ 已提交',
-    ]),
-  )('skips %j with a note', (text) => {
+  it.each([
+    '^',
+    '^^^',
+    '^ ^',
+    '↓',
+    '⬆️',
+    ',,^,',
+    '| | ▲ |',
+    '↑ committed',
+    '^--- conflict at index 3',
+    '^ commitIndex = 2',
+    'committed ↑',
+    '↑ 已提交',
+  ])('skips %j with a note', { tags: 'slow' }, (text) => {
     for (const form of ['T', '(I,T)', 'eI(term=T)']) {
       expect(formatLogs(questionOf(withLine(text, form)))).toBe('1 1 2 | 1 1 | 1 3');
       expect(parseLogs(withLine(text, form))).toHaveProperty('notes.0', {

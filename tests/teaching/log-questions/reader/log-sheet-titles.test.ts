@@ -19,7 +19,7 @@ describe.each([',', ';'])('a CSV file with "%s" between its cells', (separator) 
     'Week 3,,,',
     '作业,,,',
     'sep=,\nReport,,,\nSpring course,,,\n,,,',
-  ])('has the same logs after %j', (top) => {
+  ])('has the same logs after %j', { tags: 'slow' }, (top) => {
     for (const table of [
       NUMBERED,
       `Server,1,2,3\n${NAMED}`,

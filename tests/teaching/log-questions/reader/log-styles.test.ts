@@ -1,8 +1,8 @@
+// @module-tag slow
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TermLog } from '../../../../src/teaching/log-questions/log-question.js';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import { sampleSize } from '../../../support/sample.js';
 
 /* Writes logs in the styles of docs/reference/log-formats.md, and reads them back. */
 
@@ -104,7 +104,7 @@ function parseWithoutCommands(text: string) {
     : { ...parsed, question: { ...parsed.question, commands: undefined } };
 }
 
-const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: sampleSize(1000) };
+const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
 
 it('parses logs correctly in every style', () => {
   fc.assert(

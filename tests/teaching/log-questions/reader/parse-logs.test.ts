@@ -5,7 +5,6 @@ import { logAnswerWords } from '../../../../src/i18n/catalogs/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../../src/teaching/log-questions/example-logs.js';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
 import { formatLogs, questionOf } from '../ask.js';
-import { sampleOf } from '../../../support/sample.js';
 
 function read(text: string) {
   const parsed = parseLogs(text);
@@ -386,9 +385,9 @@ describe('parseLogs', () => {
     },
   );
 
-  it('parses any three short logs as a script would print them', () => {
+  it('parses any three short logs as a script would print them', { tags: 'slow' }, () => {
     const all = [[], [1], [1, 1], [1, 2], [2, 3], [1, 2, 3]];
-    for (const logs of sampleOf(cross(cross(all, all), all, (pair, last) => [...pair, last]))) {
+    for (const logs of cross(cross(all, all), all, (pair, last) => [...pair, last])) {
       const lines = [' ', '\t', ','].map((gap) =>
         logs.map((log) => log.join(gap) || '-').join('\n'),
       );

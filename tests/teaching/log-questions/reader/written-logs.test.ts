@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import { sampleSize } from '../../../support/sample.js';
 import { questionOf, summarizeReading as read } from '../ask.js';
 import { judgeReading, writeLogs } from './written-logs.js';
 
-it.each(Array.from({ length: sampleSize(10) }, (_, i) => i + 1))(
+it.each(Array.from({ length: 10 }, (_, i) => i + 1))(
   'reads written logs as they were meant, or refuses them (seed %i)',
+  { tags: 'slow' },
   (seed) => {
     const results = writeLogs(40, seed).map((written) => ({
       text: written.text,

@@ -9,7 +9,6 @@ import {
   compareFuture,
   comparePast,
 } from './compare-with-brute-force.js';
-import { IS_FULL_SIZE } from '../../../support/sample.js';
 
 const verdictOf = (text: string, index: number, term: number) =>
   possibleAnswer(text).entries.find((entry) => entry.index === index && entry.term === term);
@@ -20,30 +19,34 @@ const safeTermsOf = (text: string) =>
     .entries.flatMap(({ safety, term }) => (safety === 'safe' ? [term] : []))
     .join('');
 
-describe('A brute-force search, compared with the solver,', { timeout: 60_000 }, () => {
-  it('agrees on all logs of three servers with two terms', () => {
-    const size = { servers: 3, terms: 2, entries: 2 };
-    expect(comparePast(size)).toBeGreaterThan(10);
-    expect(compareFuture(size, 2)).toBeGreaterThan(10);
-    expect(compareCurrentTerms(size)).toBeGreaterThan(10);
-  });
+describe(
+  'A brute-force search, compared with the solver,',
+  { tags: 'slow', timeout: 60_000 },
+  () => {
+    it('agrees on all logs of three servers with two terms', () => {
+      const size = { servers: 3, terms: 2, entries: 2 };
+      expect(comparePast(size)).toBeGreaterThan(10);
+      expect(compareFuture(size, 2)).toBeGreaterThan(10);
+      expect(compareCurrentTerms(size)).toBeGreaterThan(10);
+    });
 
-  it.runIf(IS_FULL_SIZE).each([
-    { servers: 3, terms: 5, entries: 2 },
-    { servers: 4, terms: 4, entries: 2 },
-    { servers: 5, terms: 3, entries: 2 },
-  ])('agrees on possibility, lowest term and commits for $servers servers', (size) => {
-    expect(comparePast(size)).toBeGreaterThan(1000);
-  });
+    it.each([
+      { servers: 3, terms: 5, entries: 2 },
+      { servers: 4, terms: 4, entries: 2 },
+      { servers: 5, terms: 3, entries: 2 },
+    ])('agrees on possibility, lowest term and commits for $servers servers', (size) => {
+      expect(comparePast(size)).toBeGreaterThan(1000);
+    });
 
-  it.runIf(IS_FULL_SIZE)('agrees on which entries are safe and which will be lost', () => {
-    expect(compareFuture({ servers: 3, terms: 4, entries: 2 }, 2)).toBeGreaterThan(100);
-  });
+    it('agrees on which entries are safe and which will be lost', () => {
+      expect(compareFuture({ servers: 3, terms: 4, entries: 2 }, 2)).toBeGreaterThan(100);
+    });
 
-  it.runIf(IS_FULL_SIZE)('agrees when currentTerms and a leader are given', () => {
-    expect(compareCurrentTerms({ servers: 3, terms: 3, entries: 2 })).toBeGreaterThan(1000);
-  });
-});
+    it('agrees when currentTerms and a leader are given', () => {
+      expect(compareCurrentTerms({ servers: 3, terms: 3, entries: 2 })).toBeGreaterThan(1000);
+    });
+  },
+);
 
 describe('Impossible logs', () => {
   it.each([

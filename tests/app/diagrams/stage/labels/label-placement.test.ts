@@ -1,3 +1,4 @@
+// @module-tag slow
 import { cross, least, min, range } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

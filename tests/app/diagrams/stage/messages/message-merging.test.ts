@@ -56,7 +56,7 @@ const firstArrivals = (messages: readonly StageMessage[]) =>
     ({ from, to }) => from.id + to.id,
   );
 
-describe('In random runs on slow networks', () => {
+describe('In random runs on slow networks', { tags: 'slow' }, () => {
   it('the counts add up to the messages of each link, kind and term', () => {
     fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {

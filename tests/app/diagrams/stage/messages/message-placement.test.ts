@@ -1,3 +1,4 @@
+// @module-tag slow
 import { cross, max, pairs, range } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { rankMessagesToLabel } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
@@ -27,7 +28,6 @@ import {
   type ScenarioName,
 } from '../../../../../src/teaching/scenarios/scenario-names.js';
 import { placedLabelsOf } from '../../../../support/placed-labels.js';
-import { IS_FULL_SIZE, sampleOf } from '../../../../support/sample.js';
 
 const STAGES = [
   { name: 'a laptop', width: 700, height: 345, em: 14 },
@@ -56,7 +56,7 @@ function playToLastStop(name: ScenarioName) {
 
 let scenarios: readonly ReturnType<typeof playToLastStop>[];
 beforeAll(() => {
-  scenarios = sampleOf(SCENARIO_NAMES).map(playToLastStop);
+  scenarios = SCENARIO_NAMES.map(playToLastStop);
 });
 
 function obstaclesOf(world: World, stage: Stage) {
@@ -120,7 +120,7 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
     expect(faulty).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SIZE)('most frames with messages have room for one message label', () => {
+  it('most frames with messages have room for one message label', () => {
     const withMessages = namesWhere(({ placed }) => placed.length > 0);
     const labelled = namesWhere(({ world, placed, obstacles }) => {
       const messages = placed.map(({ message }) => message);
@@ -140,35 +140,32 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
 /** In ms: a frame at the default speed. */
 const FRAME_MS = 1 / 3;
 
-describe.each(sampleOf(['split-vote', 'replication', 'figure-7'] as const))(
-  'While %s plays',
-  (name) => {
-    const [laptop] = STAGES as [Stage];
-    let frames: readonly ReturnType<typeof pictureAt>[];
-    beforeAll(() => {
-      const { worlds } = playToLastStop(name);
-      const obstacles = obstaclesOf(worlds[0]!, laptop);
-      frames = range(0, worlds.at(-1)!.time, FRAME_MS).map((at) =>
-        pictureAt(
-          worlds.findLast(({ time }) => time <= at)!,
-          at,
-          obstacles,
-        ),
-      );
-    });
+describe.each(['split-vote', 'replication', 'figure-7'] as const)('While %s plays', (name) => {
+  const [laptop] = STAGES as [Stage];
+  let frames: readonly ReturnType<typeof pictureAt>[];
+  beforeAll(() => {
+    const { worlds } = playToLastStop(name);
+    const obstacles = obstaclesOf(worlds[0]!, laptop);
+    frames = range(0, worlds.at(-1)!.time, FRAME_MS).map((at) =>
+      pictureAt(
+        worlds.findLast(({ time }) => time <= at)!,
+        at,
+        obstacles,
+      ),
+    );
+  });
 
-    it('messages move sideways to avoid collisions', () => {
-      const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
-      expect(max(shifts)).toBeGreaterThan(laptop.em);
-    });
+  it('messages move sideways to avoid collisions', () => {
+    const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
+    expect(max(shifts)).toBeGreaterThan(laptop.em);
+  });
 
-    it('no message jumps aside, even when another appears, passes or arrives', () => {
-      const steps = pairs(frames).flatMap(([before, after]) =>
-        cross(before, after)
-          .filter(([a, b]) => a.message.key === b.message.key)
-          .map(([{ shift: a }, { shift: b }]) => Math.hypot(a.x - b.x, a.y - b.y)),
-      );
-      expect(max(steps)).toBeLessThan(laptop.em);
-    });
-  },
-);
+  it('no message jumps aside, even when another appears, passes or arrives', () => {
+    const steps = pairs(frames).flatMap(([before, after]) =>
+      cross(before, after)
+        .filter(([a, b]) => a.message.key === b.message.key)
+        .map(([{ shift: a }, { shift: b }]) => Math.hypot(a.x - b.x, a.y - b.y)),
+    );
+    expect(max(steps)).toBeLessThan(laptop.em);
+  });
+});
