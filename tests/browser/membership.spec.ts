@@ -109,6 +109,7 @@ test('Predict asks which servers are enough, and a clicker leads to the answer a
   await app.seek(105);
   await page.keyboard.press('g');
   await expect(app.headline).toHaveText(bet.ask(2));
+  await expect(app.panel.getByRole('button', { name: bet.check })).toBeVisible();
   for (const id of ['S2', 'S3']) await app.node(id).press('Enter');
   await expect(setCounts(app)).toHaveText([
     'Old set: S1 S2 S3 · 3 of 3 copies',

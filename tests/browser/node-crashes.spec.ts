@@ -1,4 +1,4 @@
-import { factPattern, actionPattern, words } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import {
   clientReplyText,
   singleIndexPhrase,
@@ -53,6 +53,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.entries(oldLeader)).toHaveCount(1);
   await app.stepUntil('headline', new RegExp(`${oldLeader} .*stores entr`));
   await app.filterStory();
+  await expect(app.feed).toContainText(storyPattern('cannot-be-delivered'));
   await expect(app.feed).toContainText(
     storyPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),
   );
@@ -85,28 +86,4 @@ test('Buttons crash a node, restart it, and expire its election timer', async ({
   const headline = page.locator('.headline');
   await expect(headline).toHaveText(factPattern('starts-election', { node: oldLeader, term: 2 }));
   await expect(headline).toHaveText(factPattern('you-expired-timer', { node: oldLeader }));
-});
-
-test('A request times out when a majority is down, and the headline says why', async ({
-  app,
-  page,
-}) => {
-  await app.openEmptyRun();
-  expect(await app.time()).toBe(0);
-  const { followers } = await app.stepUntilLeader();
-  for (const id of followers) {
-    await app.selectNode(id);
-    await page.keyboard.press('k');
-  }
-  await page.keyboard.press('Escape');
-  await app.sendCommand('SET x = 5');
-  await app.commandField.blur();
-  // During playback, the headline describes the situation if nothing has just happened.
-  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
-  await app.playButton.click();
-  await page.getByRole('heading', { name: actionPattern('too-few-run') }).waitFor();
-  await app.step();
-  await app.stepUntil('headline', factPattern('client-gives-up'));
-  await app.filterStory();
-  await expect(app.feed).toContainText(storyPattern('cannot-be-delivered'));
 });

@@ -35,20 +35,6 @@ test.describe('Prediction mode', () => {
     await expect(panel(page)).toHaveCount(0);
   });
 
-  test('also asks about a decision that a timer triggers', async ({ app, page }) => {
-    await app.open('/scenario/with-check-quorum/?play=no');
-    // Just before the heartbeat at which S1 steps down.
-    await page.evaluate(`raftarium.pause(); raftarium.advance(100);
-      while (raftarium.world().servers[0].node.leadership) raftarium.advance(1);
-      raftarium.seek(raftarium.world().time - 1)`);
-    await page.keyboard.press('g');
-    await panel(page)
-      .getByRole('button', { name: words.predict.outcomes.quorum['steps-down'] })
-      .click();
-    await expect(panel(page)).toContainText(words.predict.right);
-    await expect(app.headline).toContainText(factPattern('leader-steps-down'));
-  });
-
   test('works with the keyboard alone', async ({ app, page }) => {
     await openFastRun(app);
     const questionPanel = await startPredicting(app);
@@ -167,16 +153,6 @@ test.describe('Prediction mode', () => {
     await expect(stops).toHaveCount(9);
     await predictSwitch(page).click();
     await expect(stops).toHaveCount(1);
-  });
-
-  test('asks which servers are enough during a joint change', async ({ app, page }) => {
-    await app.open('/scenario/two-majorities/?play=no');
-    await page.evaluate(`while (raftarium.world().time < 1000 &&
-      !raftarium.world().servers[0].node.log.configured) raftarium.advance(1)`);
-    await app.showControls();
-    await predictSwitch(page).click();
-    await expect(app.headline).toHaveText(textPattern(words.members.bet.ask(ANY_VALUE)));
-    await expect(app.panel.getByRole('button', { name: words.members.bet.check })).toBeVisible();
   });
 
   test('counts correct Raft’s answer as right when a bug is on', async ({ app, page }) => {

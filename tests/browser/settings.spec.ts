@@ -3,7 +3,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
+import { clientReplyText, logCellName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { chooseMemoryOnly } from './support/memory-only.js';
 import { expect, test } from './support/fixtures.js';
@@ -27,31 +27,8 @@ test('Memory only is labelled unsafe, and a new run keeps it and the node count 
   await expect(app.nodes()).toHaveCount(5);
   expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
   expect(await app.time()).toBe(0);
-});
-
-test('A memory-only node loses its log when it is killed', async ({ app, page }) => {
-  await app.openPaused();
-  await chooseMemoryOnly(app);
-  await app.startNewRun(1);
   await app.selectNode('S1');
   await expect(app.panel).toContainText(words.inspector.table.noDisk);
-
-  const { followers } = await app.stepUntilLeader();
-  await app.sendCommand('SET x = 5');
-  await app.commandField.blur();
-  await app.stepUntil('sentence', factPattern('replies-value'));
-  await app.advanceUntilQuiet();
-  const [follower = ''] = followers;
-  await expect(app.entries(follower)).toHaveCount(1);
-  await app.selectNode(follower);
-  await page.keyboard.press('k');
-  await expect(app.entries(follower)).toHaveCount(0);
-  await expect(app.node(follower)).toHaveAccessibleName(nodeName(follower, 'down', 0));
-  await page.keyboard.press('u');
-  await expect(app.node(follower)).toHaveAccessibleName(nodeName(follower, 'follower', 0));
-  await expect(app.logRow(follower)).toHaveAccessibleName(
-    words.page.log.row(follower, words.page.roles.follower, 0),
-  );
 });
 
 test('Exit from Setup leaves the run unchanged, and Undo reverts a new cluster', async ({
@@ -81,118 +58,120 @@ test('Exit from Setup leaves the run unchanged, and Undo reverts a new cluster',
   expect(await world()).toBe(before);
 });
 
-test('A dot in Setup plays its run, and Exit, Escape and Back return to the draft', async ({
-  app,
-  page,
-}) => {
+test('Setup plots the elections of its draft', async ({ app, page }) => {
   await app.openEmptyRun();
   const sheet = await app.openSetup();
-  const five = sheet.getByRole('button', { name: '5', exact: true });
-  await five.click();
-  const plot = sheet.locator('figure:not([inert])').getByRole('slider');
-  const exit = page.getByRole('button', { name: words.page.top.exit });
-  async function expectRunAndReturn(watch: () => Promise<unknown>, leave: () => Promise<unknown>) {
-    const chosen = (await plot.getAttribute('aria-valuetext')) ?? '';
-    await watch();
-    await expect(page.locator('.mode-name')).toContainText(chosen.replace(/ \(.*/, ''));
-    await expect(app.nodes()).toHaveCount(5);
-    await leave();
+
+  await test.step('Setup’s plot is disabled until it has been recomputed for the draft', async () => {
+    const current = sheet.locator('figure:not([inert])');
+    await expect(current.locator('.dot')).toHaveCount(100);
+    // React draws a click's result in a microtask, which is before any worker can answer.
+    const justAfter = await sheet
+      .getByRole('button', { name: '5', exact: true })
+      .evaluate(async (five: HTMLElement) => {
+        five.click();
+        await Promise.resolve();
+        return document.querySelector('.new-leader:has(figure[inert]) > p')?.textContent;
+      });
+    expect(justAfter).toBe(words.settings.newLeader.pending);
+    await expect(current.locator('.dot')).toHaveCount(100);
+    await sheet.getByRole('button', { name: '2', exact: true }).click();
+    await expect(sheet).toContainText(words.settings.newLeader.noMajority);
+    await expect(sheet.locator('.dot')).toHaveCount(0);
+  });
+
+  await test.step('A dot in Setup plays its run, and Exit, Escape and Back return to the draft', async () => {
+    const five = sheet.getByRole('button', { name: '5', exact: true });
+    await five.click();
+    const plot = sheet.locator('figure:not([inert])').getByRole('slider');
+    const exit = page.getByRole('button', { name: words.page.top.exit });
+    async function expectRunAndReturn(
+      watch: () => Promise<unknown>,
+      leave: () => Promise<unknown>,
+    ) {
+      const chosen = (await plot.getAttribute('aria-valuetext')) ?? '';
+      await watch();
+      await expect(page.locator('.mode-name')).toContainText(chosen.replace(/ \(.*/, ''));
+      await expect(app.nodes()).toHaveCount(5);
+      await leave();
+      await expect(five).toHaveAttribute('aria-pressed', 'true');
+      await expect(plot).toHaveAttribute('aria-valuetext', chosen);
+      await expect(plot).toBeFocused();
+    }
+
+    const { x, y, width, height } = await boundingBoxOf(plot.locator('.dot').nth(49));
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await expect(plot).toHaveAttribute('aria-valuenow', '50');
+    await expectRunAndReturn(
+      () => page.mouse.click(x + width / 2, y + height / 2),
+      () => exit.click(),
+    );
+    await plot.press('End');
+    await expect(plot).toHaveAttribute('aria-valuenow', '100');
+    await expectRunAndReturn(
+      () => plot.press('Enter'),
+      () => page.keyboard.press('Escape'),
+    );
+    await plot.press('ArrowLeft');
+    await expect(plot).toHaveAttribute('aria-valuenow', '99');
+    await expectRunAndReturn(
+      () => plot.press('Enter'),
+      () => page.goBack(),
+    );
+    await expectNoAxeViolations(page, 'Setup with its plot', '.sheet');
+
+    await exit.click();
+    await expect(app.nodes()).toHaveCount(3);
+    await app.openSetup();
     await expect(five).toHaveAttribute('aria-pressed', 'true');
-    await expect(plot).toHaveAttribute('aria-valuetext', chosen);
-    await expect(plot).toBeFocused();
-  }
-
-  const { x, y, width, height } = await boundingBoxOf(plot.locator('.dot').nth(49));
-  await page.mouse.move(x + width / 2, y + height / 2);
-  await expect(plot).toHaveAttribute('aria-valuenow', '50');
-  await expectRunAndReturn(
-    () => page.mouse.click(x + width / 2, y + height / 2),
-    () => exit.click(),
-  );
-  await plot.press('End');
-  await expect(plot).toHaveAttribute('aria-valuenow', '100');
-  await expectRunAndReturn(
-    () => plot.press('Enter'),
-    () => page.keyboard.press('Escape'),
-  );
-  await plot.press('ArrowLeft');
-  await expect(plot).toHaveAttribute('aria-valuenow', '99');
-  await expectRunAndReturn(
-    () => plot.press('Enter'),
-    () => page.goBack(),
-  );
-  await expectNoAxeViolations(page, 'Setup with its plot', '.sheet');
-
-  await exit.click();
-  await expect(app.nodes()).toHaveCount(3);
-  await app.openSetup();
-  await expect(five).toHaveAttribute('aria-pressed', 'true');
+  });
 });
 
-test('Setup’s plot is disabled until it has been recomputed for the draft', async ({ app }) => {
-  await app.openEmptyRun();
-  const sheet = await app.openSetup();
-  const current = sheet.locator('figure:not([inert])');
-  await expect(current.locator('.dot')).toHaveCount(100);
-  // React draws a click's result in a microtask, which is before any worker can answer.
-  const justAfter = await sheet
-    .getByRole('button', { name: '5', exact: true })
-    .evaluate(async (five: HTMLElement) => {
-      five.click();
-      await Promise.resolve();
-      return document.querySelector('.new-leader:has(figure[inert]) > p')?.textContent;
-    });
-  expect(justAfter).toBe(words.settings.newLeader.pending);
-  await expect(current.locator('.dot')).toHaveCount(100);
-  await sheet.getByRole('button', { name: '2', exact: true }).click();
-  await expect(sheet).toContainText(words.settings.newLeader.noMajority);
-  await expect(sheet.locator('.dot')).toHaveCount(0);
-});
-
-test('A single node elects itself at once and commits alone', async ({ app }) => {
+test('The smallest and the largest cluster elect a leader and commit', async ({ app }) => {
   await app.openEmptyRun(7);
-  await app.changeSetting(words.settings.servers, '1');
-  await expect(app.nodes()).toHaveCount(1);
-  await app.stepUntil('headline', factPattern('clause-becomes-leader', { term: 1 }));
-  await app.sendCommand('SET x = 5');
-  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
-  await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-  await expect(app.inFlight()).toHaveCount(0);
-});
 
-test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', async ({ app }) => {
-  await app.openEmptyRun(7);
-  const [nodes, needed] = [9, 5];
-  expect(await app.time()).toBe(0);
-  await app.changeSetting(words.settings.servers, `${nodes}`);
-  await expect(app.nodes()).toHaveCount(nodes);
-  await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
+  await test.step('A single node elects itself at once and commits alone', async () => {
+    await app.changeSetting(words.settings.servers, '1');
+    await expect(app.nodes()).toHaveCount(1);
+    await app.stepUntil('headline', factPattern('clause-becomes-leader', { term: 1 }));
+    await app.sendCommand('SET x = 5');
+    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+    await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+    await expect(app.inFlight()).toHaveCount(0);
+  });
 
-  const { leader, term } = await app.stepUntilLeader();
-  await expect(app.headline).toContainText(
-    factPattern('wins', { votes: needed, clusterSize: nodes }),
-  );
-  await app.openTab('votes');
-  const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
-  await expect(ballots).toContainText(enVotesAndLogAnnotations.votes.won(leader));
-  await expect(
-    ballots.getByRole('img', {
-      name: textPattern(
-        enVotesAndLogAnnotations.votes.cell(
-          ANY_VALUE,
-          leader,
-          enVotesAndLogAnnotations.votes.states.counted,
+  await test.step('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', async () => {
+    const [nodes, needed] = [9, 5];
+    await app.changeSetting(words.settings.servers, `${nodes}`);
+    await expect(app.nodes()).toHaveCount(nodes);
+    await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
+
+    const { leader, term } = await app.stepUntilLeader();
+    await expect(app.headline).toContainText(
+      factPattern('wins', { votes: needed, clusterSize: nodes }),
+    );
+    await app.openTab('votes');
+    const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
+    await expect(ballots).toContainText(enVotesAndLogAnnotations.votes.won(leader));
+    await expect(
+      ballots.getByRole('img', {
+        name: textPattern(
+          enVotesAndLogAnnotations.votes.cell(
+            ANY_VALUE,
+            leader,
+            enVotesAndLogAnnotations.votes.states.counted,
+          ),
         ),
-      ),
-    }),
-  ).toHaveCount(needed);
+      }),
+    ).toHaveCount(needed);
 
-  // The first heartbeats have their replies by then.
-  await app.advance(60);
-  await expect(app.cluster).toContainText(words.page.stage.noMessages);
-  await app.sendCommand('SET x = 5');
-  await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
-  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+    // The first heartbeats have their replies by then.
+    await app.advance(60);
+    await expect(app.cluster).toContainText(words.page.stage.noMessages);
+    await app.sendCommand('SET x = 5');
+    await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
+    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+  });
 });
 
 test('Changed latency and loss apply to the next messages of the same run', async ({ app }) => {

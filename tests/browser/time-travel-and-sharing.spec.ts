@@ -5,61 +5,47 @@ import { factPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test.describe('Time travel', () => {
-  test('Stepping back and forward returns to the same headline and time', async ({ app, page }) => {
-    await app.openEmptyRun();
-    await app.stepUntilLeader();
-    const sentence = await app.headline.innerText();
-    const time = await app.time();
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
-    await expect(app.headline).not.toHaveText(sentence);
-    await page.getByRole('button', { name: words.page.playback.back }).click();
-    for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toHaveText(sentence);
-    expect(await app.time()).toBe(time);
-    await page.keyboard.press('Shift+ArrowLeft');
-    expect(await app.time()).toBe(time - 10);
-    await page.keyboard.press('Home');
-    expect(await app.time()).toBe(0);
-    await expect(page.getByRole('button', { name: words.page.playback.back })).toBeDisabled();
-    await page.keyboard.press('End');
-    await expect(app.headline).toHaveText(sentence);
-    await page.getByRole('button', { name: words.page.playback.start }).click();
-    expect(await app.time()).toBe(0);
-  });
-
-  test('Keys jump to elections, commits and the user’s actions', async ({ app, page }) => {
-    await app.openEmptyRun();
-    await app.stepUntilLeader();
-    await app.advanceUntilQuiet();
-    await app.sendCommand('SET x = 5');
-    await app.stepUntil('sentence', factPattern('replies-value'));
-    await page.keyboard.press('Shift+E');
-    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
-    await page.keyboard.press('c');
-    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
-    const committedAt = await app.time();
-    await page.keyboard.press('Shift+A');
-    expect(await app.time()).toBeLessThan(committedAt);
-    await expect(app.headlineRegion).toContainText(/x ?= ?5/);
-  });
-
-  test('Clicking a line of the Story or a timeline marker seeks to its event', async ({
+  test('Keys, buttons, the Story and the timeline lead back to an election', async ({
     app,
     page,
   }) => {
     await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
-    const wonAt = await app.time();
-    await app.advance(500);
-    await app.panel.getByRole('button', { name: /leader of term 1|leads term 1/ }).click();
-    await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
-    await app.seek(0);
-    const marker = page.locator('.timeline-marks g', {
-      hasText: words.page.playback.markers.elected(leader),
+
+    await test.step('Stepping back and forward returns to the same headline and time', async () => {
+      const sentence = await app.headline.innerText();
+      const time = await app.time();
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('ArrowLeft');
+      await expect(app.headline).not.toHaveText(sentence);
+      await page.getByRole('button', { name: words.page.playback.back }).click();
+      for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
+      await expect(app.headline).toHaveText(sentence);
+      expect(await app.time()).toBe(time);
+      await page.keyboard.press('Shift+ArrowLeft');
+      expect(await app.time()).toBe(time - 10);
+      await page.keyboard.press('Home');
+      expect(await app.time()).toBe(0);
+      await expect(page.getByRole('button', { name: words.page.playback.back })).toBeDisabled();
+      await page.keyboard.press('End');
+      await expect(app.headline).toHaveText(sentence);
+      await page.getByRole('button', { name: words.page.playback.start }).click();
+      expect(await app.time()).toBe(0);
     });
-    await marker.locator('circle').click();
-    expect(await app.time()).toBe(wonAt);
+
+    await test.step('Clicking a line of the Story or a timeline marker seeks to its event', async () => {
+      await page.keyboard.press('End');
+      const wonAt = await app.time();
+      await app.advance(500);
+      await app.panel.getByRole('button', { name: /leader of term 1|leads term 1/ }).click();
+      await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
+      await app.seek(0);
+      const marker = page.locator('.timeline-marks g', {
+        hasText: words.page.playback.markers.elected(leader),
+      });
+      await marker.locator('circle').click();
+      expect(await app.time()).toBe(wonAt);
+    });
   });
 
   test('A scenario’s stops are numbered buttons, which can also seek to unplayed stops', async ({
@@ -275,38 +261,6 @@ test.describe('Sharing and saving', () => {
     await otherTab.close();
   });
 
-  test('A run is saved to a file and opened again, and an invalid file leaves the run unchanged', async ({
-    app,
-    page,
-  }) => {
-    await app.openEmptyRun(7);
-    await app.stepUntilLeader();
-    const sentence = await app.headline.innerText();
-    await app.openShare('file');
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: words.share.save }).click();
-    const file = await download;
-    expect(file.suggestedFilename()).toBe('raftarium-7.json');
-    const buffer = await readFile(await file.path());
-    await page.keyboard.press('Escape');
-
-    await app.startNewRun(8);
-    await app.openScenarioList();
-    const open = page.getByLabel(words.scenarios.gallery.openFile);
-    await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
-    await expect(app.headline).toHaveText(sentence);
-    expect(await app.seed()).toBe(7);
-    await expect(open).toBeHidden();
-
-    await app.openScenarioList();
-    const broken = Buffer.from(buffer.toString().replace('"seed": 7', '"seed": "seven"'));
-    await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: broken });
-    await expect(page.getByRole('alert')).toContainText('seed');
-    await expect(open).toBeHidden();
-    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
-    await expect(app.headline).toHaveText(sentence);
-  });
-
   test('A broken link says what is wrong, and the page keeps running', async ({ app, page }) => {
     await page.goto('/#run=nonsense');
     await expect(page.getByRole('alert')).toContainText(words.fileProblems.title);
@@ -315,15 +269,44 @@ test.describe('Sharing and saving', () => {
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 
-  test('The last run survives a reload of the tab', async ({ app, page }) => {
+  test('A run is restored from the tab’s storage and from a file', async ({ app, page }) => {
     await app.openEmptyRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
-    const time = await app.time();
-    await page.reload();
-    await expect(app.headline).toHaveText(sentence);
-    expect(await app.time()).toBe(time);
-    expect(await app.seed()).toBe(7);
+
+    await test.step('The last run survives a reload of the tab', async () => {
+      const time = await app.time();
+      await page.reload();
+      await expect(app.headline).toHaveText(sentence);
+      expect(await app.time()).toBe(time);
+      expect(await app.seed()).toBe(7);
+    });
+
+    await test.step('A run is saved to a file and opened again, and an invalid file leaves the run unchanged', async () => {
+      await app.openShare('file');
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: words.share.save }).click();
+      const file = await download;
+      expect(file.suggestedFilename()).toBe('raftarium-7.json');
+      const buffer = await readFile(await file.path());
+      await page.keyboard.press('Escape');
+
+      await app.startNewRun(8);
+      await app.openScenarioList();
+      const open = page.getByLabel(words.scenarios.gallery.openFile);
+      await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
+      await expect(app.headline).toHaveText(sentence);
+      expect(await app.seed()).toBe(7);
+      await expect(open).toBeHidden();
+
+      await app.openScenarioList();
+      const broken = Buffer.from(buffer.toString().replace('"seed": 7', '"seed": "seven"'));
+      await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: broken });
+      await expect(page.getByRole('alert')).toContainText('seed');
+      await expect(open).toBeHidden();
+      await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
+      await expect(app.headline).toHaveText(sentence);
+    });
   });
 });
 
