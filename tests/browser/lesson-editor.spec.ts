@@ -52,7 +52,7 @@ test('A question takes at most six clicks, and a phone shows its outcome and fee
   await expect(student.locator('.log-row').last()).toBeInViewport();
 });
 
-test('The editor keeps a question through a reload, a removal with Undo, and an edit in another tab', async ({
+test('The editor keeps an unfinished question through a reload, Undo and an edit in another tab, and saves it in a file', async ({
   app,
   page,
   context,
@@ -62,6 +62,7 @@ test('The editor keeps a question through a reload, a removal with Undo, and an 
   await page.getByRole('button', { name: words.page.sheets.make }).click();
   const question = page.getByLabel(make.ask, { exact: true });
   await question.fill('Begun');
+  await expect(app.sheet().getByText(make.saveFile)).toBeVisible();
   await page.reload();
   await page.getByRole('button', { name: make.remove }).click();
   await expect(question).toHaveValue('');
@@ -77,6 +78,12 @@ test('The editor keeps a question through a reload, a removal with Undo, and an 
   await other.close();
   await page.getByRole('button', { name: make.continueDraft }).click();
   await expect(question).toHaveValue('Continued');
+
+  await page.keyboard.press('Escape');
+  await app.openShare('file');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: words.share.save }).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('Continued');
 });
 
 test('A lesson flags a violation only when the student gets there', async ({
@@ -125,20 +132,4 @@ test('The editor says at once that a recording cannot become a lesson', async ({
   await page.getByRole('button', { name: words.page.sheets.make }).click();
   await expect(app.sheet().getByText(make.notFromRecording)).toBeVisible();
   await expect(app.sheet().getByRole('textbox')).toHaveCount(0);
-});
-
-test('The editor advises saving a file, and that file contains an unfinished draft', async ({
-  app,
-  page,
-}) => {
-  await app.openEmptyRun();
-  await app.openDoor('lessons');
-  await app.sheet().getByRole('button', { name: words.page.sheets.make }).click();
-  await app.sheet().getByLabel(make.ask).fill('What now?');
-  await expect(app.sheet().getByText(make.saveFile)).toBeVisible();
-  await page.keyboard.press('Escape');
-  await app.openShare('file');
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: words.share.save }).click();
-  expect(await readFile(await (await download).path(), 'utf8')).toContain('What now?');
 });

@@ -89,22 +89,10 @@ test('The space bar leads through a lesson, but waits for each answer', async ({
   }
 });
 
-test('Time runs during a detour from a lesson, and the lesson resumes where it was left', async ({
+test('Time runs during a detour from a lesson, a pause survives a reload, and the lesson resumes where it was left', async ({
   app,
   page,
 }) => {
-  await app.open('/lesson/leader-dies/');
-  await page.getByRole('button', { name: words.lesson.experiment }).click();
-  await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
-  await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
-  await page.getByRole('button', { name: words.lesson.resume }).click();
-  await expect(page.locator(NEXT_BUTTON)).toHaveText('Ask S1 to write x = 2');
-  await expect(app.modeName).toContainText(words.page.modes.numberedLesson(5));
-  await app.exitButton.click();
-  await expect(page.locator('.lesson-card')).toHaveCount(0);
-});
-
-test('A paused detour from a lesson is still paused after a reload', async ({ app, page }) => {
   await app.open('/lesson/leader-dies/');
   await page.getByRole('button', { name: words.lesson.experiment }).click();
   await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
@@ -113,6 +101,11 @@ test('A paused detour from a lesson is still paused after a reload', async ({ ap
   await expect(page.locator('.lesson-card')).toContainText(words.lesson.away);
   await app.waitForFrame();
   await expect(app.playButton).toBeVisible();
+  await page.getByRole('button', { name: words.lesson.resume }).click();
+  await expect(page.locator(NEXT_BUTTON)).toHaveText('Ask S1 to write x = 2');
+  await expect(app.modeName).toContainText(words.page.modes.numberedLesson(5));
+  await app.exitButton.click();
+  await expect(page.locator('.lesson-card')).toHaveCount(0);
 });
 
 for (const [path, viewport] of [
@@ -209,23 +202,24 @@ test.describe('A newcomer', () => {
     await expect(page.getByRole('button', { name: words.page.greeting.startLesson })).toBeVisible();
   });
 
-  test('is offered lesson 1 until a lesson is opened', async ({ app, page }) => {
+  test('is offered lesson 1 until it is opened, and continues it after a reload', async ({
+    app,
+    page,
+  }) => {
     await app.open('/');
     const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
     await app.step();
     await expect(app.headline).not.toHaveText(greetingPattern('purpose'));
     await offer.click();
+    await page.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
+    await expect(page.locator('.lesson-card .seen')).toBeAttached();
+    await page.getByRole('button', { name: words.lesson.next }).click();
+    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
+    await page.reload();
+    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
     await app.exitButton.click();
     await expect(app.headlineRegion).toBeVisible();
     await expect(offer).toHaveCount(0);
-  });
-
-  test('is told to press Play if the page does not move by itself', async ({ app, page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await app.open('/');
-    await expect(app.headlineRegion).toContainText(words.page.greeting.pressPlay);
-    await app.playButton.click();
-    await expect(app.headlineRegion).not.toContainText(words.page.greeting.pressPlay);
   });
 
   test('finds every shape in the help: each kind of message, role, cell and ballot, and the timeline', async ({
@@ -288,20 +282,6 @@ test.describe('A newcomer', () => {
       0,
     );
   });
-});
-
-test('The greeting leads to the first lesson, which continues after a reload', async ({
-  app,
-  page,
-}) => {
-  await app.open('/');
-  await page.getByRole('button', { name: words.page.greeting.startLesson }).click();
-  await page.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
-  await expect(page.locator('.lesson-card .seen')).toBeAttached();
-  await page.getByRole('button', { name: words.lesson.next }).click();
-  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
-  await page.reload();
-  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
 });
 
 function pageOverflow(page: Page): Promise<readonly number[]> {

@@ -38,64 +38,57 @@ for (const [width, height] of [
   test.describe(`At ${width} × ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test('regions and servers do not move when anything opens', async ({ app, page }) => {
+    test('the page keeps its layout when panels, sheets and modes open', async ({ app, page }) => {
       await app.openPaused();
       await app.advance(652);
-      const before = await placesOfRegions(page);
-      const openers = {
-        'a server': () => app.node('S1').locator('.disc').click(),
-        // On a phone, the cluster shrinks for the open panel, which would otherwise cover servers.
-        ...(width > height && {
-          Votes: () => app.openTab('votes'),
-          Rules: () => app.openTab('rules'),
-        }),
-        Share: () => app.openShare(),
-        More: () => app.actions.getByRole('button', { name: words.page.actions.more }).click(),
-        Setup: () => app.openSetup(),
-      };
-      for (const [name, open] of Object.entries(openers)) {
-        await open();
-        await app.waitForFrame();
-        expect.soft(await placesOfRegions(page), name).toEqual(before);
-        await page.keyboard.press('Escape');
-      }
-    });
 
-    test('Exit is at the same spot in every sheet and mode, beside its name', async ({
-      app,
-      page,
-    }) => {
-      const { modes, sheets } = words.page;
-      await app.openPaused();
-      await app.advance(652);
-      await expect(app.exitButton).toHaveCount(0);
-      const { title } = words.scenarios.descriptions['figure-8'];
-      const openers: readonly (readonly [string, () => Promise<unknown>])[] = [
-        ...SHEETS.map((sheet) => [sheets[sheet], () => app.openDoor(sheet)] as const),
-        [modes['by-hand'], () => page.keyboard.press('h')],
-        [modes.predict, () => page.keyboard.press('g')],
-        [title, () => app.openScenario(title)],
-        [lessonTitle('majority'), () => page.evaluate(`location.hash = 'lesson=majority'`)],
-      ];
-      const spots = new Set<string>();
-      for (const [name, open] of openers) {
-        await open();
-        await expect(app.modeName).toContainText(name);
-        spots.add(JSON.stringify(await boundingBoxOf(app.exitButton)));
-        await app.exitButton.click();
+      await test.step('regions and servers do not move when anything opens', async () => {
+        const before = await placesOfRegions(page);
+        const openers = {
+          'a server': () => app.node('S1').locator('.disc').click(),
+          // On a phone, the cluster shrinks for the open panel, which would otherwise cover servers.
+          ...(width > height && {
+            Votes: () => app.openTab('votes'),
+            Rules: () => app.openTab('rules'),
+          }),
+          Share: () => app.openShare(),
+          More: () => app.actions.getByRole('button', { name: words.page.actions.more }).click(),
+          Setup: () => app.openSetup(),
+        };
+        for (const [name, open] of Object.entries(openers)) {
+          await open();
+          await app.waitForFrame();
+          expect.soft(await placesOfRegions(page), name).toEqual(before);
+          await page.keyboard.press('Escape');
+        }
+      });
+
+      await test.step('Exit is at the same spot in every sheet and mode, beside its name', async () => {
+        const { modes, sheets } = words.page;
         await expect(app.exitButton).toHaveCount(0);
-      }
-      expect([...spots]).toHaveLength(1);
-    });
-
-    test('no sheet is wider than the window', async ({ app }) => {
-      await app.openPaused();
-      for (const name of SHEETS) {
-        await app.openDoor(name);
-        await app.sheet().getByRole('heading').first().waitFor();
-        const overflow = await app.sheet().evaluate((one) => one.scrollWidth - one.clientWidth);
-        expect.soft(overflow, name).toBe(0);
-      }
+        const { title } = words.scenarios.descriptions['figure-8'];
+        const openers: readonly (readonly [string, () => Promise<unknown>])[] = [
+          ...SHEETS.map((sheet) => [sheets[sheet], () => app.openDoor(sheet)] as const),
+          [modes['by-hand'], () => page.keyboard.press('h')],
+          [modes.predict, () => page.keyboard.press('g')],
+          [title, () => app.openScenario(title)],
+          [lessonTitle('majority'), () => page.evaluate(`location.hash = 'lesson=majority'`)],
+        ];
+        const spots = new Set<string>();
+        for (const [name, open] of openers) {
+          await open();
+          await expect(app.modeName).toContainText(name);
+          spots.add(JSON.stringify(await boundingBoxOf(app.exitButton)));
+          if (SHEETS.some((sheet) => sheets[sheet] === name)) {
+            await app.sheet().getByRole('heading').first().waitFor();
+            const overflow = await app.sheet().evaluate((one) => one.scrollWidth - one.clientWidth);
+            expect.soft(overflow, `${name} is no wider than the window`).toBe(0);
+          }
+          await app.exitButton.click();
+          await expect(app.exitButton).toHaveCount(0);
+        }
+        expect([...spots]).toHaveLength(1);
+      });
     });
   });
 }

@@ -62,136 +62,144 @@ test.describe('Playback', () => {
     }
   });
 
-  test('The space bar plays and pauses', async ({ app, page }) => {
+  test('Keys and the slider control the playback', async ({ app, page }) => {
     await app.openPaused();
-    await page.keyboard.press(' ');
-    await expect(app.pauseButton).toBeVisible();
-    await expect.poll(() => app.time()).toBeGreaterThan(0);
-    await page.keyboard.press(' ');
-    await expect(app.playButton).toBeVisible();
-    const paused = await app.time();
-    await app.waitForFrame();
-    expect(await app.time()).toBe(paused);
+
+    await test.step('The space bar plays and pauses', async () => {
+      await page.keyboard.press(' ');
+      await expect(app.pauseButton).toBeVisible();
+      await expect.poll(() => app.time()).toBeGreaterThan(0);
+      await page.keyboard.press(' ');
+      await expect(app.playButton).toBeVisible();
+      const paused = await app.time();
+      await app.waitForFrame();
+      expect(await app.time()).toBe(paused);
+    });
+
+    await test.step('The keys + and - and the slider change the speed within its limits', async () => {
+      await app.seek(0);
+      await expect(app.speedButton).toContainText('50× slower');
+      await page.keyboard.press('+');
+      await expect(app.speedButton).toContainText('20× slower');
+      await page.keyboard.press('-');
+      await page.keyboard.press('-');
+      await expect(app.speedButton).toContainText('100× slower');
+      await pressRepeatedly(page, '-', 20);
+      await expect(app.speedButton).toContainText('1000× slower');
+      await pressRepeatedly(page, '+', 20);
+      await expect(app.speedButton).toContainText('20× faster');
+      await app.speedButton.click();
+      // After a pointer click, the keys of a clicker step the run.
+      await page.keyboard.press('Tab');
+      const slider = page.getByRole('slider', { name: words.page.playback.speed });
+      await slider.press('Home');
+      await expect(app.speedButton).toContainText('1000× slower');
+      await slider.press('ArrowRight');
+      await expect(app.speedButton).toContainText('500× slower');
+      expect(await app.time()).toBe(0);
+
+      // At 20×, the time visibly runs.
+      await slider.press('End');
+      await app.playButton.click();
+      await expect.poll(() => app.time()).toBeGreaterThan(5000);
+    });
   });
 
-  test('Steps do not measure the text size, which would force a layout', async ({ app, page }) => {
-    await app.openPaused();
-    const countReads = await countTextSizeReads(page);
-    await app.stepUntilLeader();
-    expect(await countReads()).toBeLessThan(3);
-  });
-
-  test('The keys + and - and the slider change the speed within its limits', async ({
-    app,
-    page,
-  }) => {
-    await app.openPaused();
-    await expect(app.speedButton).toContainText('50× slower');
-    await page.keyboard.press('+');
-    await expect(app.speedButton).toContainText('20× slower');
-    await page.keyboard.press('-');
-    await page.keyboard.press('-');
-    await expect(app.speedButton).toContainText('100× slower');
-    await pressRepeatedly(page, '-', 20);
-    await expect(app.speedButton).toContainText('1000× slower');
-    await pressRepeatedly(page, '+', 20);
-    await expect(app.speedButton).toContainText('20× faster');
-    await app.speedButton.click();
-    // After a pointer click, the keys of a clicker step the run.
-    await page.keyboard.press('Tab');
-    const slider = page.getByRole('slider', { name: words.page.playback.speed });
-    await slider.press('Home');
-    await expect(app.speedButton).toContainText('1000× slower');
-    await slider.press('ArrowRight');
-    await expect(app.speedButton).toContainText('500× slower');
-    expect(await app.time()).toBe(0);
-
-    // At 20×, the time visibly runs.
-    await slider.press('End');
-    await app.playButton.click();
-    await expect.poll(() => app.time()).toBeGreaterThan(5000);
-  });
-
-  test('The speed menu switches quiet periods and heartbeats, and closes with Escape', async ({
+  test('Steps force no layout, and follow the switches of the speed menu', async ({
     app,
     page,
   }) => {
     await app.openEmptyRun();
-    await app.stepUntilLeader();
-    await app.advanceUntilQuiet();
-    await app.speedButton.click();
-    const { skipQuiet, everyEvent } = words.page.playback;
-    await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();
-    await page.getByRole('switch', { name: everyEvent }).check();
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('switch', { name: everyEvent })).toBeHidden();
-    const countEvents = () => page.evaluate<number>('raftarium.world().events');
-    const before = await countEvents();
-    await app.stepThrough(4);
-    expect(await countEvents()).toBe(before + 4);
+
+    await test.step('Steps do not measure the text size, which would force a layout', async () => {
+      const countReads = await countTextSizeReads(page);
+      await app.stepUntilLeader();
+      expect(await countReads()).toBeLessThan(3);
+    });
+
+    await test.step('The speed menu switches quiet periods and heartbeats, and closes with Escape', async () => {
+      await app.advanceUntilQuiet();
+      await app.speedButton.click();
+      const { skipQuiet, everyEvent } = words.page.playback;
+      await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();
+      await page.getByRole('switch', { name: everyEvent }).check();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('switch', { name: everyEvent })).toBeHidden();
+      const countEvents = () => page.evaluate<number>('raftarium.world().events');
+      const before = await countEvents();
+      await app.stepThrough(4);
+      expect(await countEvents()).toBe(before + 4);
+    });
   });
 
-  test('A paused run requests no animation frames', async ({ app, page }) => {
-    await countFrames(page);
-    await app.open('/');
-    await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
-    await app.step();
-    await expect(app.playButton).toBeVisible();
-    await waitForFrames(page, 5);
-    const before = await framesRequested(page);
-    await waitForFrames(page, 30);
-    expect(await framesRequested(page)).toBe(before);
-
-    // Without its animation, a step needs one frame.
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.keyboard.press('ArrowRight');
-    await waitForFrames(page, 30);
-    expect((await framesRequested(page)) - before).toBeGreaterThan(0);
-    expect((await framesRequested(page)) - before).toBeLessThan(4);
-  });
-
-  test('A hidden tab pauses, requests no frames, and says so when it is shown again', async ({
+  test('The page requests animation frames only while it plays in a visible tab', async ({
     app,
     page,
   }) => {
     await countFrames(page);
-    await app.openPaused();
-    // A paused run is not affected.
-    await setHidden(page, true);
-    await setHidden(page, false);
-    await expect(page.getByText(words.page.playback.hidden)).toHaveCount(0);
+    await app.open('/');
 
-    await page.evaluate(() => {
-      window.framesAsked = 0;
+    await test.step('A paused run requests no animation frames', async () => {
+      await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
+      await app.step();
+      await expect(app.playButton).toBeVisible();
+      await waitForFrames(page, 5);
+      const before = await framesRequested(page);
+      await waitForFrames(page, 30);
+      expect(await framesRequested(page)).toBe(before);
+
+      // Without its animation, a step needs one frame.
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.keyboard.press('ArrowRight');
+      await waitForFrames(page, 30);
+      expect((await framesRequested(page)) - before).toBeGreaterThan(0);
+      expect((await framesRequested(page)) - before).toBeLessThan(4);
     });
-    await app.playButton.click();
-    await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
-    await setHidden(page, true);
-    await waitForFrames(page, 5);
-    const before = await framesRequested(page);
-    await waitForFrames(page, 30);
-    expect(await framesRequested(page)).toBe(before);
 
-    await setHidden(page, false);
-    await expect(app.headlineRegion).toContainText(words.page.playback.hidden);
-    const paused = await app.time();
-    await waitForFrames(page, 10);
-    expect(await app.time()).toBe(paused);
-    await app.playButton.click();
-    await expect(app.headlineRegion).not.toContainText(words.page.playback.hidden);
-    await expect.poll(() => app.time()).toBeGreaterThan(paused);
+    await test.step('A hidden tab pauses, requests no frames, and says so when it is shown again', async () => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      // A paused run is not affected.
+      await setHidden(page, true);
+      await setHidden(page, false);
+      await expect(page.getByText(words.page.playback.hidden)).toHaveCount(0);
+
+      await page.evaluate(() => {
+        window.framesAsked = 0;
+      });
+      await app.playButton.click();
+      await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
+      await setHidden(page, true);
+      await waitForFrames(page, 5);
+      const before = await framesRequested(page);
+      await waitForFrames(page, 30);
+      expect(await framesRequested(page)).toBe(before);
+
+      await setHidden(page, false);
+      await expect(app.headlineRegion).toContainText(words.page.playback.hidden);
+      const paused = await app.time();
+      await waitForFrames(page, 10);
+      expect(await app.time()).toBe(paused);
+      await app.playButton.click();
+      await expect(app.headlineRegion).not.toContainText(words.page.playback.hidden);
+      await expect.poll(() => app.time()).toBeGreaterThan(paused);
+    });
   });
 
-  test('With reduced motion, the run starts paused', async ({ app, page }) => {
+  test('With reduced motion, the run starts paused, and a newcomer is told to press Play', async ({
+    app,
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open('/');
     await expect(app.playButton).toBeVisible();
+    await expect(app.headlineRegion).toContainText(words.page.greeting.pressPlay);
     const begin = await app.time();
     await waitForFrames(page, 20, false);
     expect(await app.time()).toBe(begin);
 
     // It can still be played.
     await app.playButton.click();
+    await expect(app.headlineRegion).not.toContainText(words.page.greeting.pressPlay);
     await expect.poll(() => app.time()).toBeGreaterThan(begin);
   });
 });

@@ -241,30 +241,37 @@ test('Clicking a dashed entry says whether it is committed', async ({ app }) => 
   await expect(panel).toBeHidden();
 });
 
-for (const servers of [3, 7, 9]) {
-  test(`With ${servers} servers, an open panel keeps its column through actions and steps`, async ({
-    app,
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await app.open('/?present=yes&play=no');
-    if (servers > 3) await app.changeSetting('Servers', `${servers}`);
-    await app.advance(600);
-    const stepButton = await boundingBoxOf(app.stepButton);
-    const name = words.page.tabs.inspect;
-    await app.node('S1').click();
-    await app.selectionMenu().getByRole('button', { name }).click();
-    await app.actOnServer('S2', 'crash');
-    await page.keyboard.press('Escape');
-    await app.stepButton.click();
-    await expect(page.getByRole('tab', { name, selected: true })).toBeVisible();
-    expect((await boundingBoxOf(app.panel)).height).toBeGreaterThanOrEqual(480);
-    await expect(app.logRow(`S${servers}`)).toBeInViewport({ ratio: 0.99 });
-    expect(await boundingBoxOf(app.stepButton)).toEqual(stepButton);
-    await page.keyboard.press('i');
-    await expect(app.panel).toBeHidden();
-  });
-}
+test('The panel opens only on request, and keeps its column through actions and steps', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/?present=yes&play=no');
+  for (const servers of [3, 7, 9]) {
+    await test.step(`With ${servers} servers`, async () => {
+      await page.evaluate(
+        `raftarium.dispatch({ do: 'cluster', nodes: ${servers}, preset: 'figure-2' })`,
+      );
+      await app.advance(600);
+      const stepButton = await boundingBoxOf(app.stepButton);
+      const name = words.page.tabs.inspect;
+      await app.node('S1').click();
+      await expect(app.selectionMenu()).toBeVisible();
+      await expect(app.panel).toBeHidden();
+      await app.selectionMenu().getByRole('button', { name }).click();
+      await expect(app.panel).toContainText('S1');
+      await app.actOnServer('S2', 'crash');
+      await page.keyboard.press('Escape');
+      await app.stepButton.click();
+      await expect(page.getByRole('tab', { name, selected: true })).toBeVisible();
+      expect((await boundingBoxOf(app.panel)).height).toBeGreaterThanOrEqual(480);
+      await expect(app.logRow(`S${servers}`)).toBeInViewport({ ratio: 0.99 });
+      expect(await boundingBoxOf(app.stepButton)).toEqual(stepButton);
+      await page.keyboard.press('i');
+      await expect(app.panel).toBeHidden();
+    });
+  }
+});
 
 test('A client’s retry is applied twice without sessions, and once with them', async ({
   app,

@@ -256,31 +256,6 @@ test.describe('In a large window', () => {
   });
 });
 
-test('A user who leaves their run for a scenario can return to it as they left it', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const back = page.getByRole('button', { name: words.page.top.exit });
-  await expect(back).toHaveCount(0);
-  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
-  const seed = await page.evaluate('raftarium.world().seed');
-  await app.advance(200);
-  const list = await app.openScenarioList();
-  await list
-    .getByRole('button', {
-      name: new RegExp(`^${words.scenarios.descriptions['slow-network'].title}`),
-    })
-    .click();
-  await expect(list).toBeHidden();
-  await page.reload();
-  await back.click();
-  expect(await app.time()).toBe(200);
-  expect(await app.seed()).toBe(seed);
-  await expect(page.locator('.node.down')).toHaveCount(1);
-  await expect(back).toHaveCount(0);
-});
-
 test('On a phone, a challenge opens with its goal in view', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await app.open('/scenario/two-leaders/');
@@ -298,29 +273,28 @@ test('On a phone, a challenge opens with its goal in view', async ({ app, page }
   await expect(app.headlineRegion.getByText(own.challenge.goal)).toBeInViewport({ ratio: 1 });
 });
 
-test('After acting in a scenario, the button in the place of Next stop returns to the same stop', async ({
-  app,
-  page,
-}) => {
-  await app.open('/scenario/leader-crash/?play=no');
-  const nextStop = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
-  await nextStop.dblclick();
-  await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(1, 5));
-  await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
-  await expect(nextStop).toBeHidden();
-  await page.getByRole('button', { name: words.scenarios.buttons.back }).click();
-  await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(1, 5));
-  await expect(nextStop).toBeVisible();
-});
-
-test('A client of the previous scenario does not stay in the next one', async ({ app, page }) => {
+test('A scenario keeps nothing of the previous scenario or of a detour', async ({ app, page }) => {
   await app.open('/scenario/replication/?play=no');
-  const stops = page.getByRole('group', { name: words.page.playback.stops });
-  await stops.getByRole('button').last().click();
-  const bubble = app.cluster.locator('.client .command').last();
-  await expect(bubble).toContainText('x=5');
-  await page.evaluate("location.hash = 'scenario=leader-crash'");
-  await expect(bubble).toContainText('x=1');
+
+  await test.step('A client of the previous scenario does not stay in the next one', async () => {
+    const stops = page.getByRole('group', { name: words.page.playback.stops });
+    await stops.getByRole('button').last().click();
+    const bubble = app.cluster.locator('.client .command').last();
+    await expect(bubble).toContainText('x=5');
+    await page.evaluate("location.hash = 'scenario=leader-crash'");
+    await expect(bubble).toContainText('x=1');
+  });
+
+  await test.step('After acting in a scenario, the button in the place of Next stop returns to the same stop', async () => {
+    const nextStop = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
+    await nextStop.dblclick();
+    await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(1, 5));
+    await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
+    await expect(nextStop).toBeHidden();
+    await page.getByRole('button', { name: words.scenarios.buttons.back }).click();
+    await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(1, 5));
+    await expect(nextStop).toBeVisible();
+  });
 });
 
 test('At a stop of a recording, the Story shows that stop rather than the introduction', async ({
@@ -335,23 +309,31 @@ test('At a stop of a recording, the Story shows that stop rather than the introd
   await expect(app.feed.locator('[aria-current]')).toBeInViewport({ ratio: 0.9 });
 });
 
-test('A question has a URL, and links to the scenario stop that shows its answer', async ({
-  app,
-  page,
-}) => {
-  const { questions, showMe } = enQuestions;
+test('A question leads to the moment that answers it', async ({ app, page }) => {
   await app.open('/#question=log-grows');
-  const answerOf = (name: keyof typeof questions) => page.getByText(questions[name].answer);
-  await expect(answerOf('log-grows')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: questions['two-leaders'].question }).click();
-  await expect(answerOf('log-grows')).toBeHidden();
-  await expect(page).toHaveURL(/#question=two-leaders$/);
-  await expectNoAxeViolations(page, 'the questions', '.sheet');
-  await expect((await app.openShare()).getByRole('textbox')).toHaveValue(/#question=two-leaders$/);
-  await page.reload();
-  await page.getByRole('button', { name: showMe }).click();
-  await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(3, 5));
-  await expect(page).toHaveURL(/scenario\/minority-leader\/$/);
+
+  await test.step('A question has a URL, and links to the scenario stop that shows its answer', async () => {
+    const { questions, showMe } = enQuestions;
+    const answerOf = (name: keyof typeof questions) => page.getByText(questions[name].answer);
+    await expect(answerOf('log-grows')).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: questions['two-leaders'].question }).click();
+    await expect(answerOf('log-grows')).toBeHidden();
+    await expect(page).toHaveURL(/#question=two-leaders$/);
+    await expectNoAxeViolations(page, 'the questions', '.sheet');
+    await expect((await app.openShare()).getByRole('textbox')).toHaveValue(
+      /#question=two-leaders$/,
+    );
+    await page.reload();
+    await page.getByRole('button', { name: showMe }).click();
+    await expect(app.headlineRegion).toContainText(words.scenarios.buttons.stop(3, 5));
+    await expect(page).toHaveURL(/scenario\/minority-leader\/$/);
+  });
+
+  await test.step('The safety line under the logs reports a stale read', async () => {
+    await page.evaluate("location.hash = 'question=leader-read'");
+    await page.getByRole('button', { name: enQuestions.showMe }).click();
+    await expect(page.locator('.safety-menu')).toHaveText(words.page.safety.staleRead);
+  });
 });
 
 test('A typed question is answered, stays visible above its run, and is shown again after Exit', async ({
@@ -406,9 +388,3 @@ for (const [language, texts, answerable, topic, offTopic, claim] of [
     await expect(results.getByRole('listitem').first()).toContainText(topic);
   });
 }
-
-test('The safety line under the logs reports a stale read', async ({ app, page }) => {
-  await app.open('/#question=leader-read');
-  await page.getByRole('button', { name: enQuestions.showMe }).click();
-  await expect(page.locator('.safety-menu')).toHaveText(words.page.safety.staleRead);
-});

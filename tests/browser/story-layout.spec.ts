@@ -14,43 +14,42 @@ const EXTREME_SIZES = [
   { width: 740, height: 340 },
 ] as const;
 
-test('A scenario opens with the panel hidden, and the user can show it', async ({ app, page }) => {
+test('The panel of a scenario can be shown and hidden', async ({ app, page }) => {
   await app.open('/scenario/replication/?play=no');
-  const nextStop = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
-  const hide = () => page.getByRole('button', { name: tabs.hide }).click();
-  const escape = () => page.keyboard.press('Escape');
-  await nextStop.dblclick();
-  await expectNoAxeViolations(page, 'a story');
-  const ways = [
-    [() => app.showControls(), hide],
-    [() => page.getByRole('button', { name: headline.ask }).click(), escape],
-    [() => page.keyboard.press('i'), hide],
-    [() => app.node('S1').click(), escape],
-    [() => app.showControls(), () => nextStop.click()],
-  ] as const;
-  for (const [show, putAway] of ways) {
-    await expect(app.panel).toBeHidden();
-    await show();
-    await expect(app.panel).toBeVisible();
-    await putAway();
-  }
-  await expect(app.panel).toBeHidden();
-  await expect(app.exitButton).toBeVisible();
-});
 
-test('An action in a scenario keeps the focus, and Hide leaves the focus in the page', async ({
-  app,
-  page,
-}) => {
-  await app.open('/scenario/replication/?play=no');
-  await app.seek(600);
-  await app.action('crashLeader').press('Enter');
-  await expect(app.headline).toHaveText(factPattern('you-crashed'));
-  await expect(app.action('crashLeader')).toBeFocused();
-  await page.keyboard.press('i');
-  await page.getByRole('button', { name: tabs.hide }).press('Enter');
-  await expect(app.panel).toBeHidden();
-  await expect(page.getByRole('main')).toBeFocused();
+  await test.step('A scenario opens with the panel hidden, and the user can show it', async () => {
+    const nextStop = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
+    const hide = () => page.getByRole('button', { name: tabs.hide }).click();
+    const escape = () => page.keyboard.press('Escape');
+    await nextStop.dblclick();
+    await expectNoAxeViolations(page, 'a story');
+    const ways = [
+      [() => app.showControls(), hide],
+      [() => page.getByRole('button', { name: headline.ask }).click(), escape],
+      [() => page.keyboard.press('i'), hide],
+      [() => app.node('S1').click(), escape],
+      [() => app.showControls(), () => nextStop.click()],
+    ] as const;
+    for (const [show, putAway] of ways) {
+      await expect(app.panel).toBeHidden();
+      await show();
+      await expect(app.panel).toBeVisible();
+      await putAway();
+    }
+    await expect(app.panel).toBeHidden();
+    await expect(app.exitButton).toBeVisible();
+  });
+
+  await test.step('An action in a scenario keeps the focus, and Hide leaves the focus in the page', async () => {
+    await app.seek(600);
+    await app.action('crashLeader').press('Enter');
+    await expect(app.headline).toHaveText(factPattern('you-crashed'));
+    await expect(app.action('crashLeader')).toBeFocused();
+    await page.keyboard.press('i');
+    await page.getByRole('button', { name: tabs.hide }).press('Enter');
+    await expect(app.panel).toBeHidden();
+    await expect(page.getByRole('main')).toBeFocused();
+  });
 });
 
 for (const [place, address, width, height] of [
@@ -92,16 +91,6 @@ for (const [place, address, width, height] of [
     expect(await boxes()).toEqual(before);
   });
 }
-
-test('In presenter mode, Inspect opens only on request', async ({ app, page }) => {
-  await app.open('/?present=yes&play=no');
-  await app.node('S1').click();
-  await expect(app.selectionMenu()).toBeVisible();
-  await expect(app.panel).toBeHidden();
-  await app.showControls();
-  await expect(page.getByRole('tab', { name: tabs.inspect, selected: true })).toBeVisible();
-  await expect(app.panel).toContainText('S1');
-});
 
 test('With the top bar hidden, no button covers another', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?parts=stage,log');
