@@ -36,30 +36,34 @@ function findCoveredTexts(log: Element): readonly string[] {
   return [...covered, ...misplaced.map(({ textContent }) => textContent)];
 }
 
-for (const [width, height] of [
-  [1366, 625],
-  [390, 664],
-] as const) {
-  test(`Annotations and verdicts cover no text, and move no row, at ${width} × ${height}`, async ({
-    app,
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await app.open('/?play=no#scenario=figure-8');
-    const firstColumn = () =>
-      page
-        .locator('.log-row .log-cells > :first-child')
-        .evaluateAll((cells) => cells.map((cell) => JSON.stringify(cell.getBoundingClientRect())));
-    const before = await firstColumn();
-    for (const time of FIGURE_8_STOPS) {
-      await app.seek(time);
-      await expect(page.locator('.log-verdict').first()).toBeVisible();
-      await expect(page.locator('.log .badge').first()).toBeVisible();
-      expect(await page.locator('.log').evaluate(findCoveredTexts)).toEqual([]);
-      expect(await firstColumn()).toEqual(before);
-    }
-  });
-}
+test('Annotations and verdicts cover no text, and move no row', async ({ app, page }) => {
+  await app.open('/?play=no#scenario=figure-8');
+  const start = await app.time();
+  for (const [width, height] of [
+    [1366, 625],
+    [390, 664],
+  ] as const) {
+    await test.step(`At ${width} × ${height}`, async () => {
+      await page.setViewportSize({ width, height });
+      await app.seek(start);
+      await app.waitForFrame();
+      const firstColumn = () =>
+        page
+          .locator('.log-row .log-cells > :first-child')
+          .evaluateAll((cells) =>
+            cells.map((cell) => JSON.stringify(cell.getBoundingClientRect())),
+          );
+      const before = await firstColumn();
+      for (const time of FIGURE_8_STOPS) {
+        await app.seek(time);
+        await expect(page.locator('.log-verdict').first()).toBeVisible();
+        await expect(page.locator('.log .badge').first()).toBeVisible();
+        expect(await page.locator('.log').evaluate(findCoveredTexts)).toEqual([]);
+        expect(await firstColumn()).toEqual(before);
+      }
+    });
+  }
+});
 
 for (const [width, height] of [
   [1366, 700],
@@ -78,27 +82,30 @@ for (const [width, height] of [
   });
 }
 
-for (const [reducedMotion, opacity] of [
-  ['no-preference', '0'],
-  ['reduce', '1'],
-] as const) {
-  test(`Early in its animation, a new entry has opacity ${opacity} if the motion setting is ${reducedMotion}`, async ({
-    app,
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion });
-    await page.clock.install({ time: 0 });
-    await app.open('/?play=no#scenario=leader-crash');
-    await app.seek(915);
-    await page.clock.pauseAt(3_600_000);
-    await page.evaluate('raftarium.play()');
-    await page.clock.runFor(400);
-    await expect(page.locator('.landing')).toHaveCSS('opacity', opacity);
-    await page.evaluate('raftarium.pause()');
-    await page.clock.runFor(100);
-    await expect(page.locator('.landing')).toHaveCount(0);
-  });
-}
+test('Early in its animation, a new entry is transparent unless the user prefers reduced motion', async ({
+  app,
+  page,
+}) => {
+  await page.clock.install({ time: 0 });
+  await app.open('/?play=no#scenario=leader-crash');
+  await app.seek(915);
+  await page.clock.pauseAt(3_600_000);
+  for (const [reducedMotion, opacity] of [
+    ['no-preference', '0'],
+    ['reduce', '1'],
+  ] as const) {
+    await test.step(reducedMotion, async () => {
+      await page.emulateMedia({ reducedMotion });
+      await app.seek(915);
+      await page.evaluate('raftarium.play()');
+      await page.clock.runFor(400);
+      await expect(page.locator('.landing')).toHaveCSS('opacity', opacity);
+      await page.evaluate('raftarium.pause()');
+      await page.clock.runFor(100);
+      await expect(page.locator('.landing')).toHaveCount(0);
+    });
+  }
+});
 
 test('The verdict appears after the headline only when the logs are hidden', async ({
   app,

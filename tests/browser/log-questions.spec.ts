@@ -75,18 +75,46 @@ test('A URL entered while the page is still loading replaces the first URL', asy
   await expect(page).toHaveURL(/#logs=2,1\/1\/1$/);
 });
 
-test('Figure 7 shows every currentTerm and entry on a projector', async ({ app, page }) => {
+test('Figure 7 can be presented on a projector', async ({ app, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await app.open(
     `/?present=yes${formatLogSheetHash({ question: EXAMPLE_LOGS['figure-7'], hidden: [] })}`,
   );
-  await expect(page.locator(':root')).toHaveAttribute('data-presenting');
-  const boxes = app.sheet().locator('.term-logs, .term-log-server');
-  await expect(boxes).toHaveCount(8);
-  const overflows = await boxes.evaluateAll((all) =>
-    all.map((box) => box.scrollWidth - box.clientWidth),
-  );
-  expect(Math.max(...overflows)).toBe(0);
+
+  await test.step('Figure 7 shows every currentTerm and entry on a projector', async () => {
+    await expect(page.locator(':root')).toHaveAttribute('data-presenting');
+    const boxes = app.sheet().locator('.term-logs, .term-log-server');
+    await expect(boxes).toHaveCount(8);
+    const overflows = await boxes.evaluateAll((all) =>
+      all.map((box) => box.scrollWidth - box.clientWidth),
+    );
+    expect(Math.max(...overflows)).toBe(0);
+  });
+
+  await test.step('A clicker shows each question before its answer, and every line of Figure 7’s answers', async () => {
+    const sheet = app.sheet();
+    await expect(sheet.locator('.log-votes .result > button > b')).toHaveCount(7);
+    await sheet.getByText(logSheet.hideAnswers).click();
+    const parts = sheet.locator('[data-answer="hidden"] h2, .log-answer :is(p, li, tr, button)');
+    for (let press = 0; press < 16; press++) {
+      await parts.evaluateAll((all) => {
+        const top = document.querySelector('.sheet')!.getBoundingClientRect().top;
+        const bottom = document.querySelector('.log-sheet > footer')!.getBoundingClientRect().top;
+        for (const part of all) {
+          const box = part.getBoundingClientRect();
+          if (box.top >= top - 1 && box.bottom <= bottom + 1) part.setAttribute('data-seen', '');
+        }
+      });
+      await page.keyboard.press('PageDown');
+    }
+    await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(0);
+    await expect(sheet.locator('h2[data-seen]')).toHaveCount(3);
+    await expect(parts.and(sheet.locator(':not([data-seen]):visible'))).toHaveText([]);
+
+    for (let press = 0; press < 16; press++) await page.keyboard.press('PageUp');
+    await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(3);
+    await expect(sheet.locator('h1')).toBeInViewport();
+  });
 });
 
 test('Hidden answers stay hidden through a reload and Show how, and in the shared link', async ({
@@ -111,38 +139,6 @@ test('Hidden answers stay hidden through a reload and Show how, and in the share
   await page.getByRole('button', { name: words.page.top.exit }).click();
   await expect(hiddenAnswers).toHaveCount(2);
   await expect((await app.openShare()).getByRole('textbox')).toHaveValue(address);
-});
-
-test('A clicker shows each question before its answer, and every line of Figure 7’s answers', async ({
-  app,
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await app.open(
-    `/?present=yes${formatLogSheetHash({ question: EXAMPLE_LOGS['figure-7'], hidden: [] })}`,
-  );
-  const sheet = app.sheet();
-  await expect(sheet.locator('.log-votes .result > button > b')).toHaveCount(7);
-  await sheet.getByText(logSheet.hideAnswers).click();
-  const parts = sheet.locator('[data-answer="hidden"] h2, .log-answer :is(p, li, tr, button)');
-  for (let press = 0; press < 16; press++) {
-    await parts.evaluateAll((all) => {
-      const top = document.querySelector('.sheet')!.getBoundingClientRect().top;
-      const bottom = document.querySelector('.log-sheet > footer')!.getBoundingClientRect().top;
-      for (const part of all) {
-        const box = part.getBoundingClientRect();
-        if (box.top >= top - 1 && box.bottom <= bottom + 1) part.setAttribute('data-seen', '');
-      }
-    });
-    await page.keyboard.press('PageDown');
-  }
-  await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(0);
-  await expect(sheet.locator('h2[data-seen]')).toHaveCount(3);
-  await expect(parts.and(sheet.locator(':not([data-seen]):visible'))).toHaveText([]);
-
-  for (let press = 0; press < 16; press++) await page.keyboard.press('PageUp');
-  await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(3);
-  await expect(sheet.locator('h1')).toBeInViewport();
 });
 
 test('Enter in the last log adds a server, and the error for a long log names the limit', async ({

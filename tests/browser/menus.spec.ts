@@ -86,43 +86,48 @@ test('Space pauses after a click, a choice in a menu or a request', async ({ app
   }
 });
 
-test('Space presses a button that Tab has reached', async ({ app, page }) => {
+test('Requests can be sent from a server’s menu and with the keyboard', async ({ app, page }) => {
   await openWithLeader(app);
-  await app.commandField.click();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press(' ');
-  await expect(app.entries('S3')).toHaveCount(3);
-  await expect(app.playButton).toBeVisible();
+
+  await test.step('A server’s menu sends one request, and the next goes to the leader', async () => {
+    await app.sendCommandTo('S1', 'z=7');
+    await expect(app.entries('S3')).toHaveCount(2);
+    await app.sendButton.click();
+    await expect(app.entries('S3').last()).toHaveAccessibleName(/SET z = 8/);
+  });
+
+  await test.step('Space presses a button that Tab has reached', async () => {
+    await app.commandField.click();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press(' ');
+    await expect(app.entries('S3')).toHaveCount(4);
+    await expect(app.playButton).toBeVisible();
+  });
 });
 
-test('A server’s menu sends one request, and the next goes to the leader', async ({ app }) => {
+test('A server responds to dragging and to its menu’s keys', async ({ app, page }) => {
   await openWithLeader(app);
-  await app.sendCommandTo('S1', 'z=7');
-  await expect(app.entries('S3')).toHaveCount(2);
-  await app.sendButton.click();
-  await expect(app.entries('S3').last()).toHaveAccessibleName(/SET z = 8/);
-});
 
-test('A menu’s keyboard shortcuts work while it is open', async ({ app, page }) => {
-  await openWithLeader(app);
-  for (const [name, command] of [
-    ['timeOut', 'time-out'],
-    ['freeze', 'freeze'],
-    ['thaw', 'thaw'],
-    ['crash', 'kill'],
-    ['restart', 'restart'],
-  ] as const) {
-    await app.node('S1').click({ button: 'right' });
-    await page.keyboard.press(await app.selectionAction(name).locator('.menu-key').innerText());
-    expect(await page.evaluate('raftarium.world().event.command.do')).toBe(command);
-  }
-  await app.openMore();
-  await page.keyboard.press(await app.action('byHand').locator('.menu-key').innerText());
-  await expect(page.getByText(words.faults.hand.note)).toBeVisible();
-});
+  await test.step('Dragging in the drawing selects no text', async () => {
+    await app.node('S1').locator('.id').dragTo(app.node('S3'), { force: true, steps: 5 });
+    expect(await page.evaluate(() => String(getSelection()))).toBe('');
+  });
 
-test('Dragging in the drawing selects no text', async ({ app, page }) => {
-  await openWithLeader(app);
-  await app.node('S1').locator('.id').dragTo(app.node('S3'), { force: true, steps: 5 });
-  expect(await page.evaluate(() => String(getSelection()))).toBe('');
+  await test.step('A menu’s keyboard shortcuts work while it is open', async () => {
+    await page.keyboard.press('Escape');
+    for (const [name, command] of [
+      ['timeOut', 'time-out'],
+      ['freeze', 'freeze'],
+      ['thaw', 'thaw'],
+      ['crash', 'kill'],
+      ['restart', 'restart'],
+    ] as const) {
+      await app.node('S1').click({ button: 'right' });
+      await page.keyboard.press(await app.selectionAction(name).locator('.menu-key').innerText());
+      expect(await page.evaluate('raftarium.world().event.command.do')).toBe(command);
+    }
+    await app.openMore();
+    await page.keyboard.press(await app.action('byHand').locator('.menu-key').innerText());
+    await expect(page.getByText(words.faults.hand.note)).toBeVisible();
+  });
 });

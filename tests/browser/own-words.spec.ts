@@ -14,50 +14,55 @@ const EXAMPLES = [
 ];
 
 for (const { name, presents, ...viewport } of SCREENS) {
-  for (const { nodes, key, first, lost, kept } of EXAMPLES) {
-    test(`The diagrams show which ${key} was lost and which was read ${name}`, async ({
-      app,
-      page,
-    }) => {
-      async function play(command: SimulationCommand, ms: number) {
-        await page.evaluate(`raftarium.dispatch(${JSON.stringify(command)})`);
-        await app.advance(ms);
-      }
-      const write = (to: string, value: string) =>
-        play({ do: 'request', to, command: `SET ${key} = ${value}` }, 200);
-      const visible = { useInnerText: true };
-      await page.setViewportSize(viewport);
-      await app.openEmptyRun();
-      if (presents) await page.keyboard.press('p');
-      await play({ do: 'cluster', nodes, preset: 'figure-2' }, 0);
-      await play({ do: 'time-out', node: 'S1' }, 100);
-      await write('S1', first);
-      await write('S1', first);
-      const whole = new RegExp(`${key}=\\s*${first}`);
-      await expect(app.entries('S2')).toContainText([whole, whole], visible);
+  test(`The diagrams show which value was lost and which was read ${name}`, async ({
+    app,
+    page,
+  }) => {
+    async function play(command: SimulationCommand, ms: number) {
+      await page.evaluate(`raftarium.dispatch(${JSON.stringify(command)})`);
+      await app.advance(ms);
+    }
+    const visible = { useInnerText: true };
+    await page.setViewportSize(viewport);
+    await app.openEmptyRun();
+    if (presents) await page.keyboard.press('p');
 
-      await play({ do: 'partition', groups: [['S1']] }, 0);
-      await play({ do: 'time-out', node: 'S2' }, 100);
-      for (let i = 0; i < 2; i++) await write('S1', lost);
-      await write('S2', kept);
-      await expect(app.logRow('S1')).toContainText(lost, visible);
-      await expect(app.logRow('S2')).toContainText(kept, visible);
-      expect(await findUnreadableText(page, '.log')).toEqual([]);
+    for (const { nodes, key, first, lost, kept } of EXAMPLES) {
+      await test.step(key, async () => {
+        const write = (to: string, value: string) =>
+          play({ do: 'request', to, command: `SET ${key} = ${value}` }, 200);
+        await play({ do: 'cluster', nodes, preset: 'figure-2' }, 0);
+        await play({ do: 'time-out', node: 'S1' }, 100);
+        await write('S1', first);
+        await write('S1', first);
+        const whole = new RegExp(`${key}=\\s*${first}`);
+        await expect(app.entries('S2')).toContainText([whole, whole], visible);
 
-      await play({ do: 'heal-all' }, 0);
-      for (let i = 0; i < 40 && (await page.locator('.struck').count()) === 0; i++)
-        await app.step();
-      await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
-      await expect(
-        page.locator('.struck:not(.corner, .in-slot), .deleted-entries').filter({ hasText: lost }),
-      ).toBeVisible();
-      await expect(app.logRow('S1')).toContainText(kept, visible);
+        await play({ do: 'partition', groups: [['S1']] }, 0);
+        await play({ do: 'time-out', node: 'S2' }, 100);
+        for (let i = 0; i < 2; i++) await write('S1', lost);
+        await write('S2', kept);
+        await expect(app.logRow('S1')).toContainText(lost, visible);
+        await expect(app.logRow('S2')).toContainText(kept, visible);
+        expect(await findUnreadableText(page, '.log')).toEqual([]);
 
-      await play({ do: 'request', to: 'S2', command: `GET ${key}` }, 60);
-      await expect(page.locator('.client:not(.done)')).toContainText(lost);
-      await expect(page.locator('.speech.done')).toContainText(kept);
-    });
-  }
+        await play({ do: 'heal-all' }, 0);
+        for (let i = 0; i < 40 && (await page.locator('.struck').count()) === 0; i++)
+          await app.step();
+        await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
+        await expect(
+          page
+            .locator('.struck:not(.corner, .in-slot), .deleted-entries')
+            .filter({ hasText: lost }),
+        ).toBeVisible();
+        await expect(app.logRow('S1')).toContainText(kept, visible);
+
+        await play({ do: 'request', to: 'S2', command: `GET ${key}` }, 60);
+        await expect(page.locator('.client:not(.done)')).toContainText(lost);
+        await expect(page.locator('.speech.done')).toContainText(kept);
+      });
+    }
+  });
 }
 
 test('On a laptop, the request field shows an ordinary request whole', async ({ app, page }) => {

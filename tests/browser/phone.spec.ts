@@ -5,85 +5,84 @@ import { expect, test } from './support/fixtures.js';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-test('A tap on Pause does not resume a run that has just paused by itself', async ({
-  app,
-  page,
-}) => {
+test('The playback controls tolerate imprecise touches', async ({ app, page }) => {
   await app.openPaused();
-  await app.playButton.tap();
-  const { x, y, width, height } = (await app.pauseButton.boundingBox())!;
-  // Both happen before anyone could notice the first.
-  await page.evaluate(
-    ([left, top]) => {
-      const control = document.elementFromPoint(left, top)!.closest('button')!;
-      const at = { bubbles: true, clientX: left, clientY: top, detail: 1 };
-      (window as unknown as { raftarium: { pause: () => void } }).raftarium.pause();
-      control.dispatchEvent(new PointerEvent('pointerdown', at));
-      return new Promise<void>((done) => {
-        queueMicrotask(() => {
-          control.dispatchEvent(new PointerEvent('click', at));
-          done();
+
+  await test.step('A tap on Pause does not resume a run that has just paused by itself', async () => {
+    await app.playButton.tap();
+    const { x, y, width, height } = (await app.pauseButton.boundingBox())!;
+    // Both happen before anyone could notice the first.
+    await page.evaluate(
+      ([left, top]) => {
+        const control = document.elementFromPoint(left, top)!.closest('button')!;
+        const at = { bubbles: true, clientX: left, clientY: top, detail: 1 };
+        (window as unknown as { raftarium: { pause: () => void } }).raftarium.pause();
+        control.dispatchEvent(new PointerEvent('pointerdown', at));
+        return new Promise<void>((done) => {
+          queueMicrotask(() => {
+            control.dispatchEvent(new PointerEvent('click', at));
+            done();
+          });
         });
-      });
-    },
-    [x + width / 2, y + height / 2] as const,
-  );
-  await expect(app.playButton).toBeVisible();
-});
-
-test('Dragging the timeline continues when the thumb drifts upwards', async ({ app, page }) => {
-  await app.openEmptyRun();
-  await app.advance(600);
-  await page.evaluate('raftarium.pause()');
-  const timeline = page.locator('.scrubber');
-  const { x, y, width, height } = (await timeline.boundingBox())!;
-  const touch = (type: string, at: number, drift: number) =>
-    timeline.dispatchEvent(type, {
-      pointerId: 1,
-      pointerType: 'touch',
-      buttons: type === 'pointerup' ? 0 : 1,
-      clientX: x + at * width,
-      clientY: y + height - 2 - drift,
-    });
-  // Only a real finger can be captured.
-  await timeline.evaluate((element) => {
-    element.setPointerCapture = () => {};
-    element.hasPointerCapture = () => true;
+      },
+      [x + width / 2, y + height / 2] as const,
+    );
+    await expect(app.playButton).toBeVisible();
   });
-  await touch('pointerdown', 0.5, 0);
-  const pressed = await app.time();
-  await touch('pointermove', 0.25, 60);
-  await touch('pointerup', 0.25, 60);
-  const dragged = await app.time();
-  expect(dragged).toBeGreaterThan(0);
-  expect(dragged).toBeLessThan(0.7 * pressed);
+
+  await test.step('Dragging the timeline continues when the thumb drifts upwards', async () => {
+    await app.startNewRun(1);
+    await app.advance(600);
+    await page.evaluate('raftarium.pause()');
+    const timeline = page.locator('.scrubber');
+    const { x, y, width, height } = (await timeline.boundingBox())!;
+    const touch = (type: string, at: number, drift: number) =>
+      timeline.dispatchEvent(type, {
+        pointerId: 1,
+        pointerType: 'touch',
+        buttons: type === 'pointerup' ? 0 : 1,
+        clientX: x + at * width,
+        clientY: y + height - 2 - drift,
+      });
+    // Only a real finger can be captured.
+    await timeline.evaluate((element) => {
+      element.setPointerCapture = () => {};
+      element.hasPointerCapture = () => true;
+    });
+    await touch('pointerdown', 0.5, 0);
+    const pressed = await app.time();
+    await touch('pointermove', 0.25, 60);
+    await touch('pointerup', 0.25, 60);
+    const dragged = await app.time();
+    expect(dragged).toBeGreaterThan(0);
+    expect(dragged).toBeLessThan(0.7 * pressed);
+  });
 });
 
-test('Back closes the open sheet, then returns to the run before the scenario', async ({
-  app,
-  page,
-}) => {
+test('Back closes one thing at a time', async ({ app, page }) => {
   await app.openEmptyRun();
-  await app.stepUntilLeader();
-  const time = await app.time();
-  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
-  await expect(page).toHaveURL(/\/scenario\/split-vote\//);
-  await app.openSetup();
-  await page.evaluate(() => history.back());
-  await expect(app.sheet()).toBeHidden();
-  await expect(page).toHaveURL(/\/scenario\/split-vote\//);
-  await page.evaluate(() => history.back());
-  await expect.poll(() => app.time()).toBe(time);
-});
 
-test('Back closes Share, then the menu around it, and stays on the page', async ({ app, page }) => {
-  await app.openEmptyRun();
-  const share = await app.openShare();
-  await page.goBack();
-  await expect(share).toBeHidden();
-  await expect(page.locator('.to-menu')).toHaveAttribute('aria-expanded', 'true');
-  await page.goBack();
-  await expect(page.locator('.to-menu')).toHaveAttribute('aria-expanded', 'false');
+  await test.step('Back closes Share, then the menu around it, and stays on the page', async () => {
+    const share = await app.openShare();
+    await page.goBack();
+    await expect(share).toBeHidden();
+    await expect(page.locator('.to-menu')).toHaveAttribute('aria-expanded', 'true');
+    await page.goBack();
+    await expect(page.locator('.to-menu')).toHaveAttribute('aria-expanded', 'false');
+  });
+
+  await test.step('Back closes the open sheet, then returns to the run before the scenario', async () => {
+    await app.stepUntilLeader();
+    const time = await app.time();
+    await app.openScenario(words.scenarios.descriptions['split-vote'].title);
+    await expect(page).toHaveURL(/\/scenario\/split-vote\//);
+    await app.openSetup();
+    await page.evaluate(() => history.back());
+    await expect(app.sheet()).toBeHidden();
+    await expect(page).toHaveURL(/\/scenario\/split-vote\//);
+    await page.evaluate(() => history.back());
+    await expect.poll(() => app.time()).toBe(time);
+  });
 });
 
 test('Back returns to the linking page after a menu was closed in another way', async ({

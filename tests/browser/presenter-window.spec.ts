@@ -15,25 +15,28 @@ async function openLecturersWindow(app: RaftariumPage): Promise<Page> {
 
 test.beforeEach(({ app }) => app.openEmptyRun());
 
-test('The lecturer elects a leader by hand, and the class sees no list', async ({ app, page }) => {
-  const { title, runOutThis, kinds, deliverAll } = words.faults.hand;
+test('The lecturer’s window has the tools that change the cluster', async ({ app, page }) => {
   const laptop = await openLecturersWindow(app);
-  await laptop.keyboard.press('h');
-  await button(laptop, runOutThis('S1', kinds.election)).click();
-  await button(laptop, deliverAll).dblclick();
-  await expect(app.node('S1')).toHaveAccessibleName(new RegExp(words.page.roles.leader, 'i'));
-  await expect(page.getByRole('region', { name: title })).toHaveCount(0);
-});
 
-test('The lecturer’s window adds a server', async ({ app, page }) => {
-  await app.advance(400);
-  const laptop = await openLecturersWindow(app);
-  await laptop.locator('.acts > .more').click();
-  await button(laptop, words.page.actions.names.addServer).click();
-  await expect(laptop.getByRole('checkbox').first()).toBeVisible();
-  await button(laptop, words.members.draft.restart).click();
-  await expect(button(page, words.members.draft.restart)).toHaveCount(0);
-  await expect(app.nodes()).toHaveCount(4);
+  await test.step('The lecturer elects a leader by hand, and the class sees no list', async () => {
+    const { title, runOutThis, kinds, deliverAll } = words.faults.hand;
+    await laptop.keyboard.press('h');
+    await button(laptop, runOutThis('S1', kinds.election)).click();
+    await button(laptop, deliverAll).dblclick();
+    await expect(app.node('S1')).toHaveAccessibleName(new RegExp(words.page.roles.leader, 'i'));
+    await expect(page.getByRole('region', { name: title })).toHaveCount(0);
+  });
+
+  await test.step('The lecturer’s window adds a server', async () => {
+    await laptop.keyboard.press('h');
+    await app.advance(400);
+    await laptop.locator('.acts > .more').click();
+    await button(laptop, words.page.actions.names.addServer).click();
+    await expect(laptop.getByRole('checkbox').first()).toBeVisible();
+    await button(laptop, words.members.draft.restart).click();
+    await expect(button(page, words.members.draft.restart)).toHaveCount(0);
+    await expect(app.nodes()).toHaveCount(4);
+  });
 });
 
 test('The lecturer’s window explains a violation, and fixes its bug', async ({ app, page }) => {

@@ -8,27 +8,40 @@ import { findUnreadableText } from './support/unreadable-text.js';
 const { hand } = words.faults;
 const visible = { useInnerText: true };
 
-test('With five servers by hand, entries are large, four messages are in view, and nothing idle is shown', async ({
-  app,
-  page,
-}) => {
+test('Writes to five servers can be followed on a projector', async ({ app, page }) => {
   const lecture = new LectureByHand(app);
   await lecture.start(5);
-  await lecture.send('room = 21B');
-  await expect(lecture.rows).toContainText(Array(4).fill('sends entry 1'), visible);
-  await expect(lecture.rows.last()).toBeInViewport({ ratio: 0.95 });
-  expect((await boundingBoxOf(page.locator('.log .cell').first())).height).toBeGreaterThanOrEqual(
-    32,
-  );
-  await expect(app.feed).toHaveCount(0);
-  await expect(lecture.list).not.toContainText(hand.note);
-  await expect(
-    app.cluster.locator('text').filter({ hasText: /\d\sms/, visible: true }),
-  ).toHaveCount(0);
-  expect(await findUnreadableText(page)).toEqual([]);
 
-  await lecture.deliverAll();
-  await expect(lecture.rows).toContainText(Array(4).fill('confirms entry 1'), visible);
+  await test.step('With five servers by hand, entries are large, four messages are in view, and nothing idle is shown', async () => {
+    await lecture.send('room = 21B');
+    await expect(lecture.rows).toContainText(Array(4).fill('sends entry 1'), visible);
+    await expect(lecture.rows.last()).toBeInViewport({ ratio: 0.95 });
+    expect((await boundingBoxOf(page.locator('.log .cell').first())).height).toBeGreaterThanOrEqual(
+      32,
+    );
+    await expect(app.feed).toHaveCount(0);
+    await expect(lecture.list).not.toContainText(hand.note);
+    await expect(
+      app.cluster.locator('text').filter({ hasText: /\d\sms/, visible: true }),
+    ).toHaveCount(0);
+    expect(await findUnreadableText(page)).toEqual([]);
+
+    await lecture.deliverAll();
+    await expect(lecture.rows).toContainText(Array(4).fill('confirms entry 1'), visible);
+  });
+
+  await test.step('Values shows all of five servers at once, beside their logs', async () => {
+    await lecture.settle();
+    await lecture.write('guest = maria', 'price = 80');
+    await page.locator('.to-menu').click();
+    await page.getByRole('button', { name: words.page.logView.names.values }).click();
+    for (const id of ['S1', 'S5'])
+      await expect(page.getByRole('listitem', { name: values.row(id) })).toBeInViewport({
+        ratio: 0.99,
+      });
+    await expect(app.entries('S5')).toHaveCount(3);
+    await expect(app.entries('S5').last()).toBeInViewport({ ratio: 0.99 });
+  });
 });
 
 test('A long list of messages leaves the logs their room', async ({ app, page }) => {
@@ -42,35 +55,30 @@ test('A long list of messages leaves the logs their room', async ({ app, page })
   expect(after.height).toBeGreaterThan(before.height - 10);
 });
 
-test('A row of the list opens its message in Inspect, and does not deliver it', async ({
-  app,
-  page,
-}) => {
+test('Writes to three servers can be followed on a projector', async ({ app, page }) => {
   const lecture = new LectureByHand(app);
   await lecture.start(3);
-  await lecture.send('room = 21B');
-  const before = await page.evaluate('raftarium.world().events');
-  await lecture.rows.last().getByTitle(hand.inspect).click();
-  await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S3');
-  await expect(app.panel).toContainText('prevLogIndex');
-  expect(await page.evaluate('raftarium.world().events')).toBe(before);
-});
 
-test('With three servers, five entries are whole with their terms, and the key explains both kinds', async ({
-  app,
-  page,
-}) => {
-  const lecture = new LectureByHand(app);
-  await lecture.start(3);
-  const commands = ['room=21B', 'seat=12A', 'price=80', 'room=34C', 'seat=14C'];
-  await lecture.write(...commands);
-  await expect(app.entries('S2')).toHaveText(
-    commands.map((command) => new RegExp(`${command.replace('=', '=\\s*')}\\s*t1`)),
-    visible,
-  );
-  for (const state of ['stored', 'committed'])
-    await expect(app.log.locator(`li:has(> .swatch.${state})`)).toBeInViewport({ ratio: 0.99 });
-  expect(await findUnreadableText(page, '.log')).toEqual([]);
+  await test.step('With three servers, five entries are whole with their terms, and the key explains both kinds', async () => {
+    const commands = ['room=21B', 'seat=12A', 'price=80', 'room=34C', 'seat=14C'];
+    await lecture.write(...commands);
+    await expect(app.entries('S2')).toHaveText(
+      commands.map((command) => new RegExp(`${command.replace('=', '=\\s*')}\\s*t1`)),
+      visible,
+    );
+    for (const state of ['stored', 'committed'])
+      await expect(app.log.locator(`li:has(> .swatch.${state})`)).toBeInViewport({ ratio: 0.99 });
+    expect(await findUnreadableText(page, '.log')).toEqual([]);
+  });
+
+  await test.step('A row of the list opens its message in Inspect, and does not deliver it', async () => {
+    await lecture.send('room = 21B');
+    const before = await page.evaluate('raftarium.world().events');
+    await lecture.rows.last().getByTitle(hand.inspect).click();
+    await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S3');
+    await expect(app.panel).toContainText('prevLogIndex');
+    expect(await page.evaluate('raftarium.world().events')).toBe(before);
+  });
 });
 
 test('The lecturer chooses a server beside the field, and its newest client is drawn in front', async ({
@@ -89,20 +97,6 @@ test('The lecturer chooses a server beside the field, and its newest client is d
   await expect(page.locator('.speech')).toContainText('owner');
   await expect(page.locator('.speech')).not.toContainText('alice');
   await expect(page.locator('.client .person').first()).toBeVisible();
-});
-
-test('Values shows all of five servers at once, beside their logs', async ({ app, page }) => {
-  const lecture = new LectureByHand(app);
-  await lecture.start(5);
-  await lecture.write('room = 21B', 'guest = maria', 'price = 80');
-  await page.locator('.to-menu').click();
-  await page.getByRole('button', { name: words.page.logView.names.values }).click();
-  for (const id of ['S1', 'S5'])
-    await expect(page.getByRole('listitem', { name: values.row(id) })).toBeInViewport({
-      ratio: 0.99,
-    });
-  await expect(app.entries('S5')).toHaveCount(3);
-  await expect(app.entries('S5').last()).toBeInViewport({ ratio: 0.99 });
 });
 
 test('Space-time takes the room of the logs, and holds a read together with the write that it missed', async ({

@@ -28,40 +28,42 @@ for (const [where, address, width, height] of [
   });
 }
 
-test('Every waiting client is drawn or counted, at every window size', async ({ app, page }) => {
+test('The page adapts to paper and to the window', async ({ app, page }) => {
   await app.openPaused();
-  await app.seek(2000);
-  for (let x = 1; x <= 6; x++)
-    await page.evaluate(
-      `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = ${x}' })`,
-    );
-  for (const [width, height] of [
-    [1440, 789],
-    [800, 580],
-    [390, 664],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    const client = page.locator('.stage .client');
-    await expect
-      .poll(async () => {
-        const drawn = await client.locator('.person').count();
-        return drawn + Number(await client.getByText(/^\+\d+$/).textContent());
-      }, `${width} × ${height}`)
-      .toBe(6);
-  }
-});
 
-test('The page prints on one sheet of the window’s size', async ({ app, page }) => {
-  await app.openPaused();
-  const { width, height } = page.viewportSize()!;
-  const print = async () => {
-    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-    return Array.from(pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g), ([, ...sides]) =>
-      // A PDF has 72 points per inch, and a browser 96 px.
-      sides.map((side) => Math.round((Number(side) * 96) / 72)),
-    );
-  };
-  await expect.poll(print).toEqual([[width, height]]);
+  await test.step('The page prints on one sheet of the window’s size', async () => {
+    const { width, height } = page.viewportSize()!;
+    const print = async () => {
+      const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+      return Array.from(pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g), ([, ...sides]) =>
+        // A PDF has 72 points per inch, and a browser 96 px.
+        sides.map((side) => Math.round((Number(side) * 96) / 72)),
+      );
+    };
+    await expect.poll(print).toEqual([[width, height]]);
+  });
+
+  await test.step('Every waiting client is drawn or counted, at every window size', async () => {
+    await app.seek(2000);
+    for (let x = 1; x <= 6; x++)
+      await page.evaluate(
+        `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = ${x}' })`,
+      );
+    for (const [width, height] of [
+      [1440, 789],
+      [800, 580],
+      [390, 664],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      const client = page.locator('.stage .client');
+      await expect
+        .poll(async () => {
+          const drawn = await client.locator('.person').count();
+          return drawn + Number(await client.getByText(/^\+\d+$/).textContent());
+        }, `${width} × ${height}`)
+        .toBe(6);
+    }
+  });
 });
 
 test('All of the help can be read on a projector', async ({ app, page }) => {

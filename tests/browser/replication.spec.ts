@@ -85,35 +85,44 @@ test('A follower forwards a request to the leader, and the client still gets its
   await app.stepUntil('clients', textPattern(`SET x = 5: ${words.clients.done}`));
 });
 
-test('A crashed follower shows a dot for each entry that it lacks, and match and next appear while it catches up', async ({
-  app,
-  page,
-}) => {
+test('The logs show the safety properties and a follower’s progress', async ({ app, page }) => {
   await app.openPaused();
-  // The default run has two entries by now.
-  await app.advance(1200);
-  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
-  for (let i = 1; i <= 5; i++) {
-    await app.sendCommand(`SET z = ${i}`);
-    await app.advance(100);
-  }
-  await expect(app.entries('S3')).toHaveCount(7);
-  await expect(app.entries('S1')).toHaveCount(2);
-  for (const entry of await app.log.getByRole('button', { name: /^S\d, / }).all()) {
-    await expect(entry).toBeInViewport({ ratio: 1 });
-  }
-  await expect(app.logRow('S1').locator('.missing-dot')).toHaveCount(5);
-  await expect(app.logRow('S1')).toContainText(`${words.page.log.term} 1`);
-  await expect(app.logRow('S1')).toContainText(`${words.page.log.voted} S3`);
 
-  const marks = app.log.getByTitle(/^nextIndex/);
-  await expect(marks).toHaveCount(0);
-  await page.evaluate(`raftarium.dispatch({ do: 'restart', node: 'S1' })`);
-  await expect(marks).toHaveCount(1);
-  await app.advance(200);
-  await expect(marks).toHaveCount(0);
-  await app.node('S3').click();
-  await expect(marks).toHaveCount(2);
+  await test.step('A crashed follower shows a dot for each entry that it lacks, and match and next appear while it catches up', async () => {
+    // The default run has two entries by now.
+    await app.advance(1200);
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
+    for (let i = 1; i <= 5; i++) {
+      await app.sendCommand(`SET z = ${i}`);
+      await app.advance(100);
+    }
+    await expect(app.entries('S3')).toHaveCount(7);
+    await expect(app.entries('S1')).toHaveCount(2);
+    for (const entry of await app.log.getByRole('button', { name: /^S\d, / }).all()) {
+      await expect(entry).toBeInViewport({ ratio: 1 });
+    }
+    await expect(app.logRow('S1').locator('.missing-dot')).toHaveCount(5);
+    await expect(app.logRow('S1')).toContainText(`${words.page.log.term} 1`);
+    await expect(app.logRow('S1')).toContainText(`${words.page.log.voted} S3`);
+
+    const marks = app.log.getByTitle(/^nextIndex/);
+    await expect(marks).toHaveCount(0);
+    await page.evaluate(`raftarium.dispatch({ do: 'restart', node: 'S1' })`);
+    await expect(marks).toHaveCount(1);
+    await app.advance(200);
+    await expect(marks).toHaveCount(0);
+    await app.node('S3').click();
+    await expect(marks).toHaveCount(2);
+  });
+
+  await test.step('The safety line opens the list of the five properties', async () => {
+    await page.keyboard.press('Escape');
+    const { safety } = words.page;
+    await app.log.getByRole('button', { name: safety.hold }).click();
+    await expect(
+      app.log.getByRole('group', { name: safety.title }).getByRole('listitem'),
+    ).toContainText(Object.values(safety.properties).slice(0, 5));
+  });
 });
 
 for (const [device, viewport] of Object.entries({
@@ -157,12 +166,3 @@ for (const [device, viewport] of Object.entries({
       await expect(entry(index)).toBeInViewport({ ratio: 1 });
   });
 }
-
-test('The safety line opens the list of the five properties', async ({ app }) => {
-  await app.openPaused();
-  const { safety } = words.page;
-  await app.log.getByRole('button', { name: safety.hold }).click();
-  await expect(
-    app.log.getByRole('group', { name: safety.title }).getByRole('listitem'),
-  ).toContainText(Object.values(safety.properties).slice(0, 5));
-});

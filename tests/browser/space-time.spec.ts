@@ -26,150 +26,148 @@ const xOf = async (marker: Locator) => (await marker.boundingBox())!.x;
 const messages = (diagram: Locator) => diagram.getByRole('button', { name: / to S\d: / });
 
 test.describe('The space-time diagram', () => {
-  test('replaces the cluster when V is pressed, and its shapes have accessible names', async ({
-    app,
-    page,
-  }) => {
+  test('shows the messages, events and partitions of a run', async ({ app, page }) => {
     const diagram = await openDiagram(app);
-    await expect(app.cluster).toHaveCount(0);
-    await expect(messages(diagram).filter({ hasText: '?' })).toHaveCount(2);
-    const { events } = words.spaceTime;
-    for (const what of [events.election, events.request('x = 5'), events.commit(1)]) {
-      await expect(diagram.getByRole('button', { name: what })).toBeVisible();
-    }
-    await page.keyboard.press('v');
-    await expect(app.cluster).toBeVisible();
-    await expect(diagram).toHaveCount(0);
-    await page.keyboard.press('v');
-    await expect(diagram).toBeVisible();
+
+    await test.step('replaces the cluster when V is pressed, and its shapes have accessible names', async () => {
+      await expect(app.cluster).toHaveCount(0);
+      await expect(messages(diagram).filter({ hasText: '?' })).toHaveCount(2);
+      const { events } = words.spaceTime;
+      for (const what of [events.election, events.request('x = 5'), events.commit(1)]) {
+        await expect(diagram.getByRole('button', { name: what })).toBeVisible();
+      }
+      await page.keyboard.press('v');
+      await expect(app.cluster).toBeVisible();
+      await expect(diagram).toHaveCount(0);
+      await page.keyboard.press('v');
+      await expect(diagram).toBeVisible();
+    });
+
+    await test.step('selects a message, seeks to a clicked event, and selects a clicked node', async () => {
+      const end = await app.time();
+      await app.waitForFrame();
+      const voteRequest = messages(diagram).filter({ hasText: '?' }).first();
+      await voteRequest.focus();
+      await page.keyboard.press('Enter');
+      await expect(app.panel).toContainText('/request_vote');
+      await expect(voteRequest).toHaveClass(/selected/);
+      const won = diagram.getByRole('button', {
+        name: textPattern(words.spaceTime.events.leader(1)),
+      });
+      const at = Number(/^([\d,]+) ms/.exec((await won.getAttribute('aria-label')) ?? '')?.[1]);
+      await won.locator('.target').click();
+      await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
+      expect(await app.time()).toBe(at);
+      await diagram.getByRole('button', { name: /^S2, / }).click();
+      await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
+      await page.keyboard.press('Escape');
+      await app.seek(end);
+    });
+
+    await test.step('draws a partition as one labelled band, without a label for each lost message', async () => {
+      await page.evaluate(
+        "raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2'], ['S3']] })",
+      );
+      await app.advance(150);
+      await expect(diagram.locator('.partition-label')).toContainText(
+        words.spaceTime.partitionShort,
+      );
+      await expect(diagram.locator('.partition-band')).toHaveCount(1);
+      await expect(diagram.locator('.way.undelivered').first()).toBeVisible();
+      await expect(diagram.getByText(words.spaceTime.short.lost, { exact: true })).toHaveCount(0);
+      await page.getByRole('tab', { name: words.page.view.names.cluster }).click();
+      await expect(app.cluster).toBeVisible();
+    });
   });
 
-  test('zooms with the wheel, pans by dragging, and has a button to follow the playhead again', async ({
-    app,
-    page,
-  }) => {
+  test('can be zoomed and panned', async ({ app, page }) => {
     const diagram = await openDiagram(app);
-    const box = await diagram.boundingBox();
-    if (box === null) throw new Error('no diagram');
-    const axisLabels = () => diagram.locator('.axis text').allTextContents();
-    const middle = { x: box.x + box.width / 2, y: box.y + box.height - 60 };
-    const time = await app.time();
-    await page.mouse.move(middle.x, middle.y);
-    await page.mouse.down();
-    await page.mouse.move(middle.x + 200, middle.y, { steps: 4 });
-    await page.mouse.up();
-    expect(await app.time()).toBeLessThan(time - 20);
-    const follow = diagram.getByRole('button', { name: words.spaceTime.follow });
-    await expect(follow).toHaveCount(0);
-    await page.mouse.wheel(0, -100);
-    await expect(follow).toBeVisible();
-    const [zoomed, there] = [await axisLabels(), await app.time()];
-    await page.mouse.down();
-    await page.mouse.move(middle.x - 300, middle.y, { steps: 4 });
-    await page.mouse.up();
-    await expect.poll(axisLabels).not.toEqual(zoomed);
-    expect(await app.time()).toBe(there);
-    for (let i = 0; i < 30; i++) await page.mouse.wheel(0, 100);
-    await follow.click();
-    await expect(follow).toHaveCount(0);
-    await expect(
-      diagram.getByRole('button', { name: textPattern(words.spaceTime.events.leader(1)) }),
-    ).toBeVisible();
-  });
 
-  test('follows the distance that a trackpad scrolls, and keeps a pinch from zooming the page', async ({
-    app,
-    page,
-  }) => {
-    const diagram = await openDiagram(app);
-    const markers = diagram.locator('.lane-event .target');
-    const spread = async () => (await xOf(markers.last())) - (await xOf(markers.nth(1)));
-    const before = await spread();
-    await diagram.hover();
-    for (let i = 0; i < 15; i++) await page.mouse.wheel(0, -2);
-    await expect.poll(async () => (await spread()) / before).toBeCloseTo(1.25 ** 0.3, 2);
-    const x = await xOf(markers.last());
-    for (let i = 0; i < 15; i++) await page.mouse.wheel(2, 0);
-    await expect.poll(() => xOf(markers.last())).toBeCloseTo(x - 30, 0);
-    for (const selector of ['.diagram', '.scrubber']) {
-      const zoomsPage = await page
-        .locator(selector)
-        .evaluate((element) =>
+    await test.step('follows the distance that a trackpad scrolls, and keeps a pinch from zooming the page', async () => {
+      const markers = diagram.locator('.lane-event .target');
+      const spread = async () => (await xOf(markers.last())) - (await xOf(markers.nth(1)));
+      const before = await spread();
+      await diagram.hover();
+      for (let i = 0; i < 15; i++) await page.mouse.wheel(0, -2);
+      await expect.poll(async () => (await spread()) / before).toBeCloseTo(1.25 ** 0.3, 2);
+      const x = await xOf(markers.last());
+      for (let i = 0; i < 15; i++) await page.mouse.wheel(2, 0);
+      await expect.poll(() => xOf(markers.last())).toBeCloseTo(x - 30, 0);
+      for (const selector of ['.diagram', '.scrubber']) {
+        const zoomsPage = await page.locator(selector).evaluate((element) =>
           element.dispatchEvent(
-            new WheelEvent('wheel', { deltaY: -2, ctrlKey: true, bubbles: true, cancelable: true }),
+            new WheelEvent('wheel', {
+              deltaY: -2,
+              ctrlKey: true,
+              bubbles: true,
+              cancelable: true,
+            }),
           ),
         );
-      expect(zoomsPage).toBe(false);
-    }
-  });
-
-  test('keeps the story in view after a long wait, and says how long that was', async ({
-    app,
-    page,
-  }) => {
-    const diagram = await openDiagram(app);
-    await app.advance(11_000);
-    await expect(diagram.locator('.fold text').last()).toHaveText(/^\+1[01]\.\d s$/);
-    await expect(
-      diagram.getByRole('button', { name: words.spaceTime.events.commit(1) }),
-    ).toBeInViewport();
-    await expect(page.locator('.timeline .folds')).toBeVisible();
-  });
-
-  test('selects a message, seeks to a clicked event, and selects a clicked node', async ({
-    app,
-    page,
-  }) => {
-    const diagram = await openDiagram(app);
-    await app.waitForFrame();
-    const voteRequest = messages(diagram).filter({ hasText: '?' }).first();
-    await voteRequest.focus();
-    await page.keyboard.press('Enter');
-    await expect(app.panel).toContainText('/request_vote');
-    await expect(voteRequest).toHaveClass(/selected/);
-    const won = diagram.getByRole('button', {
-      name: textPattern(words.spaceTime.events.leader(1)),
+        expect(zoomsPage).toBe(false);
+      }
     });
-    const at = Number(/^([\d,]+) ms/.exec((await won.getAttribute('aria-label')) ?? '')?.[1]);
-    await won.locator('.target').click();
-    await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
-    expect(await app.time()).toBe(at);
-    await diagram.getByRole('button', { name: /^S2, / }).click();
-    await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
+
+    await test.step('zooms with the wheel, pans by dragging, and has a button to follow the playhead again', async () => {
+      // Leaving the diagram resets its zoom.
+      for (const key of 'vv') await page.keyboard.press(key);
+      const box = await diagram.boundingBox();
+      if (box === null) throw new Error('no diagram');
+      const axisLabels = () => diagram.locator('.axis text').allTextContents();
+      const middle = { x: box.x + box.width / 2, y: box.y + box.height - 60 };
+      const time = await app.time();
+      await page.mouse.move(middle.x, middle.y);
+      await page.mouse.down();
+      await page.mouse.move(middle.x + 200, middle.y, { steps: 4 });
+      await page.mouse.up();
+      expect(await app.time()).toBeLessThan(time - 20);
+      const follow = diagram.getByRole('button', { name: words.spaceTime.follow });
+      await expect(follow).toHaveCount(0);
+      await page.mouse.wheel(0, -100);
+      await expect(follow).toBeVisible();
+      const [zoomed, there] = [await axisLabels(), await app.time()];
+      await page.mouse.down();
+      await page.mouse.move(middle.x - 300, middle.y, { steps: 4 });
+      await page.mouse.up();
+      await expect.poll(axisLabels).not.toEqual(zoomed);
+      expect(await app.time()).toBe(there);
+      for (let i = 0; i < 30; i++) await page.mouse.wheel(0, 100);
+      await follow.click();
+      await expect(follow).toHaveCount(0);
+      await expect(
+        diagram.getByRole('button', { name: textPattern(words.spaceTime.events.leader(1)) }),
+      ).toBeVisible();
+    });
   });
 
-  test('draws a partition as one labelled band, without a label for each lost message', async ({
-    app,
-    page,
-  }) => {
+  test('follows a long run', async ({ app, page }) => {
     const diagram = await openDiagram(app);
-    await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2'], ['S3']] })");
-    await app.advance(150);
-    await expect(diagram.locator('.partition-label')).toContainText(words.spaceTime.partitionShort);
-    await expect(diagram.locator('.partition-band')).toHaveCount(1);
-    await expect(diagram.locator('.way.undelivered').first()).toBeVisible();
-    await expect(diagram.getByText(words.spaceTime.short.lost, { exact: true })).toHaveCount(0);
-    await page.getByRole('tab', { name: words.page.view.names.cluster }).click();
-    await expect(app.cluster).toBeVisible();
-  });
 
-  test('scrolls with the playhead if quiet periods are not skipped', async ({ app, page }) => {
-    const diagram = await openDiagram(app);
-    await page.keyboard.press('q');
-    await app.advance(2000);
-    await app.waitForFrame();
-    // At a tenth of real time, 60 ms take less than a second.
-    await page.keyboard.press('+');
-    await page.keyboard.press('+');
-    const before = await app.time();
-    const axisLabels = diagram.locator('.axis text');
-    const first = (await axisLabels.first().textContent()) ?? '';
-    await page.keyboard.press('Space');
-    await expect.poll(() => app.time()).toBeGreaterThan(before + 60);
-    await page.keyboard.press('Space');
-    await expect(axisLabels.first()).not.toHaveText(first);
-    await app.seek(40);
-    await expect(axisLabels.first()).toHaveText('20');
+    await test.step('keeps the story in view after a long wait, and says how long that was', async () => {
+      await app.advance(11_000);
+      await expect(diagram.locator('.fold text').last()).toHaveText(/^\+1[01]\.\d s$/);
+      await expect(
+        diagram.getByRole('button', { name: words.spaceTime.events.commit(1) }),
+      ).toBeInViewport();
+      await expect(page.locator('.timeline .folds')).toBeVisible();
+    });
+
+    await test.step('scrolls with the playhead if quiet periods are not skipped', async () => {
+      await page.keyboard.press('q');
+      await app.waitForFrame();
+      // At a tenth of real time, 60 ms take less than a second.
+      await page.keyboard.press('+');
+      await page.keyboard.press('+');
+      const before = await app.time();
+      const axisLabels = diagram.locator('.axis text');
+      const first = (await axisLabels.first().textContent()) ?? '';
+      await page.keyboard.press('Space');
+      await expect.poll(() => app.time()).toBeGreaterThan(before + 60);
+      await page.keyboard.press('Space');
+      await expect(axisLabels.first()).not.toHaveText(first);
+      await app.seek(40);
+      await expect(axisLabels.first()).toHaveText('20');
+    });
   });
 
   for (const { locale, viewport } of firstUnlessSoak([

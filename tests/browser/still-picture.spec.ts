@@ -91,11 +91,16 @@ test('By hand shows nine timers, and inspects a message without a menu', async (
 test.describe('On a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  for (const nodes of [3, 5, 9])
-    test(`By hand opens with a whole message of ${nodes} servers`, async ({ app, page }) => {
-      await app.openPaused();
-      await page.evaluate(startElectionOf(nodes));
-      await page.keyboard.press('h');
-      await expect(page.locator('.manual-mode-panel li').first()).toBeInViewport({ ratio: 1 });
-    });
+  test('By hand opens with a whole message in view', async ({ app, page }) => {
+    await app.openPaused();
+    for (const nodes of [3, 5, 9]) {
+      await test.step(`With ${nodes} servers`, async () => {
+        await page.evaluate(startElectionOf(nodes));
+        await page.keyboard.press('h');
+        await expect(page.locator('.manual-mode-panel li').first()).toBeInViewport({ ratio: 1 });
+        await page.keyboard.press('h');
+        await expect(page.locator('.manual-mode-panel')).toHaveCount(0);
+      });
+    }
+  });
 });

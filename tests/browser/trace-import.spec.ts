@@ -38,21 +38,34 @@ async function openReadyForFiles(app: RaftariumPage): Promise<void> {
   await app.page.waitForLoadState('networkidle');
 }
 
-test('A pasted trace opens, and stays open when a dropped file is rejected', async ({
-  app,
-  page,
-}) => {
+test('Incomplete recordings can be pasted or dropped', async ({ app, page }) => {
   await openReadyForFiles(app);
-  await dropOrPaste(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
-  await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
 
-  await dropOrPaste(page, 'drop', [['notes.txt', 'Remember the milk.']]);
-  await expect(page.getByRole('alert')).toContainText(
-    words.fileProblems.noTrace('notes.txt', words.fileProblems.unreadable.unknown),
-  );
-  await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
-  await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
-  await expect(page.getByRole('alert')).toHaveCount(0);
+  await test.step('A pasted trace opens, and stays open when a dropped file is rejected', async () => {
+    await dropOrPaste(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
+    await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+
+    await dropOrPaste(page, 'drop', [['notes.txt', 'Remember the milk.']]);
+    await expect(page.getByRole('alert')).toContainText(
+      words.fileProblems.noTrace('notes.txt', words.fileProblems.unreadable.unknown),
+    );
+    await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+
+  await test.step('An excerpt of a server’s log claims no majority or status', async () => {
+    const text =
+      '10:00:00 aa became candidate at term 5\n10:00:00.1 aa received MsgVoteResp from bb at term 9';
+    await dropOrPaste(page, 'drop', [['etcd.log', text]]);
+    await expect(app.panel).toContainText(words.judge.excerpt);
+    await page.keyboard.press('ArrowRight');
+    await expect(app.headline).toContainText(factPattern('logged-candidate'));
+    await expect(page.locator('.node.unreachable')).toContainText(words.page.stage.unlogged);
+    await expect(page.getByText(/\d of \d/)).toHaveCount(0);
+    await page.keyboard.press('ArrowRight');
+    await expect(app.headline).toContainText(factPattern('logged-gets-vote'));
+  });
 });
 
 test('A dropped trace shows its first wrong step, and what should have happened', async ({
@@ -85,18 +98,4 @@ test('A dropped trace shows its first wrong step, and what should have happened'
   await app.exitButton.click();
   await expect(app.headline).toContainText(deletes);
   await expect(first).toHaveAttribute('aria-current', 'step');
-});
-
-test('An excerpt of a server’s log claims no majority or status', async ({ app, page }) => {
-  await openReadyForFiles(app);
-  const text =
-    '10:00:00 aa became candidate at term 5\n10:00:00.1 aa received MsgVoteResp from bb at term 9';
-  await dropOrPaste(page, 'drop', [['etcd.log', text]]);
-  await expect(app.panel).toContainText(words.judge.excerpt);
-  await page.keyboard.press('ArrowRight');
-  await expect(app.headline).toContainText(factPattern('logged-candidate'));
-  await expect(page.locator('.node.unreachable')).toContainText(words.page.stage.unlogged);
-  await expect(page.getByText(/\d of \d/)).toHaveCount(0);
-  await page.keyboard.press('ArrowRight');
-  await expect(app.headline).toContainText(factPattern('logged-gets-vote'));
 });
