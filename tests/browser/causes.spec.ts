@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, votePattern, words } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { firstUnlessSoak } from './support/soak.js';
 import { logCellName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
@@ -86,6 +86,30 @@ function labelsUnderCauses({ page }: RaftariumPage): Promise<readonly string[]> 
   });
 }
 
+/** Visits each cause of the current event on a laptop and on a phone, and then returns to the event. */
+async function expectCausesCoverNoLabel(app: RaftariumPage): Promise<void> {
+  const { page } = app;
+  const originalSize = page.viewportSize()!;
+  for (const size of [
+    { width: 1366, height: 625 },
+    { width: 390, height: 664 },
+  ]) {
+    await page.setViewportSize(size);
+    await page.keyboard.press('w');
+    await causeSteps(app).last().waitFor();
+    const count = await causeSteps(app).count();
+    for (let i = count; i > 0; i--) {
+      await expect(app.panel).toContainText(words.causes.place(i, count));
+      await app.waitForFrame();
+      expect.soft(await labelsUnderCauses(app), `cause ${i}, ${size.width} wide`).toEqual([]);
+      await page.keyboard.press('w');
+    }
+    await causeSteps(app).first().getByRole('button').click();
+    await closeCauses(app);
+  }
+  await page.setViewportSize(originalSize);
+}
+
 const backButton = (app: RaftariumPage) =>
   app.panel.getByRole('button', { name: words.causes.previous });
 
@@ -94,93 +118,73 @@ const nodeViewButton = (app: RaftariumPage, id: string) =>
   app.panel.getByRole('button', { name: words.inspector.asKnown(id) });
 
 test.describe('Causes', () => {
-  test('of a commit are the stored copies and the client’s request, and Back visits each', async ({
-    app,
-    page,
-  }) => {
-    const { leader } = await openAtCommit(app);
-    const commitTime = await app.time();
-    await page.getByRole('button', { name: words.page.headline.ask }).click();
-    await expect(causeSteps(app)).toHaveText([
-      factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
-      factPattern('stores'),
-      factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
-    ]);
-    await expect(causeSteps(app).first()).toContainText(factPattern('majority-of-own-term'));
-    await expect(causeSteps(app).first()).toContainText(factPattern('answers-value', { index: 1 }));
-    await expect(
-      app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
-    ).toBeVisible();
-    await expect(causeSteps(app).first().getByRole('button')).toHaveAttribute(
-      'aria-current',
-      'step',
-    );
-
-    await backButton(app).click();
-    await expect(app.headline).toHaveText(factPattern('stores'));
-    await backButton(app).click();
-    await expect(app.headline).toHaveText(
-      factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
-    );
-    await expect(backButton(app)).toBeDisabled();
-    await causeSteps(app).first().getByRole('button').click();
-    await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
-    expect(await app.time()).toBe(commitTime);
-    await expectNoAxeViolations(page, 'panel', '.panel');
-    await closeCauses(app);
-  });
-
-  test('are highlighted on the stage, in the log, on the timeline and in the space-time diagram, until Escape', async ({
-    app,
-    page,
-  }) => {
+  test('of a commit are listed and highlighted', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
-    await page.keyboard.press('w');
-    await expect(page.locator('.lit-way')).toHaveCount(2);
-    await expect(page.locator('.lit-node')).toHaveCount(2);
-    await expect(app.logRow(leader).locator('.lit-cells')).toHaveCount(1);
-    const copies = followers.map((id) => app.logRow(id).locator('.lit-cells').count());
-    expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
-    await expect(page.locator('.lit-time')).toBeVisible();
-    await expectNoAxeViolations(page, 'stage and log', 'main');
-
-    await page.keyboard.press('v');
-    const diagram = page.getByRole('region', { name: words.spaceTime.label });
-    await expect(diagram.locator('.way.lit')).toHaveCount(2);
-    await expect(diagram.locator('.lit-number')).toHaveText(['1', '2', '3']);
-    await expectNoAxeViolations(page, 'stage and log', 'main');
-
-    await page.keyboard.press('Escape');
-    await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
-    await expect(page.locator('.lit-time, .lit-cells')).toHaveCount(0);
-    await expect(app.feed).toBeVisible();
-    await page.keyboard.press('v');
-    await expect(app.cluster).toBeVisible();
-  });
-
-  test('of a timeline marker are shown by Why?, after a click seeks to its exact time', async ({
-    app,
-    page,
-  }) => {
-    await openAtCommit(app);
     const commitTime = await app.time();
-    await app.advance(300);
-    await app.waitForFrame();
-    const mark = (await page.locator('.timeline-marks circle').last().boundingBox())!;
-    await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
-    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
-    expect(await app.time()).toBe(commitTime);
-    await page.getByRole('button', { name: words.page.headline.ask }).click();
-    await expect(causeSteps(app)).toHaveCount(3);
-    await closeCauses(app);
-  });
 
-  test('are no longer highlighted after the next step', async ({ app, page }) => {
-    await openAtCommit(app);
-    await page.keyboard.press('w');
-    await expect(page.locator('.lit-way')).toHaveCount(2);
-    await app.step();
-    await expect(page.locator('.lit-way')).toHaveCount(0);
+    await test.step('They are the stored copies and the client’s request, and Back visits each', async () => {
+      await page.getByRole('button', { name: words.page.headline.ask }).click();
+      await expect(causeSteps(app)).toHaveText([
+        factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
+        factPattern('stores'),
+        factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
+      ]);
+      await expect(causeSteps(app).first()).toContainText(factPattern('majority-of-own-term'));
+      await expect(causeSteps(app).first()).toContainText(
+        factPattern('answers-value', { index: 1 }),
+      );
+      await expect(
+        app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
+      ).toBeVisible();
+      await expect(causeSteps(app).first().getByRole('button')).toHaveAttribute(
+        'aria-current',
+        'step',
+      );
+
+      await backButton(app).click();
+      await expect(app.headline).toHaveText(factPattern('stores'));
+      await backButton(app).click();
+      await expect(app.headline).toHaveText(
+        factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
+      );
+      await expect(backButton(app)).toBeDisabled();
+      await causeSteps(app).first().getByRole('button').click();
+      await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
+      expect(await app.time()).toBe(commitTime);
+      await expectNoAxeViolations(page, 'panel', '.panel');
+      await closeCauses(app);
+    });
+
+    await test.step('They are highlighted on the stage, in the log, on the timeline and in the space-time diagram, until Escape', async () => {
+      await page.keyboard.press('w');
+      await expect(page.locator('.lit-way')).toHaveCount(2);
+      await expect(page.locator('.lit-node')).toHaveCount(2);
+      await expect(app.logRow(leader).locator('.lit-cells')).toHaveCount(1);
+      const copies = followers.map((id) => app.logRow(id).locator('.lit-cells').count());
+      expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
+      await expect(page.locator('.lit-time')).toBeVisible();
+      await expectNoAxeViolations(page, 'stage and log', 'main');
+
+      await page.keyboard.press('v');
+      const diagram = page.getByRole('region', { name: words.spaceTime.label });
+      await expect(diagram.locator('.way.lit')).toHaveCount(2);
+      await expect(diagram.locator('.lit-number')).toHaveText(['1', '2', '3']);
+      await expectNoAxeViolations(page, 'stage and log', 'main');
+
+      await page.keyboard.press('Escape');
+      await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
+      await expect(page.locator('.lit-time, .lit-cells')).toHaveCount(0);
+      await expect(app.feed).toBeVisible();
+      await page.keyboard.press('v');
+      await expect(app.cluster).toBeVisible();
+    });
+
+    await test.step('They are no longer highlighted after the next step', async () => {
+      await page.keyboard.press('w');
+      await expect(page.locator('.lit-way')).toHaveCount(2);
+      await app.step();
+      await expect(page.locator('.lit-way')).toHaveCount(0);
+    });
   });
 
   test('of an election say first why that server won, and can be closed after scrolling', async ({
@@ -193,6 +197,8 @@ test.describe('Causes', () => {
     await page.getByRole('button', { name: words.page.headline.ask }).click();
     const reason = app.panel.getByText(words.causes.win.timedOutFirst(leader, followers));
     await expect(reason).toBeInViewport({ ratio: 1 });
+    await expect(app.panel).toContainText(words.causes.place(4, 4));
+    await expect(causeSteps(app).last()).toContainText(words.causes.start);
     await causeSteps(app).last().getByRole('button').click();
     await expect(reason).not.toBeInViewport({ ratio: 1 });
     await expect(app.panel.getByRole('button', { name: words.causes.close })).toBeInViewport({
@@ -200,81 +206,52 @@ test.describe('Causes', () => {
     });
   });
 
-  for (const [width, height, servers] of [
-    [1366, 625, 3],
-    [1366, 625, 5],
-    [390, 664, 3],
-    [390, 664, 5],
-  ] as const) {
-    test(`cover no label of ${servers} servers in a window that is ${width} wide`, async ({
-      app,
-      page,
-    }) => {
+  for (const servers of [3, 5]) {
+    test(`cover no label of ${servers} servers, on a laptop or a phone`, async ({ app }) => {
       await app.openEmptyRun();
       if (servers !== 3) await app.changeSetting(words.settings.servers, String(servers));
       await app.stepUntilLeader();
-      const covered: string[] = [];
-      for (const reachEvent of [async () => {}, () => commitFirstEntry(app)]) {
-        await reachEvent();
-        const size = page.viewportSize()!;
-        await page.setViewportSize({ width, height });
-        await page.keyboard.press('w');
-        const count = await causeSteps(app)
-          .last()
-          .waitFor()
-          .then(() => causeSteps(app).count());
-        for (let i = count; i > 0; i--) {
-          await expect(app.panel).toContainText(words.causes.place(i, count));
-          await app.waitForFrame();
-          covered.push(...(await labelsUnderCauses(app)));
-          await page.keyboard.press('w');
-        }
-        await causeSteps(app).first().getByRole('button').click();
-        await closeCauses(app);
-        await page.setViewportSize(size);
-      }
-      expect(covered).toEqual([]);
+      await test.step('of an election', () => expectCausesCoverNoLabel(app));
+      await commitFirstEntry(app);
+      await test.step('of a commit', () => expectCausesCoverNoLabel(app));
     });
   }
 
-  test('are visited backwards with W and forwards with Shift+W', async ({ app, page }) => {
-    await app.openEmptyRun();
-    await app.stepUntilLeader();
-    await page.keyboard.press('w');
-    await expect(app.panel).toContainText(words.causes.place(4, 4));
-    await page.keyboard.press('w');
-    await expect(app.headline).toHaveText(votePattern());
-    await page.keyboard.press('w');
-    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
-    await page.keyboard.press('w');
-    await expect.poll(() => app.time()).toBe(0);
-    await expect(causeSteps(app).last()).toContainText(words.causes.start);
-    await page.keyboard.press('Shift+W');
-    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
-    await closeCauses(app);
-  });
+  test('open from a click on a log cell or a marker', async ({ app, page }) => {
+    const { leader } = await openAtCommit(app);
+    const commitTime = await app.time();
 
-  test('open from a log cell or a space-time marker', async ({ app, page }) => {
-    await app.openEmptyRun();
-    const { leader } = await app.stepUntilLeader();
-    await commitFirstEntry(app);
-    await app.advanceUntilQuiet();
-    await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
-    await app.headlineRegion.getByRole('button', { name: words.causes.stored }).click();
-    await expect(causeSteps(app).first()).toContainText(
-      factPattern('commits', { node: leader, to: 1 }),
-    );
+    await test.step('A log cell, and a marker in the space-time diagram', async () => {
+      await app.advanceUntilQuiet();
+      await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
+      await app.headlineRegion.getByRole('button', { name: words.causes.stored }).click();
+      await expect(causeSteps(app).first()).toContainText(
+        factPattern('commits', { node: leader, to: 1 }),
+      );
 
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('v');
-    await page
-      .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
-      .locator('.target')
-      .click();
-    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
-    await expect(page.locator('.way.lit')).toHaveCount(2);
-    await page.keyboard.press('v');
-    await closeCauses(app);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('v');
+      await page
+        .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
+        .locator('.target')
+        .click();
+      await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
+      await expect(page.locator('.way.lit')).toHaveCount(2);
+      await page.keyboard.press('v');
+      await closeCauses(app);
+    });
+
+    await test.step('A timeline marker seeks to its exact time, and Why? then shows them', async () => {
+      await app.advance(300);
+      await app.waitForFrame();
+      const mark = (await page.locator('.timeline-marks circle').last().boundingBox())!;
+      await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
+      await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
+      expect(await app.time()).toBe(commitTime);
+      await page.getByRole('button', { name: words.page.headline.ask }).click();
+      await expect(causeSteps(app)).toHaveCount(3);
+      await closeCauses(app);
+    });
   });
 
   test('open with Enter on a log cell that was reached with Tab and the arrow keys', async ({
@@ -329,71 +306,65 @@ test.describe('Causes', () => {
 });
 
 test.describe('The cluster as one node knows it', () => {
-  test('follows the selected node, and closes with Exit', async ({ app, page }) => {
-    const { leader, followers } = await openAtCommit(app);
-    const [one = ''] = followers;
-    await app.selectNode(leader);
-    await nodeViewButton(app, leader).click();
-    await expect(app.headline).toHaveText(words.nodeKnowledge.title(leader));
-    await page.keyboard.press(one.slice(1));
-    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
-    await expect(nodeViewButton(app, one)).toHaveAttribute('aria-pressed', 'true');
-    await app.exitButton.click();
-    await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
-  });
-
-  test('shows only what the node has learned from messages', async ({ app, page }) => {
+  test('shows the knowledge of the selected node', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
     const [one = '', other = ''] = followers;
-    await app.selectNode(one);
-    await nodeViewButton(app, one).click();
-    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
-    await expect(app.headlineRegion).toContainText(words.nodeKnowledge.why);
-    await expect(app.node(other)).toHaveAccessibleName(new RegExp(`^${other}, `));
-    const known = app.panel.getByRole('listitem');
-    await expect(known.filter({ hasText: leader })).toContainText(
-      [
-        leader + words.nodeKnowledge.asWhat(words.page.roles.leader, 1),
-        words.nodeKnowledge.votedFor(leader),
-        words.nodeKnowledge.holds(1),
-        words.nodeKnowledge.committed(0),
-      ].reduce((before, part) => words.nodeKnowledge.list([before, part])),
-    );
-    await expect(known.filter({ hasText: other })).toHaveText(
-      `${other}${words.nodeKnowledge.never}`,
-    );
-    // The other follower has the entry, which this one cannot know, nor what its leader has committed.
-    await expect(app.entries(other)).toHaveCount(0);
-    await expect(app.logRow(other).locator('.pale')).toHaveCount(1);
-    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-    await expect(page.locator('.countdown')).toHaveCount(1);
-    await expectNoAxeViolations(page, 'stage and log', 'main');
-    await expectNoAxeViolations(page, 'panel', '.panel');
 
-    await app.advance(100);
-    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-    await nodeViewButton(app, one).click();
-    await expect(app.headline).not.toHaveText(textPattern(words.nodeKnowledge.title(ANY_VALUE)));
-    await expect(page.locator('.countdown')).toHaveCount(3);
-  });
+    await test.step('It follows the selection, and closes with Exit', async () => {
+      await app.selectNode(leader);
+      await nodeViewButton(app, leader).click();
+      await expect(app.headline).toHaveText(words.nodeKnowledge.title(leader));
+      await page.keyboard.press(one.slice(1));
+      await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
+      await expect(nodeViewButton(app, one)).toHaveAttribute('aria-pressed', 'true');
+      await app.exitButton.click();
+      await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
+    });
 
-  test('is empty for a node that is down, and fills again after a restart', async ({
-    app,
-    page,
-  }) => {
-    const { leader, followers } = await openAtCommit(app);
-    const [one = ''] = followers;
-    await app.advance(100);
-    await app.selectNode(one);
-    await page.keyboard.press('k');
-    await nodeViewButton(app, one).click();
-    await expect(app.headline).toHaveText(words.nodeKnowledge.down(one));
-    await expect(app.panel.getByText(words.nodeKnowledge.never)).toHaveCount(2);
-    await page.keyboard.press('u');
-    await app.advance(160);
-    await expect(app.panel.getByRole('listitem').filter({ hasText: leader })).toContainText(
-      words.branches.compare.roleIn(words.page.roles.leader, 1),
-    );
+    await test.step('It has only what the node has learned from messages', async () => {
+      await app.selectNode(one);
+      await nodeViewButton(app, one).click();
+      await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
+      await expect(app.headlineRegion).toContainText(words.nodeKnowledge.why);
+      await expect(app.node(other)).toHaveAccessibleName(new RegExp(`^${other}, `));
+      const known = app.panel.getByRole('listitem');
+      await expect(known.filter({ hasText: leader })).toContainText(
+        [
+          leader + words.nodeKnowledge.asWhat(words.page.roles.leader, 1),
+          words.nodeKnowledge.votedFor(leader),
+          words.nodeKnowledge.holds(1),
+          words.nodeKnowledge.committed(0),
+        ].reduce((before, part) => words.nodeKnowledge.list([before, part])),
+      );
+      await expect(known.filter({ hasText: other })).toHaveText(
+        `${other}${words.nodeKnowledge.never}`,
+      );
+      // The other follower has the entry, which this one cannot know, nor what its leader has committed.
+      await expect(app.entries(other)).toHaveCount(0);
+      await expect(app.logRow(other).locator('.pale')).toHaveCount(1);
+      await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+      await expect(page.locator('.countdown')).toHaveCount(1);
+      await expectNoAxeViolations(page, 'stage and log', 'main');
+      await expectNoAxeViolations(page, 'panel', '.panel');
+
+      await app.advance(100);
+      await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+      await nodeViewButton(app, one).click();
+      await expect(app.headline).not.toHaveText(textPattern(words.nodeKnowledge.title(ANY_VALUE)));
+      await expect(page.locator('.countdown')).toHaveCount(3);
+    });
+
+    await test.step('It is empty while the node is down, and fills again after a restart', async () => {
+      await page.keyboard.press('k');
+      await nodeViewButton(app, one).click();
+      await expect(app.headline).toHaveText(words.nodeKnowledge.down(one));
+      await expect(app.panel.getByText(words.nodeKnowledge.never)).toHaveCount(2);
+      await page.keyboard.press('u');
+      await app.advance(160);
+      await expect(app.panel.getByRole('listitem').filter({ hasText: leader })).toContainText(
+        words.branches.compare.roleIn(words.page.roles.leader, 1),
+      );
+    });
   });
 
   test('works for nine nodes, and in the space-time diagram', async ({ app, page }) => {

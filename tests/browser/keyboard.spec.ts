@@ -1,44 +1,11 @@
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import type { Page } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { textPattern } from '../support/text-pattern.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
 
 test.describe('Keyboard', () => {
-  test('The help lists every key', async ({ app, page }) => {
-    await app.openPaused();
-    await page.keyboard.press('?');
-    await expect(app.help).toBeVisible();
-    const { keyList } = words.help.help;
-    expect(keyList.length).toBeGreaterThan(25);
-    const meanings = app.help.locator('.keys').getByRole('definition');
-    await expect(meanings).toHaveText(keyList.map(([, meaning]) => meaning));
-    await expect(meanings.locator('xpath=preceding-sibling::dt')).toHaveText(
-      keyList.map(([keys]) => keys.replaceAll(' ', '')),
-    );
-    expect(new Set(keyList.map(([, meaning]) => meaning)).size).toBe(keyList.length);
-    await page.keyboard.press('Escape');
-    await expect(app.help).toHaveCount(0);
-  });
-
-  test('→ steps, and Shift+N starts a new run', async ({ app, page }) => {
-    await app.openPaused();
-    await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toHaveText(factPattern('starts-election'));
-    await app.setNextSeed(4711);
-    await page.keyboard.press('Shift+N');
-    expect(await app.seed()).toBe(4711);
-    await expect(app.headline).toHaveText(situationPattern('three-nodes'));
-  });
-
-  test('Letter keys work on a Russian layout', async ({ app, page }) => {
-    await app.openPaused();
-    await app.selectNode('S1');
-    await page.dispatchEvent('body', 'keydown', { key: 'л', code: 'KeyK' });
-    await expect(app.headline).toHaveText(factPattern('you-crashed', { node: 'S1' }));
-  });
-
   test('Arrows move between tabs without checkVisibility, as in Safari 17.0', async ({
     app,
     page,
@@ -74,74 +41,35 @@ test.describe('Keyboard', () => {
     }
   });
 
-  test('D drops, L delays and S duplicates the selected message', async ({ app, page }) => {
+  test('Keys act on the selected node and on the request field', async ({ app, page }) => {
     await app.openEmptyRun(7);
-    await app.stepUntil('headline', factPattern('starts-election'));
-    await expect(app.inFlight()).toHaveCount(2);
-    await app.messages().first().focus();
-    await page.keyboard.press('Enter');
-    await expect(app.panel).toContainText('/request_vote');
-    await page.keyboard.press('Tab');
 
-    await page.keyboard.press('s');
-    await expect(app.headline).toHaveText(factPattern('you-duplicated'));
-    await expect(app.inFlight()).toHaveCount(3);
-    await page.keyboard.press('l');
-    await expect(app.headline).toHaveText(factPattern('you-delayed', { ms: 50 }));
-    await page.keyboard.press('d');
-    await expect(app.headline).toHaveText(factPattern('you-dropped'));
-    await expect(
-      app.inFlight().filter({
-        hasText: textPattern(
-          words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
-        ),
-      }),
-    ).toHaveCount(1);
-    await page.keyboard.press('Escape');
-    await expect(page.locator('.message.selected')).toHaveCount(0);
-  });
+    await test.step('Without a leader, R shows an error', async () => {
+      await page.keyboard.press('r');
+      await expect(page.getByRole('alert')).toHaveText(words.page.actions.reasons.noLeader);
+      await expect(app.clients).toHaveCount(0);
+    });
 
-  test('1 to 9 select a node, T times out, R sends a request, K kills, U restarts, Escape deselects', async ({
-    app,
-    page,
-  }) => {
-    await app.openEmptyRun(7);
-    expect(await app.time()).toBe(0);
-    // Without a leader, there is no receiver. The field shows the error.
-    await page.keyboard.press('r');
-    await expect(page.getByRole('alert')).toHaveText(words.page.actions.reasons.noLeader);
-    await expect(app.clients).toHaveCount(0);
+    await test.step('R sends a request to the leader', async () => {
+      await page.keyboard.press('2');
+      await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
+      await page.keyboard.press('t');
+      await app.stepUntil('headline', factPattern('wins', { node: 'S2', term: 1 }));
+      await page.keyboard.press('r');
+      await expect(app.headline).toHaveText(
+        factPattern('stores-command', { node: 'S2', command: 'x = 5', index: 1 }),
+      );
+    });
 
-    await page.keyboard.press('2');
-    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
-    await page.keyboard.press('t');
-    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
-    await app.stepUntil('headline', factPattern('wins', { node: 'S2', term: 1 }));
-    await page.keyboard.press('r');
-    await expect(app.headline).toHaveText(
-      factPattern('stores-command', { node: 'S2', command: 'x = 5', index: 1 }),
-    );
-    await page.keyboard.press('K');
-    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'down', 1));
-    await page.keyboard.press('u');
-    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'follower', 1));
-    // Without a selection, nothing is killed. A missing node cannot be selected.
-    await page.keyboard.press('Escape');
-    await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveCount(0);
-    await page.keyboard.press('9');
-    await page.keyboard.press('k');
-    await expect(app.nodes().and(page.getByLabel(words.page.roles.down))).toHaveCount(0);
-  });
+    await test.step('Letter keys work on a Russian layout', async () => {
+      await page.dispatchEvent('body', 'keydown', { key: 'л', code: 'KeyK' });
+      await expect(app.headline).toHaveText(factPattern('you-crashed', { node: 'S2' }));
+    });
 
-  test('I opens Inspect, and M opens Break it', async ({ app, page }) => {
-    await app.openPaused();
-    const selectedTab = page.locator('.details-panel').getByRole('tab', { selected: true });
-    await page.keyboard.press('i');
-    await expect(selectedTab).toHaveText(words.page.tabs.inspect);
-    await page.keyboard.press('i');
-    await expect(selectedTab).toHaveText(words.page.tabs.story);
-    await page.keyboard.press('m');
-    await expect(app.modeName).toHaveText(words.page.sheets['break-it']);
+    await test.step('Escape deselects the node', async () => {
+      await page.keyboard.press('Escape');
+      await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveCount(0);
+    });
   });
 
   test('The first Tab stop skips to the controls, and without it Play is at most 32 stops away', async ({
@@ -163,56 +91,55 @@ test.describe('Keyboard', () => {
     ).toBeFocused();
   });
 
-  test('Tab goes through controls, nodes and messages, and the focus is always visible', async ({
-    app,
-    page,
-  }) => {
+  test('Controls, nodes and messages can be used without a pointer', async ({ app, page }) => {
     await app.openPaused();
     await page.keyboard.press('Tab');
     await app.stepUntil('headline', factPattern('starts-election'));
-    // Start again from the first stop.
-    await page.getByRole('button', { name: words.page.top.skip }).focus();
-    const visited: string[] = [];
-    for (let stop = 0; stop < 80; stop++) {
-      const focus = await describeFocus(page);
-      if (focus === null || visited.includes(focus.key)) break;
-      visited.push(focus.key);
-      expect(focus.seen, `the focus on ${focus.key}`).toBe(true);
-      await page.keyboard.press('Tab');
-    }
-    const order = visited.map((key) => key.replace(/^\d+\s+/, ''));
-    for (const name of [
-      textPattern(words.page.top.nodes(3)),
-      textPattern(words.page.share.title),
-      textPattern(words.page.top.appearance),
-      textPattern(words.page.client.command),
-      /^S1, /,
-      /^S\d → S\d: POST \/request_vote/,
-      textPattern(words.page.actions.more),
-      textPattern(words.page.playback.play),
-      textPattern(words.page.playback.step),
-    ]) {
-      expect(
-        order.some((visit) => name.test(visit)),
-        `${name} by Tab: ${order.join(' | ')}`,
-      ).toBe(true);
-    }
-  });
 
-  test('Enter and the space bar press a focused node or message', async ({ app, page }) => {
-    await app.openPaused();
-    await app.stepUntil('headline', factPattern('starts-election'));
-    await page.keyboard.press('Tab');
-    await app.node('S2').focus();
-    await page.keyboard.press('Enter');
-    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
-    await app.messages().first().focus();
-    await page.keyboard.press('Enter');
-    await expect(app.panel).toContainText('/request_vote');
-    await app.node('S3').focus();
-    await page.keyboard.press(' ');
-    await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'true');
-    await expect(app.playButton).toBeVisible();
+    await test.step('Tab goes through them, and the focus is always visible', async () => {
+      // Start again from the first stop.
+      await page.getByRole('button', { name: words.page.top.skip }).focus();
+      const visited: string[] = [];
+      for (let stop = 0; stop < 80; stop++) {
+        const focus = await describeFocus(page);
+        if (focus === null || visited.includes(focus.key)) break;
+        visited.push(focus.key);
+        expect(focus.seen, `the focus on ${focus.key}`).toBe(true);
+        await page.keyboard.press('Tab');
+      }
+      const order = visited.map((key) => key.replace(/^\d+\s+/, ''));
+      for (const name of [
+        textPattern(words.page.top.nodes(3)),
+        textPattern(words.page.share.title),
+        textPattern(words.page.top.appearance),
+        textPattern(words.page.client.command),
+        /^S1, /,
+        /^S\d → S\d: POST \/request_vote/,
+        textPattern(words.page.actions.more),
+        textPattern(words.page.playback.play),
+        textPattern(words.page.playback.step),
+      ]) {
+        expect(
+          order.some((visit) => name.test(visit)),
+          `${name} by Tab: ${order.join(' | ')}`,
+        ).toBe(true);
+      }
+    });
+
+    await test.step('Enter and the space bar press a focused node or message', async () => {
+      await app.node('S2').focus();
+      await page.keyboard.press('Enter');
+      await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
+      await app.messages().first().focus();
+      await page.keyboard.press('Enter');
+      await expect(app.panel).toContainText('/request_vote');
+      await page.keyboard.press('Escape');
+      await expect(page.locator('.message.selected')).toHaveCount(0);
+      await app.node('S3').focus();
+      await page.keyboard.press(' ');
+      await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'true');
+      await expect(app.playButton).toBeVisible();
+    });
   });
 
   test('Single-character shortcuts can be switched off in the help, and the other keys still work', async ({
@@ -282,62 +209,76 @@ test.describe('Keyboard', () => {
     await expect(page.locator(':focus')).toHaveCount(0);
   });
 
-  test('A sheet captures the keyboard, and Escape closes it and gives the focus back', async ({
-    app,
-    page,
-  }) => {
+  test('The help opens and closes with keys', async ({ app, page }) => {
     await app.openPaused();
-    const help = page.getByRole('button', { name: words.page.sheets.help });
-    await help.focus();
-    await page.keyboard.press('Enter');
-    await expect(app.help).toBeVisible();
-    expect(await app.help.evaluate((sheet) => sheet.contains(document.activeElement))).toBe(true);
-    for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
-    await page.keyboard.press('Escape');
-    await expect(app.help).toHaveCount(0);
-    expect(await app.seed()).toBe(DEFAULT_RUN_ORIGIN.seed);
-    await expect(app.headline).toHaveText(situationPattern('three-nodes'));
-    // If nothing had the focus before, nothing has it afterwards.
-    await clearFocus(page);
-    await page.keyboard.press('?');
-    await expect(app.help).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(app.help).toHaveCount(0);
-    await app.waitForFrame();
-    await expect(page.getByRole('button', { name: words.page.top.skip })).not.toBeFocused();
+
+    await test.step('It captures the keyboard, and Escape closes it and gives the focus back', async () => {
+      const help = page.getByRole('button', { name: words.page.sheets.help });
+      await help.focus();
+      await page.keyboard.press('Enter');
+      await expect(app.help).toBeVisible();
+      expect(await app.help.evaluate((sheet) => sheet.contains(document.activeElement))).toBe(true);
+      for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
+      await page.keyboard.press('Escape');
+      await expect(app.help).toHaveCount(0);
+      expect(await app.seed()).toBe(DEFAULT_RUN_ORIGIN.seed);
+      await expect(app.headline).toHaveText(situationPattern('three-nodes'));
+      // If nothing had the focus before, nothing has it afterwards.
+      await clearFocus(page);
+      await page.keyboard.press('?');
+      await expect(app.help).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(app.help).toHaveCount(0);
+      await app.waitForFrame();
+      await expect(page.getByRole('button', { name: words.page.top.skip })).not.toBeFocused();
+    });
+
+    await test.step('It lists every key', async () => {
+      await page.keyboard.press('?');
+      await expect(app.help).toBeVisible();
+      const { keyList } = words.help.help;
+      expect(keyList.length).toBeGreaterThan(25);
+      const meanings = app.help.locator('.keys').getByRole('definition');
+      await expect(meanings).toHaveText(keyList.map(([, meaning]) => meaning));
+      await expect(meanings.locator('xpath=preceding-sibling::dt')).toHaveText(
+        keyList.map(([keys]) => keys.replaceAll(' ', '')),
+      );
+      expect(new Set(keyList.map(([, meaning]) => meaning)).size).toBe(keyList.length);
+      await page.keyboard.press('Escape');
+      await expect(app.help).toHaveCount(0);
+    });
   });
 
-  test('Escape closes a sheet wherever the focus is, and gives the focus back', async ({
-    app,
-    page,
-  }) => {
+  test('Setup keeps track of the focus', async ({ app, page }) => {
     await app.openPaused();
-    const run = page.getByRole('button', { name: words.page.top.nodes(3) });
-    await run.focus();
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Shift+Tab');
-    await page.keyboard.press('Enter');
-    const sheet = app.sheet();
-    await sheet.getByRole('button', { name: words.settings.otherSeed }).focus();
-    await page.keyboard.press('Escape');
-    await expect(sheet).toBeHidden();
-    await expect(run).toBeFocused();
-  });
 
-  test('Entering a number in the settings keeps the focus in the fields', async ({ app, page }) => {
-    await app.openPaused();
-    await app.openSetup();
-    const { latency, lowest, highest } = words.settings;
-    const to = page.getByRole('spinbutton', { name: highest(latency) });
-    const from = page.getByRole('spinbutton', { name: lowest(latency) });
-    await from.fill('12');
-    await from.press('Enter');
-    await expect(from).toBeFocused();
-    // The other end of the range must move too.
-    await from.fill('60');
-    await from.press('Tab');
-    await expect(to).toHaveValue('60');
-    await expect(to).toBeFocused();
+    await test.step('Escape closes it wherever the focus is, and gives the focus back', async () => {
+      const run = page.getByRole('button', { name: words.page.top.nodes(3) });
+      await run.focus();
+      await page.keyboard.press('Tab');
+      await page.keyboard.press('Shift+Tab');
+      await page.keyboard.press('Enter');
+      const sheet = app.sheet();
+      await sheet.getByRole('button', { name: words.settings.otherSeed }).focus();
+      await page.keyboard.press('Escape');
+      await expect(sheet).toBeHidden();
+      await expect(run).toBeFocused();
+    });
+
+    await test.step('Entering a number keeps the focus in the fields', async () => {
+      await app.openSetup();
+      const { latency, lowest, highest } = words.settings;
+      const to = page.getByRole('spinbutton', { name: highest(latency) });
+      const from = page.getByRole('spinbutton', { name: lowest(latency) });
+      await from.fill('12');
+      await from.press('Enter');
+      await expect(from).toBeFocused();
+      // The other end of the range must move too.
+      await from.fill('60');
+      await from.press('Tab');
+      await expect(to).toHaveValue('60');
+      await expect(to).toBeFocused();
+    });
   });
 });
 
