@@ -13,18 +13,30 @@ async function expectUncovered(popup: Locator, parts: readonly string[]): Promis
   for (const part of parts) await expect.poll(() => gapTo(popup, part), part).toBeGreaterThan(-1);
 }
 
-for (const [width, height] of [
-  [1366, 625],
-  [1280, 720],
-  [820, 1100],
-  [360, 640],
-  [844, 390],
-  [667, 320],
-] as const) {
-  const isPhone = Math.min(width, height) < 400;
+const DEVICES = [
+  {
+    name: 'With a mouse',
+    hasTouch: false,
+    sizes: [
+      [1366, 625],
+      [1280, 720],
+    ],
+  },
+  {
+    name: 'On a touch screen',
+    hasTouch: true,
+    sizes: [
+      [820, 1100],
+      [360, 640],
+      [844, 390],
+      [667, 320],
+    ],
+  },
+] as const;
 
-  test.describe(`At ${width} × ${height}, also in presenter mode`, () => {
-    test.use({ viewport: { width, height }, hasTouch: width < 900 });
+for (const { name, hasTouch, sizes } of DEVICES) {
+  test.describe(`${name}, at every size and also in presenter mode`, () => {
+    test.use({ hasTouch });
 
     test('a server’s menu opens nearby without covering the server, the headline or Play', async ({
       app,
@@ -32,23 +44,37 @@ for (const [width, height] of [
     }) => {
       await app.openPaused();
       await app.changeSetting('Servers', '5');
-      for (const key of '12345v135p135v12345') {
-        await page.keyboard.press(key);
-        if (key === 'v')
-          await page
-            .locator('.lane-names button, [data-node]')
-            .filter({ visible: true })
-            .first()
-            .waitFor();
-        if ('pv'.includes(key)) continue;
-        const menu = page.getByRole('group', { name: words.faults.menu.of(`S${key}`) });
-        const server = `[data-node="S${key}"], .lane-names [aria-pressed="true"]`;
-        // Beside a lane, or on a phone, the logs can be the only room.
-        const sparesLogs = !isPhone && (await app.cluster.isVisible());
-        await expectUncovered(menu, [server, ...ALWAYS_FREE, ...(sparesLogs ? ['.log-rows'] : [])]);
-        expect(await gapTo(menu, `${server}, [data-view="space-time"] .main-view`)).toBeLessThan(
-          65,
-        );
+      for (const [width, height] of sizes) {
+        await test.step(`${width} × ${height}`, async () => {
+          await page.setViewportSize({ width, height });
+          const isPhone = Math.min(width, height) < 400;
+          for (const key of '12345v135p135v12345') {
+            await page.keyboard.press(key);
+            if (key === 'v')
+              await page
+                .locator('.lane-names button, [data-node]')
+                .filter({ visible: true })
+                .first()
+                .waitFor();
+            if ('pv'.includes(key)) continue;
+            const menu = page.getByRole('group', { name: words.faults.menu.of(`S${key}`) });
+            const server = `[data-node="S${key}"], .lane-names [aria-pressed="true"]`;
+            // Beside a lane, or on a phone, the logs can be the only room.
+            const sparesLogs = !isPhone && (await app.cluster.isVisible());
+            await expectUncovered(menu, [
+              server,
+              ...ALWAYS_FREE,
+              ...(sparesLogs ? ['.log-rows'] : []),
+            ]);
+            expect(
+              await gapTo(menu, `${server}, [data-view="space-time"] .main-view`),
+            ).toBeLessThan(65);
+          }
+          // Clear the selection and leave presenter mode.
+          await page.keyboard.press('Escape');
+          await page.keyboard.press('p');
+          await expect(page.locator('.for-presenter')).toHaveCount(0);
+        });
       }
     });
 
@@ -58,50 +84,63 @@ for (const [width, height] of [
     }) => {
       await app.openPaused();
       await app.advance(1000);
-      for (let mode = 0; mode < 2; mode++) {
-        const more = await app.openMore();
-        await app.action('meet').waitFor();
-        await expectUncovered(more, ALWAYS_FREE);
-        expect(await findClipped(page, CONTROLS)).toEqual([]);
-        await app.commandField.fill('x = 1000');
-        await page.keyboard.press('Enter');
-        await app.action('crashLeader').dblclick({ force: true });
-        await expectUncovered(app.actions.getByRole('alert'), [
-          ...ALWAYS_FREE,
-          '.log-rows',
-          '.acts > button',
-          '.exit',
-        ]);
-        expect(await findClipped(page, CONTROLS)).toEqual([]);
-        await page.keyboard.press('Control+z');
-        await page.keyboard.press('p');
+      const events = await page.evaluate('raftarium.world().events');
+      for (const [width, height] of sizes) {
+        await test.step(`${width} × ${height}`, async () => {
+          await page.setViewportSize({ width, height });
+          for (let mode = 0; mode < 2; mode++) {
+            const more = await app.openMore();
+            await app.action('meet').waitFor();
+            await expectUncovered(more, ALWAYS_FREE);
+            expect(await findClipped(page, CONTROLS)).toEqual([]);
+            await app.commandField.fill('x = 1000');
+            await page.keyboard.press('Enter');
+            await app.action('crashLeader').dblclick({ force: true });
+            await expectUncovered(app.actions.getByRole('alert'), [
+              ...ALWAYS_FREE,
+              '.log-rows',
+              '.acts > button',
+              '.exit',
+            ]);
+            expect(await findClipped(page, CONTROLS)).toEqual([]);
+            await page.keyboard.press('Control+z');
+            await page.keyboard.press('p');
+          }
+          // Undo both requests, so that every size starts with the same logs.
+          await page.keyboard.press('Control+z');
+          await page.keyboard.press('Control+z');
+          expect(await page.evaluate('raftarium.world().events')).toBe(events);
+        });
       }
     });
   });
 }
 
-for (const [name, ms] of [
-  ['Restart', 5000],
-  ['Send', 8000],
-] as const)
-  test(`A hint stays for its whole time after the latest press of ${name}`, async ({
-    app,
-    page,
-  }) => {
-    await page.clock.install({ time: 0 });
-    await app.openPaused();
-    const button = name === 'Send' ? app.sendButton : app.action('restart');
-    await button.waitFor();
-    await page.clock.pauseAt(600_000);
-    const hint = app.actions.getByRole('alert');
-    for (let press = 0; press < 2; press++) {
-      await button.click({ force: true });
-      await page.clock.runFor(ms - 1000);
-      await expect(hint).toBeVisible();
-    }
-    await page.clock.runFor(1500);
-    await expect(hint).toBeHidden();
-  });
+test('A hint stays for its whole time after the latest press of its button', async ({
+  app,
+  page,
+}) => {
+  await page.clock.install({ time: 0 });
+  await app.openPaused();
+  await app.sendButton.waitFor();
+  await app.action('restart').waitFor();
+  await page.clock.pauseAt(600_000);
+  const hint = app.actions.getByRole('alert');
+  for (const [name, button, ms] of [
+    ['Restart', app.action('restart'), 5000],
+    ['Send', app.sendButton, 8000],
+  ] as const) {
+    await test.step(name, async () => {
+      for (let press = 0; press < 2; press++) {
+        await button.click({ force: true });
+        await page.clock.runFor(ms - 1000);
+        await expect(hint).toBeVisible();
+      }
+      await page.clock.runFor(1500);
+      await expect(hint).toBeHidden();
+    });
+  }
+});
 
 test.describe('On a phone in landscape', () => {
   test.use({ viewport: { width: 667, height: 320 }, hasTouch: true });
@@ -132,33 +171,24 @@ test.describe('On a phone in landscape', () => {
     }
   });
 
-  test('a server’s menu leaves most of Space-time visible', async ({ app, page }) => {
+  test('a server’s menu stays usable beside the other views', async ({ app, page }) => {
     await app.openPaused();
-    await page.keyboard.press('v');
-    await page.locator('.lane-names button').first().tap();
-    await expect(app.selectionMenu()).toBeVisible();
-    const { width } = await boundingBoxOf(page.locator('.main-view'));
-    expect((await boundingBoxOf(app.selectionMenu())).x).toBeGreaterThan(0.8 * width);
-  });
 
-  test('Space-time has enough room and can be closed in a lesson that hides the tabs', async ({
-    app,
-    page,
-  }) => {
-    await app.open('/lesson/majority/');
-    await page.locator('.step-number').waitFor();
-    await page.locator('.to-menu').tap();
-    await page.locator('.to-space-time').tap();
-    await expect(page.locator('.lane-names button').last()).toBeInViewport();
-    await page.getByRole('tab', { name: words.page.view.names.cluster }).tap();
-    await expect(app.cluster).toBeVisible();
-  });
+    await test.step('It leaves most of Space-time visible', async () => {
+      await page.keyboard.press('v');
+      await page.locator('.lane-names button').first().tap();
+      await expect(app.selectionMenu()).toBeVisible();
+      const { width } = await boundingBoxOf(page.locator('.main-view'));
+      expect((await boundingBoxOf(app.selectionMenu())).x).toBeGreaterThan(0.8 * width);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('v');
+    });
 
-  test('a server’s menu lies above the open panel', async ({ app }) => {
-    await app.openPaused();
-    await app.openTab('votes');
-    await app.actOnServer('S2', 'freeze');
-    await expect(app.selectionMenu()).toBeHidden();
+    await test.step('It lies above the open panel', async () => {
+      await app.openTab('votes');
+      await app.actOnServer('S2', 'freeze');
+      await expect(app.selectionMenu()).toBeHidden();
+    });
   });
 
   test('a server’s menu closes while Space-time is still loading', async ({ app, page }) => {
@@ -170,22 +200,43 @@ test.describe('On a phone in landscape', () => {
     await expect(app.selectionMenu()).toHaveCount(0);
   });
 
-  test('Setup offers nine servers', async ({ app }) => {
+  test('☰, Values and Setup fit the window', async ({ app, page }) => {
     await app.openPaused();
-    await app.changeSetting('Servers', '9');
-    await expect(app.nodes()).toHaveCount(9);
+
+    await test.step('No part of ☰ is clipped', async () => {
+      await page.locator('.to-menu').tap({ force: true });
+      await expect.poll(() => findClipped(page, '.menu button')).toEqual([]);
+      await page.keyboard.press('Escape');
+    });
+
+    await test.step('No part of Values is clipped', async () => {
+      await page.locator('.log-view [role="tab"]:last-child').tap({ force: true });
+      await expect.poll(() => findClipped(page, '.values-view :is(li, button)')).toEqual([]);
+    });
+
+    await test.step('Setup offers nine servers', async () => {
+      await app.changeSetting('Servers', '9');
+      await expect(app.nodes()).toHaveCount(9);
+    });
   });
 
-  for (const [name, address, opener, parts] of [
-    ['☰', '/?play=no', '.to-menu', '.menu button'],
-    ['Values', '/?play=no', '.log-view [role="tab"]:last-child', '.values-view :is(li, button)'],
-    ['a lesson’s steps', '/lesson/majority/', '.step-number', '.step-list button'],
-  ] as const)
-    test(`no part of ${name} is clipped`, async ({ app, page }) => {
-      await app.open(address);
-      await page.locator(opener).tap({ force: true });
-      await expect.poll(() => findClipped(page, parts)).toEqual([]);
+  test('a lesson’s list of steps and Space-time fit the window', async ({ app, page }) => {
+    await app.open('/lesson/majority/');
+
+    await test.step('No part of the list is clipped', async () => {
+      await page.locator('.step-number').tap({ force: true });
+      await expect.poll(() => findClipped(page, '.step-list button')).toEqual([]);
+      await page.keyboard.press('Escape');
     });
+
+    await test.step('Space-time has enough room, and can be closed although the lesson hides the tabs', async () => {
+      await page.locator('.to-menu').tap();
+      await page.locator('.to-space-time').tap();
+      await expect(page.locator('.lane-names button').last()).toBeInViewport();
+      await page.getByRole('tab', { name: words.page.view.names.cluster }).tap();
+      await expect(app.cluster).toBeVisible();
+    });
+  });
 });
 
 test('On a projector, By hand shows four messages with their buttons', async ({ app, page }) => {

@@ -35,53 +35,65 @@ const address =
     return app.sheet();
   };
 
-const FORMS: readonly (readonly [name: string, open: Opener, ...fields: Field[]])[] = [
-  ['Setup', sheet('setup'), ['[type=number]', 0, '170'], ['[type=number]', 1, '420']],
-  ['Break it', sheet('break-it'), ['textarea', 0, 'half typed ('], ['[type=search]', 0, 'zzz']],
-  ['Scenarios', sheet('scenarios'), ['[type=search]', 0, 'split']],
-  ['Connect', sheet('scenarios', sheets.connect), ['input', 0, '127.0.']],
-  [
-    'The lesson editor',
-    openLessonEditor,
-    ['li label input', 0, 'What now?'],
-    ['li label input', 1, 'Nothing'],
-    ['[type=radio]', 0, true],
+type Form = readonly [name: string, open: Opener, ...fields: Field[]];
+
+/** The forms of a group are filled in one after another on the same page. */
+const FORMS_BY_GROUP: Readonly<Record<string, readonly Form[]>> = {
+  'the sheets of the top bar': [
+    ['Setup', sheet('setup'), ['[type=number]', 0, '170'], ['[type=number]', 1, '420']],
+    ['Break it', sheet('break-it'), ['textarea', 0, 'half typed ('], ['[type=search]', 0, 'zzz']],
+    ['Connect', sheet('scenarios', sheets.connect), ['input', 0, '127.0.']],
+    // After Connect, because a search can hide the button that opens it.
+    ['Scenarios', sheet('scenarios'), ['[type=search]', 0, 'split']],
   ],
-  ['The lecture', sheet('lessons', sheets.class), ['select', 0, 3]],
-  [
-    'The assignment',
-    sheet('lessons', sheets.assign),
-    ['[type=checkbox]', 0, false],
-    ['select', 0, 0],
-    ['select', 1, 0],
+  'the tools for teachers': [
+    ['The lecture', sheet('lessons', sheets.class), ['select', 0, 3]],
+    [
+      'The assignment',
+      sheet('lessons', sheets.assign),
+      ['[type=checkbox]', 0, false],
+      ['select', 0, 0],
+      ['select', 1, 0],
+    ],
+    ['The exercise', address('#exercise=occur.elect.safe-5-1-k3f9-v2'), ['input', 0, 'Ann']],
+    ['The results', sheet('lessons', sheets.results), ['textarea', 0, 'From Ann']],
+    [
+      'The lesson editor',
+      openLessonEditor,
+      ['li label input', 0, 'What now?'],
+      ['li label input', 1, 'Nothing'],
+      ['[type=radio]', 0, true],
+    ],
   ],
-  ['The exercise', address('#exercise=occur.elect.safe-5-1-k3f9-v2'), ['input', 0, 'Ann']],
-  ['The results', sheet('lessons', sheets.results), ['textarea', 0, 'From Ann']],
-  [
-    'The logs',
-    sheet(null, sheets.logs),
-    ['[data-server]', 0, '1 1 3'],
-    ['[data-server]', 1, '1 oops'],
+  'the questions about logs': [
+    [
+      'The logs',
+      sheet(null, sheets.logs),
+      ['[data-server]', 0, '1 1 3'],
+      ['[data-server]', 1, '1 oops'],
+    ],
+    [
+      'The options of the logs',
+      sheet(null, sheets.logs, words.logSheet.options),
+      ['.log-options select', 0, 1],
+      ['.log-options [type=checkbox]', 1, true],
+      ['.log-options input', 0, '9 x'],
+    ],
   ],
-  [
-    'The options of the logs',
-    sheet(null, sheets.logs, words.logSheet.options),
-    ['.log-options select', 0, 1],
-    ['.log-options [type=checkbox]', 1, true],
-    ['.log-options input', 0, '9 x'],
+  Share: [
+    ['The link', (app) => app.openShare('link'), ['input', 0, 'Look here']],
+    ['The embed', (app) => app.openShare('embed'), ['[type=checkbox]', 0, true]],
+    [
+      'The clip',
+      (app) => app.openShare('clip'),
+      ['select', 0, 1],
+      ['select', 1, 1],
+      ['select', 2, 1],
+      ['select', 3, 0],
+      ['select', 4, 1],
+    ],
   ],
-  ['The link', (app) => app.openShare('link'), ['input', 0, 'Look here']],
-  ['The embed', (app) => app.openShare('embed'), ['[type=checkbox]', 0, true]],
-  [
-    'The clip',
-    (app) => app.openShare('clip'),
-    ['select', 0, 1],
-    ['select', 1, 1],
-    ['select', 2, 1],
-    ['select', 3, 0],
-    ['select', 4, 1],
-  ],
-];
+};
 
 async function reload({ page }: RaftariumPage): Promise<void> {
   await page.reload();
@@ -112,22 +124,31 @@ const read = (form: Locator, [selector, nth]: Field): Promise<string> =>
     .nth(nth)
     .evaluate(({ value, checked }: HTMLInputElement) => `${value} ${checked}`);
 
-for (const [name, open, ...fields] of FORMS) {
-  test(`${name}: the input is kept however the form is closed`, async ({ app }) => {
+async function expectInputIsKept(app: RaftariumPage, [, open, ...fields]: Form): Promise<void> {
+  const form = await open(app);
+  for (const field of fields) {
+    const before = await read(form, field);
+    await enter(form, field);
+    expect(await read(form, field)).not.toBe(before);
+  }
+  const readAll = (): Promise<string[]> => Promise.all(fields.map((field) => read(form, field)));
+  const entered = await readAll();
+  for (const [way, leave] of Object.entries(WAYS_OUT)) {
+    await leave(app);
+    await exitAll(app);
+    await open(app);
+    await expect.poll(readAll, { message: `after ${way}` }).toEqual(entered);
+  }
+}
+
+for (const [group, forms] of Object.entries(FORMS_BY_GROUP)) {
+  test(`In ${group}, the input is kept however a form is closed`, async ({ app, page }) => {
     await app.openPaused();
-    const form = await open(app);
-    for (const field of fields) {
-      const before = await read(form, field);
-      await enter(form, field);
-      expect(await read(form, field)).not.toBe(before);
-    }
-    const readAll = (): Promise<string[]> => Promise.all(fields.map((field) => read(form, field)));
-    const entered = await readAll();
-    for (const [way, leave] of Object.entries(WAYS_OUT)) {
-      await leave(app);
+    for (const form of forms) {
+      await test.step(form[0], () => expectInputIsKept(app, form));
+      // Escape closes a menu, which has no Exit button.
+      await page.keyboard.press('Escape');
       await exitAll(app);
-      await open(app);
-      await expect.poll(readAll, { message: `after ${way}` }).toEqual(entered);
     }
   });
 }
@@ -148,7 +169,8 @@ test('A typed number is kept if Setup closes while its field has the focus', asy
 test('One click discards a draft, and the next one restores it', async ({ app }) => {
   await app.openPaused();
   const names = new Set(['Setup', 'Break it', 'The logs', 'The lesson editor']);
-  for (const [, open, field] of FORMS.filter(([name]) => names.has(name))) {
+  const forms = Object.values(FORMS_BY_GROUP).flat();
+  for (const [, open, field] of forms.filter(([name]) => names.has(name))) {
     const form = await open(app);
     const before = await read(form, field!);
     await enter(form, field!);

@@ -148,40 +148,46 @@ test('Each event happens at the time that its timer or message showed', async ({
   }
 });
 
-for (const [name, address, width, height, countdowns] of [
-  ['a laptop', '/?play=no', 1366, 625, 4],
-  ['a phone', '/?play=no', 390, 664, 0],
-  ['a projector', '/?play=no&present=yes', 1280, 720, 4],
-] as const) {
-  test(`On ${name}, five servers show their roles and ${countdowns} countdowns beside a client without moving`, async ({
-    app,
-    page,
-  }) => {
-    const { roles, stage } = words.page;
-    await page.setViewportSize({ width, height });
-    await app.open(address);
-    await page.evaluate(
-      `raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2', capabilities: ['lease-reads'] })`,
-    );
-    await expect(app.nodes()).toHaveCount(5);
-    const place = () => app.node('S2').locator('> g').getAttribute('transform');
-    const before = await place();
-    await app.advance(700);
-    await page.evaluate(
-      `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = 5' })`,
-    );
-    const shown = (text: string | RegExp) =>
-      page.locator('.stage-box text').filter({ hasText: text, visible: true });
-    await expect(page.locator('.stage .client .command')).toBeVisible();
-    await expect(shown(roles.follower)).toHaveCount(4);
-    await expect(shown(roles.leader)).toHaveCount(1);
-    await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(countdowns);
-    // The lease takes the place of the time until the next heartbeat.
-    await expect(page.locator('.stage .lease')).toHaveText(/\d+ ms$/);
-    await expect(shown(stage.heartbeatIn)).toHaveCount(0);
-    expect(await place()).toBe(before);
-  });
-}
+test('Five servers show their roles and countdowns beside a client without moving', async ({
+  app,
+  page,
+}) => {
+  const { roles, stage } = words.page;
+  await app.open();
+  for (const { name, width, height, isPresenting, countdowns } of [
+    { name: 'a laptop', width: 1366, height: 625, isPresenting: false, countdowns: 4 },
+    { name: 'a phone', width: 390, height: 664, isPresenting: false, countdowns: 0 },
+    { name: 'a projector', width: 1280, height: 720, isPresenting: true, countdowns: 4 },
+  ]) {
+    await test.step(`On ${name}`, async () => {
+      await page.setViewportSize({ width, height });
+      if (isPresenting) await page.keyboard.press('p');
+      await page.evaluate(
+        `raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2', capabilities: ['lease-reads'] })`,
+      );
+      await expect(app.nodes()).toHaveCount(5);
+      await expect(page.locator('.stage .client .command')).toBeHidden();
+      // The stage adapts to the new size in the next frame.
+      await app.waitForFrame();
+      const place = () => app.node('S2').locator('> g').getAttribute('transform');
+      const before = await place();
+      await app.advance(700);
+      await page.evaluate(
+        `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = 5' })`,
+      );
+      const shown = (text: string | RegExp) =>
+        page.locator('.stage-box text').filter({ hasText: text, visible: true });
+      await expect(page.locator('.stage .client .command')).toBeVisible();
+      await expect(shown(roles.follower)).toHaveCount(4);
+      await expect(shown(roles.leader)).toHaveCount(1);
+      await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(countdowns);
+      // The lease takes the place of the time until the next heartbeat.
+      await expect(page.locator('.stage .lease')).toHaveText(/\d+ ms$/);
+      await expect(shown(stage.heartbeatIn)).toHaveCount(0);
+      expect(await place()).toBe(before);
+    });
+  }
+});
 
 test('With seven servers, only the clicked one is labelled', async ({ app, page }) => {
   const { roles, stage } = words.page;

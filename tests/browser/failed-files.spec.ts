@@ -35,6 +35,9 @@ async function findFiles(page: Page, address: string, session: object): Promise<
   return [...new Set(urls.slice(0, last + 1))].filter((url) => /\.(?:js|css|json)$/.test(url));
 }
 
+/** The files of the home page are the same for all tests, so each worker looks them up only once. */
+let homePageFiles: readonly string[] | undefined;
+
 /** Describes the page. It also pretends that the page is left, to see whether the tab saves its run. */
 const describePage = (page: Page) =>
   page.evaluate(() => {
@@ -58,7 +61,7 @@ const describePage = (page: Page) =>
  */
 async function failEachFile(page: Page, address: string, session = {}): Promise<void> {
   test.slow();
-  const common = address === '/' ? [] : await findFiles(page, '/', {});
+  const common = address === '/' ? [] : (homePageFiles ??= await findFiles(page, '/', {}));
   if (address.includes('/own.json'))
     await page.route('/own.json', (route) => route.fulfill({ path: LESSON_FILE }));
   const files = (await findFiles(page, address, session)).filter((url) => !common.includes(url));

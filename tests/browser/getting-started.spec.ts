@@ -25,6 +25,8 @@ test('the three things that the README suggests work during playback', async ({ 
   const slowPlayback = { timeout: 90_000 };
   await watchIntroduction(app);
 
+  // The election and the replication would take a long time at the first speed.
+  for (let faster = 0; faster < 2; faster++) await page.keyboard.press('+');
   await app.action('crashLeader').click();
   await expect(app.feed).toContainText('is elected leader of term 2', slowPlayback);
   await app.sendCommand('SET y = 2');
