@@ -154,40 +154,31 @@ test('Back returns to free play after a reload in a scenario', async ({ app, pag
   expect([await app.seed(), await app.time()]).toEqual([7, 300]);
 });
 
-test('A built-in recording is shared by its URL, or as a picture', async ({ app }) => {
+test('A built-in recording is kept apart from the user’s own work', async ({ app, page }) => {
   await app.open('/scenario/real-etcd/?play=no');
-  await expect(app.modeName).toContainText(words.page.modes.recording);
-  const menu = await app.openShare();
-  await expect(menu.getByRole('textbox')).toHaveValue(/\/scenario\/real-etcd\/$/);
-  await app.openShare('picture');
-  await expect(menu.getByRole('img')).toHaveJSProperty('naturalWidth', 1920);
-  await app.openShare('file');
-  await expect(menu).toContainText(words.share.bundled);
-});
 
-test('A recording loses its title and its verdict while the user’s branch is simulated', async ({
-  app,
-  page,
-}) => {
-  const { title } = words.scenarios.recorded.descriptions['real-etcd'];
-  await app.open('/scenario/real-etcd/?play=no');
-  await expect(app.panel).toContainText(words.traceReport.verdict.title);
-  await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
-  await expect(app.modeName).toContainText(words.page.modes.simulated('4,822'));
-  await expect(page).not.toHaveTitle(new RegExp(title));
-  await expect(app.panel).toContainText(words.traceReport.simulated('4,822'));
-  await expect(app.panel).not.toContainText(words.traceReport.verdict.title);
-  await page.getByRole('button', { name: words.page.top.exit }).click();
-  await expect(app.modeName).toContainText(title);
-  await expect(app.panel).toContainText(words.traceReport.verdict.title);
-});
+  await test.step('It loses its title and its verdict while the user’s branch is simulated', async () => {
+    const { title } = words.scenarios.recorded.descriptions['real-etcd'];
+    await expect(app.panel).toContainText(words.traceReport.verdict.title);
+    await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
+    await expect(app.modeName).toContainText(words.page.modes.simulated('4,822'));
+    await expect(page).not.toHaveTitle(new RegExp(title));
+    await expect(app.panel).toContainText(words.traceReport.simulated('4,822'));
+    await expect(app.panel).not.toContainText(words.traceReport.verdict.title);
+    await page.getByRole('button', { name: words.page.top.exit }).click();
+    await expect(app.modeName).toContainText(title);
+    await expect(app.panel).toContainText(words.traceReport.verdict.title);
+  });
 
-test('Sharing a comparison gives its URL, not the suspended run', async ({ app }) => {
-  await app.open('/#comparison=pre-vote');
-  const menu = await app.openShare();
-  await expect(menu.getByRole('textbox')).toHaveValue(/#comparison=pre-vote$/);
-  await expect(menu).toContainText(words.share.comparison.note);
-  await expect(menu.getByRole('tab')).toHaveCount(1);
+  await test.step('It is shared by its URL, or as a picture', async () => {
+    await expect(app.modeName).toContainText(words.page.modes.recording);
+    const menu = await app.openShare();
+    await expect(menu.getByRole('textbox')).toHaveValue(/\/scenario\/real-etcd\/$/);
+    await app.openShare('picture');
+    await expect(menu.getByRole('img')).toHaveJSProperty('naturalWidth', 1920);
+    await app.openShare('file');
+    await expect(menu).toContainText(words.share.bundled);
+  });
 });
 
 test('A misspelled scenario URL opens the list, and suggests the nearest name', async ({

@@ -77,25 +77,26 @@ test('A button that becomes disabled keeps the focus, and Tab skips it afterward
   await expect(app.playButton).toBeFocused();
 });
 
-test('A screen reader reads the headline in one piece, and a log with its role and commit index', async ({
-  app,
-  page,
-}) => {
+test('A screen reader finds the structure of the page', async ({ app, page }) => {
   await app.openPaused();
-  await app.stepUntil('headline', factPattern('commits-entry', { node: 'S3', to: 1 }));
-  await expect(app.headline.locator('> :not([aria-hidden="true"]), [tabindex="0"]')).toHaveCount(0);
-  const row = await page.locator('.log-row.leader').ariaSnapshot();
-  const content = row.slice(row.indexOf('\n'));
-  expect(content).toContain(words.page.roles.leader);
-  expect(content).toContain(words.page.log.committedUpTo(1));
-});
 
-test('The first heading in the list of lessons is the course', async ({ app }) => {
-  await app.openPaused();
-  await app.openDoor('lessons');
-  await expect(app.sheet().getByRole('heading').first()).toHaveText(
-    words.lesson.groups.course.title,
-  );
+  await test.step('It reads the headline in one piece, and a log with its role and commit index', async () => {
+    await app.stepUntil('headline', factPattern('commits-entry', { node: 'S3', to: 1 }));
+    await expect(app.headline.locator('> :not([aria-hidden="true"]), [tabindex="0"]')).toHaveCount(
+      0,
+    );
+    const row = await page.locator('.log-row.leader').ariaSnapshot();
+    const content = row.slice(row.indexOf('\n'));
+    expect(content).toContain(words.page.roles.leader);
+    expect(content).toContain(words.page.log.committedUpTo(1));
+  });
+
+  await test.step('The first heading in the list of lessons is the course', async () => {
+    await app.openDoor('lessons');
+    await expect(app.sheet().getByRole('heading').first()).toHaveText(
+      words.lesson.groups.course.title,
+    );
+  });
 });
 
 test('Opening a scenario or lesson from a list announces it and focuses its next control', async ({
@@ -135,32 +136,40 @@ test('A sheet takes the focus, and Escape returns it to the button that opened t
   page,
 }) => {
   await app.openPaused();
-  for (const name of ['lessons', 'scenarios', 'break-it', 'setup', 'help']) {
-    const door = page.locator(`.bar .to-${name}`);
-    await door.press('Enter');
+
+  await test.step('On a laptop', async () => {
+    for (const name of ['lessons', 'scenarios', 'break-it', 'setup', 'help']) {
+      const door = page.locator(`.bar .to-${name}`);
+      await door.press('Enter');
+      await expect(page.locator('.sheet:focus-within')).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(door).toBeFocused();
+    }
+    const menu = page.locator('.menu:popover-open');
+    for (const opener of [
+      '.to-share',
+      '.to-appearance',
+      '.more',
+      '.speed-button',
+      '.story-filter',
+    ]) {
+      await page.locator(opener).press('Enter');
+      await menu.locator(':is(button, input):visible').first().waitFor();
+      await page.keyboard.press('Tab');
+      await expect(menu.locator(':focus')).toHaveCount(1);
+      await page.keyboard.press('Escape');
+      await expect(page.locator(opener)).toBeFocused();
+    }
+  });
+
+  await test.step('On a phone, that button is ☰', async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.locator('.to-menu').press('Enter');
+    await page.locator('.nav-menu .to-setup').press('Enter');
     await expect(page.locator('.sheet:focus-within')).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(door).toBeFocused();
-  }
-  const menu = page.locator('.menu:popover-open');
-  for (const opener of ['.to-share', '.to-appearance', '.more', '.speed-button', '.story-filter']) {
-    await page.locator(opener).press('Enter');
-    await menu.locator(':is(button, input):visible').first().waitFor();
-    await page.keyboard.press('Tab');
-    await expect(menu.locator(':focus')).toHaveCount(1);
-    await page.keyboard.press('Escape');
-    await expect(page.locator(opener)).toBeFocused();
-  }
-});
-
-test('On a phone, the focus returns from a sheet to ☰', async ({ app, page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await app.openPaused();
-  await page.locator('.to-menu').press('Enter');
-  await page.locator('.nav-menu .to-setup').press('Enter');
-  await expect(page.locator('.sheet:focus-within')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.to-menu')).toBeFocused();
+    await expect(page.locator('.to-menu')).toBeFocused();
+  });
 });
 
 for (const [locale, { modes, top }, aloud] of [

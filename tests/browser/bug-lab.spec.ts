@@ -28,50 +28,46 @@ async function playUntilViolation(app: RaftariumPage, bug: BugName): Promise<voi
   await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
 }
 
-test('Break it opens with M or from the top bar, lists and finds the known bugs, and closes with Escape', async ({
-  app,
-  page,
-}) => {
+test('Break it describes the known bugs', async ({ app, page }) => {
   await app.openPaused();
-  await page.keyboard.press('m');
-  const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
-  await expect(list.locator('details button')).toHaveCount(Object.keys(BUG_EDITS).length);
-  const first = list.getByRole('group').filter({ hasText: words.bugLab.groups.first });
-  await expect(first.getByRole('button')).toHaveText([
-    bugTitle('one-timer'),
-    bugTitle('log-from-zero'),
-    bugTitle('reply-term-ignored'),
-    bugTitle('reply-success-ignored'),
-    bugTitle('no-bounds-check'),
-  ]);
-  await page.keyboard.press('Escape');
-  await expect(lab(page)).toHaveCount(0);
-  await app.openDoor('break-it');
-  await lab(page).getByRole('searchbox').fill('half majority');
-  await expect(list.locator('details button')).toHaveText([bugTitle('half-is-majority')]);
-  await lab(page).getByRole('button', { name: words.page.sheets.challenges }).click();
-  await expect(app.modeName).toContainText(words.page.sheets.challenges);
-});
 
-test('The verdict on a liveness bug shows measurements with and without the bug', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const bugCard = await app.pickBug('heartbeats-do-not-count');
-  await expect(bugCard).toContainText(words.bugLab.metrics.title);
-  const row = bugCard.getByRole('row', { name: words.bugLab.metrics.names.elections });
-  const [wrong, right] = await row.getByRole('cell').allInnerTexts();
-  expect(Number(wrong)).toBeGreaterThan(40);
-  expect(right).toBe('0');
-  await page.keyboard.press('Escape');
-  await expect(lab(page)).toHaveCount(0);
-});
+  await test.step('It opens with M or from the top bar, lists and finds the bugs, and closes with Escape', async () => {
+    await page.keyboard.press('m');
+    const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
+    await expect(list.locator('details button')).toHaveCount(Object.keys(BUG_EDITS).length);
+    const first = list.getByRole('group').filter({ hasText: words.bugLab.groups.first });
+    await expect(first.getByRole('button')).toHaveText([
+      bugTitle('one-timer'),
+      bugTitle('log-from-zero'),
+      bugTitle('reply-term-ignored'),
+      bugTitle('reply-success-ignored'),
+      bugTitle('no-bounds-check'),
+    ]);
+    await page.keyboard.press('Escape');
+    await expect(lab(page)).toHaveCount(0);
+    await app.openDoor('break-it');
+    await lab(page).getByRole('searchbox').fill('half majority');
+    await expect(list.locator('details button')).toHaveText([bugTitle('half-is-majority')]);
+    await lab(page).getByRole('button', { name: words.page.sheets.challenges }).click();
+    await expect(app.modeName).toContainText(words.page.sheets.challenges);
+    while (await app.exitButton.isVisible()) await app.exitButton.click();
+  });
 
-test('The button for a bug says so if it starts a new cluster', async ({ app }) => {
-  await app.openEmptyRun();
-  const bugCard = await app.pickBug('reads-unconfirmed');
-  await expect(bugCard.getByRole('button', { name: words.bugLab.startWithIt })).toBeVisible();
+  await test.step('The verdict on a liveness bug shows measurements with and without the bug', async () => {
+    const bugCard = await app.pickBug('heartbeats-do-not-count');
+    await expect(bugCard).toContainText(words.bugLab.metrics.title);
+    const row = bugCard.getByRole('row', { name: words.bugLab.metrics.names.elections });
+    const [wrong, right] = await row.getByRole('cell').allInnerTexts();
+    expect(Number(wrong)).toBeGreaterThan(40);
+    expect(right).toBe('0');
+    await page.keyboard.press('Escape');
+    await expect(lab(page)).toHaveCount(0);
+  });
+
+  await test.step('The button for a bug says so if it starts a new cluster', async () => {
+    const bugCard = await app.pickBug('reads-unconfirmed');
+    await expect(bugCard.getByRole('button', { name: words.bugLab.startWithIt })).toBeVisible();
+  });
 });
 
 test('A bug can be put into one node of the user’s run, is shown in red at the top, and can be removed', async ({

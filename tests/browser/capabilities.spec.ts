@@ -97,11 +97,18 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
 });
 
 test('A comparison has a URL, survives a reload, and can be part of a lecture', async ({
+  app,
   page,
 }) => {
   const halves = page.locator('.half');
   await page.goto('/#comparison=pre-vote');
   await expect(halves).toHaveCount(2);
+  await test.step('Share gives this URL, not the suspended run', async () => {
+    const menu = await app.openShare();
+    await expect(menu.getByRole('textbox')).toHaveValue(/#comparison=pre-vote$/);
+    await expect(menu).toContainText(words.share.comparison.note);
+    await expect(menu.getByRole('tab')).toHaveCount(1);
+  });
   await page.reload();
   await expect(halves).toHaveCount(2);
   await page.locator('.bar .exit').click();

@@ -97,38 +97,38 @@ test('A lesson’s link and a student’s result are copied during the click', a
   expect(await copyAndPaste(student, lesson.submit.copy)).toMatch(/^R1\.\S+$/);
 });
 
-test('The link to an exercise is copied during the click', async ({ visit }) => {
+test('The panel and the sheets copy during the click', async ({ visit }) => {
   const visitor = await visit(LAPTOP);
-  await visitor.clickControl(sheets.lessons);
-  await visitor.clickControl(sheets.assign);
-  expect(await copyAndPaste(visitor, words.exercise.assign.copy)).toContain('#exercise=');
-});
 
-test('The link to a planned class is copied during the click', async ({ visit }) => {
-  const visitor = await visit(LAPTOP);
-  await visitor.clickControl(sheets.lessons);
-  await visitor.clickControl(sheets.class);
-  await visitor.clickControl(words.presenter.plan.add, '.sheet button');
-  expect(await copyAndPaste(visitor, words.presenter.plan.copy)).toContain('#class=');
-});
+  await test.step('A curl command', async () => {
+    await visitor.stepUntilHeadline(factPattern('starts-election'));
+    const message = '.stage [role=button][aria-label*=request_vote]';
+    await visitor.expectText(message, /POST/);
+    await visitor.page.evaluate((query) => {
+      document.querySelector(query)!.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    }, message);
+    await visitor.clickControl('', '.details-toggle');
+    expect(await copyAndPaste(visitor, words.messageDetails.curl)).toMatch(/^curl /);
+  });
 
-test('The link to a question in Break it is copied during the click', async ({ visit }) => {
-  const visitor = await visit(LAPTOP);
-  await visitor.clickControl('', '.to-break-it');
-  await visitor.clickControl('', '.rule textarea');
-  for (const key of ['Control+a', 't', 'r', 'u', 'e']) await visitor.press(key);
-  await visitor.clickControl(enCounterexampleSearch.ask);
-  expect(await copyAndPaste(visitor, enCounterexampleSearch.copy)).toContain('#run=');
-});
+  await test.step('The link to an exercise', async () => {
+    await visitor.clickControl(sheets.lessons);
+    await visitor.clickControl(sheets.assign);
+    expect(await copyAndPaste(visitor, words.exercise.assign.copy)).toContain('#exercise=');
+  });
 
-test('A curl command is copied during the click', async ({ visit }) => {
-  const visitor = await visit(LAPTOP);
-  await visitor.stepUntilHeadline(factPattern('starts-election'));
-  const message = '.stage [role=button][aria-label*=request_vote]';
-  await visitor.expectText(message, /POST/);
-  await visitor.page.evaluate((query) => {
-    document.querySelector(query)!.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-  }, message);
-  await visitor.clickControl('', '.details-toggle');
-  expect(await copyAndPaste(visitor, words.messageDetails.curl)).toMatch(/^curl /);
+  await test.step('The link to a planned class', async () => {
+    await visitor.clickControl(sheets.lessons);
+    await visitor.clickControl(sheets.class);
+    await visitor.clickControl(words.presenter.plan.add, '.sheet button');
+    expect(await copyAndPaste(visitor, words.presenter.plan.copy)).toContain('#class=');
+  });
+
+  await test.step('The link to a question in Break it', async () => {
+    await visitor.clickControl('', '.to-break-it');
+    await visitor.clickControl('', '.rule textarea');
+    for (const key of ['Control+a', 't', 'r', 'u', 'e']) await visitor.press(key);
+    await visitor.clickControl(enCounterexampleSearch.ask);
+    expect(await copyAndPaste(visitor, enCounterexampleSearch.copy)).toContain('#run=');
+  });
 });

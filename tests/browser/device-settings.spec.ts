@@ -1,33 +1,34 @@
 import { expect, test } from './support/fixtures.js';
 
-test('The page follows the browser’s text size', async ({ app, page, context }) => {
+test('The page follows the settings of the browser', async ({ app, page, context }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await app.openPaused();
-  await expect(page.locator('html')).toHaveCSS('font-size', '14px');
-  const session = await context.newCDPSession(page);
-  await session.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
-  await expect(page.locator('html')).toHaveCSS('font-size', '21px');
-});
-
-test('The dark theme prints on white', async ({ app, page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await app.openPaused();
-  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
-});
 
-test('Forced colours distinguish unselected tabs and disabled buttons', async ({ app, page }) => {
-  await page.emulateMedia({ forcedColors: 'active' });
-  await app.openPaused();
-  await expect(page.getByRole('tab', { selected: false }).first()).toHaveCSS(
-    'border-bottom-color',
-    'rgb(255, 255, 255)',
-  );
-  await expect(page.getByRole('button', { disabled: true }).first()).not.toHaveCSS(
-    'color',
-    'rgb(0, 0, 0)',
-  );
+  await test.step('The dark theme prints on white', async () => {
+    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  });
+
+  await test.step('Forced colours distinguish unselected tabs and disabled buttons', async () => {
+    await page.emulateMedia({ media: 'screen', colorScheme: 'light', forcedColors: 'active' });
+    await expect(page.getByRole('tab', { selected: false }).first()).toHaveCSS(
+      'border-bottom-color',
+      'rgb(255, 255, 255)',
+    );
+    await expect(page.getByRole('button', { disabled: true }).first()).not.toHaveCSS(
+      'color',
+      'rgb(0, 0, 0)',
+    );
+  });
+
+  await test.step('The text has the browser’s size', async () => {
+    await expect(page.locator('html')).toHaveCSS('font-size', '14px');
+    const session = await context.newCDPSession(page);
+    await session.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+    await expect(page.locator('html')).toHaveCSS('font-size', '21px');
+  });
 });
 
 test.describe('On a phone', () => {

@@ -4,6 +4,7 @@ import type { ConsoleApi } from '../../src/app/store/console-api.js';
 import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 
 test('A saved picture has the stripes that tell terms 1, 7 and 13 apart', async ({ app, page }) => {
   await app.open('/#logs=1,1,1/1,7,7/1,7,13');
@@ -175,52 +176,65 @@ async function downloadWith(page: Page, button: string): Promise<Buffer> {
   return readFile(await (await download).path());
 }
 
-test('A saved picture of a stop has its headline and its verdict, and no view that was not on the screen', async ({
-  app,
-  page,
-}) => {
+test('A saved picture of a scenario shows what is on the screen', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?play=no');
-  await app.seek(684);
-  const [why, verdict] = [app.headlineRegion.locator('p'), page.locator('.log-verdict').first()];
-  const shown = `${await why.textContent()} ${await verdict.textContent()}`.replace(
-    words.page.headline.ask,
-    '',
-  );
-  await app.openShare('picture');
-  const pictureWords = await wordsOfSavedPicture(page);
-  expect(shown.match(/\w+/g)?.filter((word) => !pictureWords.has(word))).toEqual([]);
-  // Only Space-time names a partition.
-  expect(pictureWords).not.toContain('partition');
-});
 
-test('A saved picture leaves room for an icon between two words', async ({ app, page }) => {
-  await app.open('/scenario/figure-8/?play=no');
-  await app.seek(463);
-  await app.openShare('picture');
-  await page.getByLabel(words.export.subject).selectOption('log');
-  const svg = (await downloadWith(page, words.export.svg)).toString();
-  const lines = svg.split('</text>').map((line) => line.replaceAll(/<[^>]*>/g, '').trim());
-  expect(lines).toEqual(expect.arrayContaining([words.page.log.match, words.page.log.next]));
+  await test.step('At the start, it has the author’s headline, and nothing that the page hides', async () => {
+    await expectPictureOfHeadline(app, '.headline > *', 'partition');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('At a stop, it has the headline and the verdict, and no view that was not on the screen', async () => {
+    await app.seek(684);
+    const [why, verdict] = [app.headlineRegion.locator('p'), page.locator('.log-verdict').first()];
+    const shown = `${await why.textContent()} ${await verdict.textContent()}`.replace(
+      words.page.headline.ask,
+      '',
+    );
+    await app.openShare('picture');
+    const pictureWords = await wordsOfSavedPicture(page);
+    expect(shown.match(/\w+/g)?.filter((word) => !pictureWords.has(word))).toEqual([]);
+    // Only Space-time names a partition.
+    expect(pictureWords).not.toContain('partition');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('It leaves room for an icon between two words', async () => {
+    await app.seek(463);
+    await app.openShare('picture');
+    await page.getByLabel(words.export.subject).selectOption('log');
+    const svg = (await downloadWith(page, words.export.svg)).toString();
+    const lines = svg.split('</text>').map((line) => line.replaceAll(/<[^>]*>/g, '').trim());
+    expect(lines).toEqual(expect.arrayContaining([words.page.log.match, words.page.log.next]));
+  });
 });
 
 for (const { address, shown, absent } of [
   { address: '/lesson/one-two/', shown: '.premise', absent: 'term' },
   { address: '/#lesson=test-a', shown: '.question, .figure span', absent: 'voted' },
-  { address: '/scenario/figure-8/?play=no', shown: '.headline > *', absent: 'partition' },
 ])
   test(`A saved picture of ${address} has the author's headline, and nothing that the page hides`, async ({
     app,
-    page,
   }) => {
     await app.open(address);
-    await expect(page.locator(shown).first()).toBeVisible();
-    const texts = await page.locator(shown).allTextContents();
-    await app.openShare('picture');
-    const pictureWords = await wordsOfSavedPicture(page);
-    const shownWords = texts.join(' ').match(/\w+/g);
-    expect(shownWords?.filter((word) => !pictureWords.has(word))).toEqual([]);
-    expect(pictureWords).not.toContain(absent);
+    await expectPictureOfHeadline(app, shown, absent);
   });
+
+/** Checks that a saved picture has all words of the elements that match `shown`, and lacks the word `absent`. */
+async function expectPictureOfHeadline(
+  app: RaftariumPage,
+  shown: string,
+  absent: string,
+): Promise<void> {
+  const { page } = app;
+  await expect(page.locator(shown).first()).toBeVisible();
+  const texts = await page.locator(shown).allTextContents();
+  await app.openShare('picture');
+  const pictureWords = await wordsOfSavedPicture(page);
+  const shownWords = texts.join(' ').match(/\w+/g);
+  expect(shownWords?.filter((word) => !pictureWords.has(word))).toEqual([]);
+  expect(pictureWords).not.toContain(absent);
+}
 
 async function wordsOfSavedPicture(page: Page): Promise<ReadonlySet<string>> {
   const svg = (await downloadWith(page, words.export.svg)).toString();

@@ -28,6 +28,15 @@ test('A leader in the minority of a partition commits nothing, and steps down af
   page,
 }) => {
   await app.openEmptyRun();
+  await test.step('Exit cancels a planned partition without changing anything', async () => {
+    await app.action('partition').click();
+    await expect(app.headline).toHaveText(partition.title);
+    await app.node('S2').click();
+    await app.exitButton.click();
+    await expect(page.locator('.server-band, .group-badge')).toHaveCount(0);
+    expect(await page.evaluate('raftarium.world().events')).toBe(0);
+  });
+
   const { leader, followers } = await app.stepUntilLeader();
   await app.advanceUntilQuiet();
   await app.action('partition').click();
@@ -153,25 +162,6 @@ test('The action buttons keep their positions, and an unavailable action explain
   expect(field!.y - above!.y - above!.height).toBeLessThan(12);
 });
 
-test('Exit cancels a planned partition without changing anything', async ({ app, page }) => {
-  await app.openEmptyRun();
-  await app.action('partition').click();
-  await expect(app.headline).toHaveText(partition.title);
-  await app.node('S2').click();
-  await app.exitButton.click();
-  await expect(page.locator('.server-band, .group-badge')).toHaveCount(0);
-  expect(await page.evaluate('raftarium.world().events')).toBe(0);
-});
-
-test('Make leader works without leadership transfer', async ({ app }) => {
-  await app.openEmptyRun();
-  const [next = ''] = (await app.stepUntilLeader()).followers;
-  await app.advanceUntilQuiet();
-  await app.actOnServer(next, 'makeLeader');
-  await app.advance(300);
-  await expect(app.node(next)).toHaveAccessibleName(nodeName(next, 'leader', 2));
-});
-
 test('Messages to a frozen node wait, and arrive when it is thawed', async ({ app, page }) => {
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
@@ -205,21 +195,31 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.stepUntil('headline', factPattern('wins'));
 });
 
-test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({ app }) => {
+test('A server’s menu acts on its server', async ({ app }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
-  await app.stepUntilLeader();
-  await app.node('S1').click();
-  await app.selectionMenu().getByLabel(words.faults.node.clock).selectOption('0.5');
-  await expect(app.headline).toHaveText(factPattern('clock-runs-at', { node: 'S1', rate: 0.5 }));
-  await expect(app.cluster).toContainText(words.page.stage.clockAt('½×'));
-  await app.selectionAction('cutOff').click();
-  await expect(app.headline).toHaveText(
-    factPattern('you-split-network', { groups: 'S1 | S2, S3' }),
-  );
-  await app.actOnServer('S1', 'wipe');
-  await expect(app.headline).toHaveText(factPattern('you-wiped', { node: 'S1' }));
-  await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));
+
+  await test.step('Make leader works without leadership transfer', async () => {
+    const [next = ''] = (await app.stepUntilLeader()).followers;
+    await app.advanceUntilQuiet();
+    await app.actOnServer(next, 'makeLeader');
+    await app.advance(300);
+    await expect(app.node(next)).toHaveAccessibleName(nodeName(next, 'leader', 2));
+  });
+
+  await test.step('The menu slows the clock, cuts the server off, and wipes its disk', async () => {
+    await app.node('S1').click();
+    await app.selectionMenu().getByLabel(words.faults.node.clock).selectOption('0.5');
+    await expect(app.headline).toHaveText(factPattern('clock-runs-at', { node: 'S1', rate: 0.5 }));
+    await expect(app.cluster).toContainText(words.page.stage.clockAt('½×'));
+    await app.selectionAction('cutOff').click();
+    await expect(app.headline).toHaveText(
+      factPattern('you-split-network', { groups: 'S1 | S2, S3' }),
+    );
+    await app.actOnServer('S1', 'wipe');
+    await expect(app.headline).toHaveText(factPattern('you-wiped', { node: 'S1' }));
+    await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));
+  });
 });
 
 test('By hand opens at its list, and explains the messages that cannot arrive', async ({
@@ -322,66 +322,69 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   expect(await app.time()).toBe(time);
 });
 
-test('Aligning the election timers causes a split vote', async ({ app, page }) => {
-  await app.openEmptyRun();
-  await (await app.openMore()).getByRole('button', { name: names.meet }).click();
-  await expect(app.headline).toHaveText(factPattern('timers-meet'));
-  await app.step();
-  await app.step();
-  await app.step();
-  await expect(app.nodes().and(page.getByLabel(words.page.roles.candidate))).toHaveCount(3);
-});
-
-test('A stream of requests fills the log until it is switched off', async ({ app }) => {
-  await app.openEmptyRun();
-  expect(await app.time()).toBe(0);
-  await app.stepUntilLeader();
-  const interval = (await app.openMore()).getByRole('combobox', {
-    name: more.stream,
-  });
-  await interval.selectOption(more.every(100));
-  await expect(app.headline).toHaveText(factPattern('stream-to-leader', { every: 100 }));
-  await app.advance(1000);
-  await interval.selectOption('off');
-  await expect(app.headline).toHaveText(factPattern('no-stream'));
-  await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
-});
-
-test('Random faults occur while they are switched on, and switching them off repairs all nodes and links', async ({
+test('More changes the timers, and switches requests and faults on and off', async ({
   app,
   page,
 }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
-  const chooseStrength = async (strength: keyof typeof more.strengths) => {
-    await (await app.openMore()).getByLabel(more.randomFaults).selectOption(strength);
+
+  await test.step('Aligning the election timers causes a split vote', async () => {
+    await (await app.openMore()).getByRole('button', { name: names.meet }).click();
+    await expect(app.headline).toHaveText(factPattern('timers-meet'));
+    await app.step();
+    await app.step();
+    await app.step();
+    await expect(app.nodes().and(page.getByLabel(words.page.roles.candidate))).toHaveCount(3);
+  });
+
+  await test.step('A stream of requests fills the log until it is switched off', async () => {
+    await app.startNewRun(1);
+    await app.stepUntilLeader();
+    const interval = (await app.openMore()).getByRole('combobox', {
+      name: more.stream,
+    });
+    await interval.selectOption(more.every(100));
+    await expect(app.headline).toHaveText(factPattern('stream-to-leader', { every: 100 }));
+    await app.advance(1000);
+    await interval.selectOption('off');
+    await expect(app.headline).toHaveText(factPattern('no-stream'));
+    await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
     await page.keyboard.press('Escape');
-  };
-  await chooseStrength('storm');
-  await expect(app.headline).toHaveText(factPattern('random-faults-on'));
-  await app.advance(3000);
-  await app.filterStory();
-  await expect(app.feed).toContainText(
-    new RegExp(
-      (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
-        .map((key) => storyPattern(key).source)
-        .join('|'),
-    ),
-  );
-  await chooseStrength('off');
-  await expect(app.headline).toHaveText(factPattern('random-faults-off'));
-  for (const node of await app.nodes().all()) {
-    await expect(node).not.toHaveAccessibleName(
-      new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),
-    );
-  }
-  await expect(
-    app.cluster.getByRole('button', {
-      name: textPattern(
-        words.faults.link.label(ANY_VALUE, ANY_VALUE, words.faults.link.states.cut),
+  });
+
+  await test.step('Random faults occur while they are switched on, and switching them off repairs all nodes and links', async () => {
+    await app.startNewRun(1);
+    const chooseStrength = async (strength: keyof typeof more.strengths) => {
+      await (await app.openMore()).getByLabel(more.randomFaults).selectOption(strength);
+      await page.keyboard.press('Escape');
+    };
+    await chooseStrength('storm');
+    await expect(app.headline).toHaveText(factPattern('random-faults-on'));
+    await app.advance(3000);
+    await app.filterStory();
+    await expect(app.feed).toContainText(
+      new RegExp(
+        (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
+          .map((key) => storyPattern(key).source)
+          .join('|'),
       ),
-    }),
-  ).toHaveCount(0);
+    );
+    await chooseStrength('off');
+    await expect(app.headline).toHaveText(factPattern('random-faults-off'));
+    for (const node of await app.nodes().all()) {
+      await expect(node).not.toHaveAccessibleName(
+        new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),
+      );
+    }
+    await expect(
+      app.cluster.getByRole('button', {
+        name: textPattern(
+          words.faults.link.label(ANY_VALUE, ANY_VALUE, words.faults.link.states.cut),
+        ),
+      }),
+    ).toHaveCount(0);
+  });
 });
 
 test.describe('In Chinese', () => {
@@ -438,33 +441,29 @@ test.describe('On a phone', () => {
   });
 });
 
-test('The top bar shows message loss and random faults, and Start over keeps only the loss', async ({
-  app,
-  page,
-}) => {
+test('Message loss is visible on its link and in the top bar', async ({ app, page }) => {
   await app.openPaused();
-  await page.evaluate(`raftarium.dispatch({ do: 'weather', strength: 0.5 })`);
-  await page.evaluate(`raftarium.dispatch({ do: 'configure', settings: { loss: 0.3 } })`);
-  const { loss, randomFaults } = words.page.top;
-  const badge = page.getByRole('button', { name: `${loss(30)} · ${randomFaults}` });
-  await expect(badge).toBeVisible();
-  await (await app.openMore()).getByRole('button', { name: words.faults.more.startOver }).click();
-  await expect(badge).toHaveCount(0);
-  expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0.3);
-});
 
-test('A lossy link is drawn with gaps, and looks different from a cut link', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  await page.evaluate(`
+  await test.step('A lossy link is drawn with gaps, and looks different from a cut link', async () => {
+    await page.evaluate(`
     raftarium.dispatch({ do: 'link', from: 'S1', to: 'S2', latency: null, loss: 0.3 });
     raftarium.dispatch({ do: 'cut', from: 'S2', to: 'S1' })`);
-  const lines = link(app, 'S1', 'S2').locator('.link');
-  await expect(lines).toHaveCount(3);
-  const dashes = await lines.evaluateAll((all) =>
-    all.map((line) => getComputedStyle(line).strokeDasharray),
-  );
-  expect(new Set(dashes).size).toBe(3);
+    const lines = link(app, 'S1', 'S2').locator('.link');
+    await expect(lines).toHaveCount(3);
+    const dashes = await lines.evaluateAll((all) =>
+      all.map((line) => getComputedStyle(line).strokeDasharray),
+    );
+    expect(new Set(dashes).size).toBe(3);
+  });
+
+  await test.step('The top bar shows message loss and random faults, and Start over keeps only the loss', async () => {
+    await page.evaluate(`raftarium.dispatch({ do: 'weather', strength: 0.5 })`);
+    await page.evaluate(`raftarium.dispatch({ do: 'configure', settings: { loss: 0.3 } })`);
+    const { loss, randomFaults } = words.page.top;
+    const badge = page.getByRole('button', { name: `${loss(30)} · ${randomFaults}` });
+    await expect(badge).toBeVisible();
+    await (await app.openMore()).getByRole('button', { name: words.faults.more.startOver }).click();
+    await expect(badge).toHaveCount(0);
+    expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0.3);
+  });
 });

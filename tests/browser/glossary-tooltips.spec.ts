@@ -3,25 +3,53 @@ import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test.describe('The tooltip of a Raft term', () => {
-  test('stays while the pointer is on the term or the tooltip, and closes with Escape', async ({
-    app,
-    page,
-  }) => {
+  test('appears under the pointer', async ({ app, page }) => {
     await app.openPaused();
     await app.selectNode('S1');
-    const name = glossaryTerm(app.panel, 'votedFor');
-    await name.hover();
-    const tooltip = page.getByRole('tooltip');
-    await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
-    await expect(tooltip).toBeInViewport({ ratio: 1 });
-    await tooltip.hover();
-    await expect(tooltip).toBeVisible();
-    await app.headline.hover();
-    await expect(tooltip).toHaveCount(0);
-    await name.hover();
-    await expect(tooltip).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(tooltip).toHaveCount(0);
+
+    await test.step('It stays while the pointer is on the term or the tooltip, and closes with Escape', async () => {
+      const name = glossaryTerm(app.panel, 'votedFor');
+      await name.hover();
+      const tooltip = page.getByRole('tooltip');
+      await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
+      await expect(tooltip).toBeInViewport({ ratio: 1 });
+      await tooltip.hover();
+      await expect(tooltip).toBeVisible();
+      await app.headline.hover();
+      await expect(tooltip).toHaveCount(0);
+      await name.hover();
+      await expect(tooltip).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(tooltip).toHaveCount(0);
+    });
+
+    await test.step('It is fully visible in the log and in the panel', async () => {
+      await app.advance(900);
+      for (const [region, name] of [
+        [app.log, new RegExp(`^${words.page.log.committed}`)],
+        [app.panel, 'currentTerm'],
+      ] as const) {
+        await glossaryTerm(region, name).hover();
+        const tooltip = page.getByRole('tooltip');
+        await expect(tooltip).toBeInViewport({ ratio: 1 });
+        await app.headline.hover();
+        await expect(tooltip).toHaveCount(0);
+      }
+    });
+
+    await test.step('It appears in Help', async () => {
+      await page.keyboard.press('?');
+      await glossaryTerm(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
+      await expect(page.getByRole('tooltip')).toBeVisible();
+      await app.exitButton.click();
+    });
+
+    await test.step('It is in Chinese on a Chinese page', async () => {
+      await app.selectNode('S1');
+      await app.switchLanguage('中文');
+      await glossaryTerm(page, 'votedFor').hover();
+      await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
+    });
   });
 
   test('exists for every field of a message', async ({ app, page }) => {
@@ -41,22 +69,6 @@ test.describe('The tooltip of a Raft term', () => {
     await page.keyboard.press('Escape');
     await app.headline.hover();
     await expect(page.getByRole('tooltip')).toHaveCount(0);
-  });
-
-  test('is fully visible in the log and in the panel', async ({ app, page }) => {
-    await app.openPaused();
-    await app.advance(900);
-    await app.selectNode('S1');
-    for (const [region, name] of [
-      [app.log, new RegExp(`^${words.page.log.committed}`)],
-      [app.panel, 'currentTerm'],
-    ] as const) {
-      await glossaryTerm(region, name).hover();
-      const tooltip = page.getByRole('tooltip');
-      await expect(tooltip).toBeInViewport({ ratio: 1 });
-      await app.headline.hover();
-      await expect(tooltip).toHaveCount(0);
-    }
   });
 
   test('is the accessible description of the focused control', async ({ app, page }) => {
@@ -79,21 +91,6 @@ test.describe('The tooltip of a Raft term', () => {
     await expect(page.getByRole('tooltip')).toContainText('currentTerm');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('tooltip')).toHaveCount(0);
-  });
-
-  test('appears in Help', async ({ app, page }) => {
-    await app.openPaused();
-    await page.keyboard.press('?');
-    await glossaryTerm(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
-    await expect(page.getByRole('tooltip')).toBeVisible();
-  });
-
-  test('is in Chinese on a Chinese page', async ({ app, page }) => {
-    await app.openPaused();
-    await app.selectNode('S1');
-    await app.switchLanguage('中文');
-    await glossaryTerm(page, 'votedFor').hover();
-    await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
   });
 
   test.describe('On a phone', () => {

@@ -19,59 +19,56 @@ const EDITED_LINE = 'stale';
 const EMPTY_LOG_END = { index: 0, term: 0 };
 
 test.describe('The message inspector', () => {
-  test('copies a request as a curl command', async ({ app, page, context }) => {
+  test('explains a request for a vote', async ({ app, page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await app.openEmptyRun();
     await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
     await selectMessage(app, /POST \/request_vote/);
-    await page.getByRole('button', { name: words.messageDetails.curl }).click();
-    await expect(app.panel.getByRole('status')).toHaveText(words.messageDetails.copied);
-    const copied = await page.evaluate(() => navigator.clipboard.readText());
-    expect(copied).toMatch(
-      /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
-    );
-  });
 
-  test('follows a vote from the request to the count, and reveals nothing early', async ({
-    app,
-    page,
-  }) => {
-    await app.openEmptyRun();
-    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
-    await selectMessage(app, /POST \/request_vote/);
-    const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
-    await expect(app.panel).toContainText(words.messageDetails.underWay(to));
-    await expect(app.panel).not.toContainText(words.messageDetails.receiver('RequestVote'));
+    await test.step('It copies the request as a curl command', async () => {
+      await page.getByRole('button', { name: words.messageDetails.curl }).click();
+      await expect(app.panel.getByRole('status')).toHaveText(words.messageDetails.copied);
+      const copied = await page.evaluate(() => navigator.clipboard.readText());
+      expect(copied).toMatch(
+        /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
+      );
+    });
 
-    await app.stepUntil('headline', votePattern({ node: to, candidate: from, term: 1 }));
-    await expect(app.panel).toContainText(
-      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
-    );
-    const checks = app.panel.getByRole('list').getByRole('listitem');
-    await expect(checks).toHaveText([
-      '1term ≥ currentTerm: 1 ≥ 0',
-      `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
-      textPattern(
-        words.messageDetails.check({
-          rule: 'request-vote-2',
-          asks: 'log',
-          last: EMPTY_LOG_END,
-          own: null,
-          holds: true,
-        }),
-      ),
-    ]);
-    await expect(checks.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(3);
-    await expect(app.panel).toContainText(
-      `${words.messageDetails.next} ${words.messageDetails.expected({ says: 'vote', term: 1 }, from, to)}`,
-    );
-    await expectNoAxeViolations(page, 'panel', '.panel');
+    await test.step('It follows the vote from the request to the count, and reveals nothing early', async () => {
+      const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
+      await expect(app.panel).toContainText(words.messageDetails.underWay(to));
+      await expect(app.panel).not.toContainText(words.messageDetails.receiver('RequestVote'));
 
-    await app.advance(40);
-    await expect(app.panel).toContainText(words.messageDetails.after);
-    await app.seek(1);
-    await expect(app.panel).toContainText(words.messageDetails.notSent);
-    await expect(app.panel).not.toContainText('200 OK');
+      await app.stepUntil('headline', votePattern({ node: to, candidate: from, term: 1 }));
+      await expect(app.panel).toContainText(
+        factPattern('votes-for', { node: to, candidate: from, term: 1 }),
+      );
+      const checks = app.panel.getByRole('list').getByRole('listitem');
+      await expect(checks).toHaveText([
+        '1term ≥ currentTerm: 1 ≥ 0',
+        `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
+        textPattern(
+          words.messageDetails.check({
+            rule: 'request-vote-2',
+            asks: 'log',
+            last: EMPTY_LOG_END,
+            own: null,
+            holds: true,
+          }),
+        ),
+      ]);
+      await expect(checks.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(3);
+      await expect(app.panel).toContainText(
+        `${words.messageDetails.next} ${words.messageDetails.expected({ says: 'vote', term: 1 }, from, to)}`,
+      );
+      await expectNoAxeViolations(page, 'panel', '.panel');
+
+      await app.advance(40);
+      await expect(app.panel).toContainText(words.messageDetails.after);
+      await app.seek(1);
+      await expect(app.panel).toContainText(words.messageDetails.notSent);
+      await expect(app.panel).not.toContainText('200 OK');
+    });
   });
 
   test('distinguishes a request that arrived from its lost reply', async ({ app }) => {
@@ -148,46 +145,44 @@ test.describe('Rules', () => {
     await expect(page.getByRole('tab', { name: words.page.tabs.inspect })).toBeFocused();
   });
 
-  test('marks the lines that ran in the current event, with their values', async ({
-    app,
-    page,
-  }) => {
+  test('shows the code that the servers run', async ({ app, page }) => {
     await app.openEmptyRun();
     await app.openTab('rules');
-    await expect(app.panel.locator('.code-now p')).toHaveText(words.pseudocode.nothing);
-    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
-    const ran = app.panel.locator('mark');
-    await expect(ran.first()).toHaveText(
-      new RegExp(`^${words.pseudocode.ran}: convert to candidate\\d+ ms$`),
-    );
-    await expect(app.panel.locator('.code-now p')).toHaveText(
-      textPattern(words.pseudocode.at(ANY_VALUE, [words.pseudocode.procedures.election.name])),
-    );
 
-    const { leader } = await app.stepUntilLeader();
-    await expect(app.panel.locator('.code-now p')).toHaveText(
-      words.pseudocode.at(leader, [
-        words.pseudocode.procedures['vote-reply'].name,
-        words.pseudocode.procedures.leader.name,
-      ]),
-    );
-    await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
-      '2 ≥ 2',
-    );
-    await expect(ran.first()).toBeInViewport();
-    await expectNoAxeViolations(page, 'panel', '.panel');
-  });
+    await test.step('It marks the lines that ran in the current event, with their values', async () => {
+      await expect(app.panel.locator('.code-now p')).toHaveText(words.pseudocode.nothing);
+      await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+      const ran = app.panel.locator('mark');
+      await expect(ran.first()).toHaveText(
+        new RegExp(`^${words.pseudocode.ran}: convert to candidate\\d+ ms$`),
+      );
+      await expect(app.panel.locator('.code-now p')).toHaveText(
+        textPattern(words.pseudocode.at(ANY_VALUE, [words.pseudocode.procedures.election.name])),
+      );
 
-  test('shows an edited line, and has no field to change it', async ({ app, page }) => {
-    await app.openEmptyRun();
-    const edit = { do: 'edit', edits: { [EDITED_LINE]: 'true' } };
-    await page.evaluate(`raftarium.dispatch(${JSON.stringify(edit)})`);
-    await app.openTab('rules');
-    await expect(app.panel.getByRole('deletion').first()).toHaveText(
-      EDITABLE_LINES[EDITED_LINE].text,
-    );
-    await expect(app.panel.getByRole('insertion').first()).toHaveText('true');
-    await expect(app.panel.getByRole('textbox')).toHaveCount(0);
+      const { leader } = await app.stepUntilLeader();
+      await expect(app.panel.locator('.code-now p')).toHaveText(
+        words.pseudocode.at(leader, [
+          words.pseudocode.procedures['vote-reply'].name,
+          words.pseudocode.procedures.leader.name,
+        ]),
+      );
+      await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
+        '2 ≥ 2',
+      );
+      await expect(ran.first()).toBeInViewport();
+      await expectNoAxeViolations(page, 'panel', '.panel');
+    });
+
+    await test.step('It shows an edited line, and has no field to change it', async () => {
+      const edit = { do: 'edit', edits: { [EDITED_LINE]: 'true' } };
+      await page.evaluate(`raftarium.dispatch(${JSON.stringify(edit)})`);
+      await expect(app.panel.getByRole('deletion').first()).toHaveText(
+        EDITABLE_LINES[EDITED_LINE].text,
+      );
+      await expect(app.panel.getByRole('insertion').first()).toHaveText('true');
+      await expect(app.panel.getByRole('textbox')).toHaveCount(0);
+    });
   });
 
   test.describe('In Chinese', () => {
@@ -208,16 +203,19 @@ test.describe('Rules', () => {
   });
 });
 
-test.describe('Inspect', () => {
-  test('stays open while a server is selected, and then the previous tab returns', async ({
-    app,
-    page,
-  }) => {
-    await app.openEmptyRun();
-    const { leader, followers } = await app.stepUntilLeader();
-    const [follower = ''] = followers;
-    await app.advance(60);
+test('Votes and Inspect describe a finished election', async ({ app, page }) => {
+  await app.openEmptyRun();
+  const { leader, followers } = await app.stepUntilLeader();
+  const [follower = ''] = followers;
+
+  await test.step('Votes shows the count at the time of the win, and notes a later vote', async () => {
     await app.openTab('votes');
+    await expect(app.headline).toContainText(factPattern('wins', { votes: 2 }));
+    await app.advance(60);
+    await expect(app.votes).toContainText(words.log.votes.wonWith(2, 3, 1));
+  });
+
+  await test.step('Inspect stays open while a server is selected, and then Votes returns', async () => {
     await app.node(follower).click();
     await expect(app.panel.getByRole('heading', { level: 2 })).toHaveText(
       words.inspector.titles.follows(follower, leader),
@@ -232,15 +230,6 @@ test.describe('Inspect', () => {
     await app.openTab('inspect');
     await expect(app.panel).toContainText('currentTerm');
   });
-});
-
-test('Votes shows the count at the time of the win, and notes a later vote', async ({ app }) => {
-  await app.openEmptyRun();
-  await app.stepUntilLeader();
-  await app.openTab('votes');
-  await expect(app.headline).toContainText(factPattern('wins', { votes: 2 }));
-  await app.advance(60);
-  await expect(app.votes).toContainText(words.log.votes.wonWith(2, 3, 1));
 });
 
 test.describe('The Story', () => {
