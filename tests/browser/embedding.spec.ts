@@ -278,33 +278,56 @@ for (const attributes of ['scenario="figure-8"', 'lesson="majority"']) {
   });
 }
 
+/** Leaves the element's content twice with these keys, and returns to it with Exit and then with the logo. */
+async function expectExitAndLogoToReturn(
+  page: Page,
+  leavingKeys: readonly string[],
+): Promise<void> {
+  const frame = page.frameLocator('iframe');
+  await page.waitForFunction(`document.querySelector('raftarium-run').state !== null`);
+  const [name, logo, exit] = [
+    frame.locator('.mode-name'),
+    frame.locator('.brand'),
+    frame.locator('.exit'),
+  ];
+  await expect(name.locator('b').first()).not.toBeEmpty();
+  const title = (await name.textContent()) ?? '';
+  await expect(exit).toHaveCount(0);
+  for (const wayBack of [exit, logo]) {
+    for (const key of leavingKeys) await logo.press(key);
+    await expect(exit).toBeVisible();
+    await wayBack.click();
+    await expect(name).toHaveText(title);
+    await expect(exit).toHaveCount(0);
+  }
+}
+
 for (const [address, leavingKeys] of Object.entries({
   'scenario=figure-8': ['Shift+N'],
   'lesson=majority': ['Shift+N'],
-  'exercise=occur.elect.safe-5-1-m7q2-v2': ['?'],
   'logs=1,1/1/1': ['?', '?'],
 })) {
   test(`Exit and the logo return to an embedded ${address}`, async ({ page, serve }) => {
     await page.goto(await serve(element(`run="#${address}"`)));
-    const frame = page.frameLocator('iframe');
-    await page.waitForFunction(`document.querySelector('raftarium-run').state !== null`);
-    const [name, logo, exit] = [
-      frame.locator('.mode-name'),
-      frame.locator('.brand'),
-      frame.locator('.exit'),
-    ];
-    await expect(name.locator('b').first()).not.toBeEmpty();
-    const title = (await name.textContent()) ?? '';
-    await expect(exit).toHaveCount(0);
-    for (const wayBack of [exit, logo]) {
-      for (const key of leavingKeys) await logo.press(key);
-      await expect(exit).toBeVisible();
-      await wayBack.click();
-      await expect(name).toHaveText(title);
-      await expect(exit).toHaveCount(0);
-    }
+    await expectExitAndLogoToReturn(page, leavingKeys);
   });
 }
+
+test('An embedded exercise opens as a whole page, and Exit and the logo return to it', async ({
+  page,
+  serve,
+}) => {
+  await page.goto(await serve(element('run="#exercise=occur.elect.safe-5-1-m7q2-v2"')));
+  await test.step('the "Whole page" link opens the exercise', async () => {
+    const [fullPage] = await Promise.all([
+      page.context().waitForEvent('page'),
+      page.frameLocator('iframe').getByRole('link', { name: words.page.top.wholePage }).click(),
+    ]);
+    await expect(fullPage.getByLabel(words.exercise.name)).toBeVisible();
+    await fullPage.close();
+  });
+  await test.step('Exit and the logo return to it', () => expectExitAndLogoToReturn(page, ['?']));
+});
 
 for (const [kind, unknown, known] of [
   ['scenario', 'figure8', 'figure-8'],
@@ -395,13 +418,57 @@ test.describe('When files do not arrive', () => {
   });
 });
 
-test('The "Whole page" link opens an embedded exercise', async ({ page, serve }) => {
-  await page.goto(await serve(element('run="#exercise=occur.elect.safe-5-1-m7q2-v2"')));
-  const [fullPage] = await Promise.all([
-    page.context().waitForEvent('page'),
-    page.frameLocator('iframe').getByRole('link', { name: words.page.top.wholePage }).click(),
-  ]);
-  await expect(fullPage.getByLabel(words.exercise.name)).toBeVisible();
+for (const [kind, html] of Object.entries({
+  frame:
+    '<!doctype html><iframe src="https://raftarium.example/scenario/figure-8/" width="1000" height="600"></iframe>',
+  element: element('scenario="figure-8" style="height: 600px"'),
+})) {
+  test(`Over an embedded ${kind}, the wheel scrolls the host page, and zooms only with Ctrl`, async ({
+    page,
+    serve,
+  }) => {
+    await page.goto(await serve(`${html}<p style="height: 2000px">`));
+    await expect(page.frameLocator('iframe').locator('.scrubber')).toBeVisible();
+    const frame = page.frames()[1] as Frame;
+    await waitForRun(frame);
+    await frame.evaluate('raftarium.advance(3000)');
+    await frame.locator('.brand').press('v');
+    // Both diagrams share one zoom, and this button appears when either of them is zoomed.
+    const follow = frame.getByRole('button', { name: words.spaceTime.follow });
+    const hostScroll = () => page.evaluate(() => scrollY);
+    for (const selector of ['.scrubber', '.diagram'])
+      await test.step(selector, async () => {
+        await page.evaluate(() => scrollTo(0, 40));
+        const { x, y, width } = await boundingBoxOf(frame.locator(selector));
+        const moveOverIt = () => page.mouse.move(x + width / 2, y + 10);
+        await moveOverIt();
+        await page.keyboard.down('Control');
+        await page.mouse.wheel(0, -100);
+        await page.keyboard.up('Control');
+        await expect(follow).toBeVisible();
+        expect(await hostScroll()).toBe(40);
+        await follow.click();
+
+        await moveOverIt();
+        await page.mouse.wheel(0, -100);
+        await expect.poll(hostScroll).toBe(0);
+        await frame.evaluate(() => new Promise(requestAnimationFrame));
+        await expect(follow).toHaveCount(0);
+      });
+  });
+}
+
+test('Outside a frame, a wheel movement that zooms does not also scroll the page', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  const mayScroll = await page
+    .locator('.scrubber')
+    .evaluate((scrubber) =>
+      scrubber.dispatchEvent(new WheelEvent('wheel', { deltaY: -100, cancelable: true })),
+    );
+  expect(mayScroll).toBe(false);
 });
 
 test.describe('On a touch screen', () => {

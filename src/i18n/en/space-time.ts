@@ -4,7 +4,7 @@ export const enSpaceTime = {
   follow: 'Follow the playhead',
   partition: 'partition: messages end here',
   partitionShort: 'partition',
-  closer: 'Zoom in to see messages: use the mouse wheel or press ].',
+  closer: 'Zoom in to see messages: hold Ctrl and scroll, or press ].',
   standstill: (ms: string) => `by hand, with the clock stopped at ${ms} ms`,
   standstillShort: (ms: string) => `stopped at ${ms} ms`,
   timer: {

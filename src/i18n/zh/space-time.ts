@@ -5,7 +5,7 @@ export const zhSpaceTime: SpaceTimeWords = {
   follow: '跟随当前时刻',
   partition: '分区：消息到此为止',
   partitionShort: '分区',
-  closer: '放大后才能看清消息：转动滚轮或按 ]。',
+  closer: '放大后才能看清消息：按住 Ctrl 转动滚轮，或按 ]。',
   standstill: (ms) => `手动操作，时钟停在 ${ms} 毫秒`,
   standstillShort: (ms) => `停在 ${ms} 毫秒`,
   timer: {

@@ -1,5 +1,6 @@
 import { pointer } from 'd3';
 import { useEffect, useEffectEvent, useRef, type RefObject } from 'react';
+import { isEmbedded } from '../../ui/is-embedded.js';
 
 interface WheelHandlers {
   /** Moves the view to the right by this many px. */
@@ -13,15 +14,20 @@ const PX_PER_UNIT = [1, 33, 100] as const;
 /** A mouse wheel's notch scrolls about this far, and zooms by this factor. */
 const NOTCH = { px: 100, factor: 1.25 } as const;
 
-/** Returns a ref for an element that pans and zooms by the distance that a wheel or a trackpad has moved. */
+/**
+ * Returns a ref for an element that pans and zooms by the distance that a wheel or a trackpad has moved. In a frame,
+ * it zooms only with Ctrl or a pinch.
+ */
 export function useWheel({ pan, zoom }: WheelHandlers): RefObject<HTMLDivElement | null> {
   const element = useRef<HTMLDivElement>(null);
   const onWheel = useEffectEvent((event: WheelEvent): void => {
     const unit = PX_PER_UNIT[event.deltaMode] ?? 1;
     const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
     const isSideways = event.shiftKey || Math.abs(dx) > Math.abs(dy);
-    // Otherwise a pinch also zooms the page, and a sideways swipe leaves it.
-    if (event.ctrlKey || isSideways) event.preventDefault();
+    // In a frame, the wheel is left to the host page, so that the reader can scroll past the frame.
+    if (isEmbedded() && !event.ctrlKey && !isSideways) return;
+    // Otherwise the wheel also scrolls the page, a pinch zooms it, and a sideways swipe leaves it.
+    event.preventDefault();
     if (isSideways) pan(Math.abs(dx) > Math.abs(dy) ? dx : dy);
     else zoom(event.ctrlKey ? pinchFactor(dy) : NOTCH.factor ** (dy / NOTCH.px), pointer(event)[0]);
   });
