@@ -43,6 +43,14 @@ it('Every job on Ubuntu names its version', () => {
   expect(namesOfJobsWith(/ubuntu-(?!\d)/)).toEqual([]);
 });
 
+// The build takes preview pictures in a browser.
+it.each(jobsWith(/test:browser|npm run build/))(
+  'The job $name installs a Chinese font',
+  ({ text }) => {
+    expect(text).toMatch(/apt-get install .* fonts-wqy-microhei\b/);
+  },
+);
+
 it.each(jobsWith(/test:browser/))('The job $name installs its image’s WebKit', ({ text }) => {
   const [, image = ''] = /runs-on: (.+)/.exec(text) ?? [];
   expect(text).toMatch(new RegExp(`apt-get install .* ${WEBKIT_PACKAGES[image]} xvfb$`, 'm'));
