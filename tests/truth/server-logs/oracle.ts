@@ -6,7 +6,7 @@ import { textPattern } from '../../support/text-pattern.js';
 type KeyAfterPrefix<Key> = Key extends `logged-${infer Rest}` ? Rest : never;
 
 /** The key of a sentence about a server's log file, without its prefix `logged-`. */
-export type LoggedKey = KeyAfterPrefix<FactPhrase['text']>;
+type LoggedKey = KeyAfterPrefix<FactPhrase['text']>;
 
 /** Returns the English headline that consists of these sentences. Without `term`, it names no term. */
 export function loggedText(

@@ -4,8 +4,9 @@ import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { languages } from '../../support/languages.js';
 import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
+import { factPattern } from '../../support/words.js';
 import { CLUSTERS, cutExcerpt } from './excerpts.js';
-import { isProven } from './oracle.js';
+import { isProven, loggedText } from './oracle.js';
 
 function headlinesOf(...files: readonly string[]): readonly string[] {
   return parseTraceTexts(...files).recordings.flatMap((recording) => {
@@ -30,14 +31,17 @@ it.each(Array.from({ length: 200 }, (_, seed) => seed))(
 );
 
 it.each([
-  [/cast Msg/g, /gives its/g],
-  [/rejected Msg/g, /rejects/g],
-  [/lease is not expired/g, /still has a leader/g],
-  [/quorum is not active/g, /steps down/g],
-  [/became leader/g, /becomes the leader/g],
-])('Every line with %s has a headline', (line, headline) => {
-  const shown = CLUSTERS.flatMap((files) => headlinesOf(...files)).join();
-  expect(shown.match(headline)).toHaveLength(CLUSTERS.join().match(line)!.length);
+  [/cast Msg/g, 'logged-grants'],
+  [/rejected Msg/g, 'logged-rejects'],
+  [/lease is not expired/g, 'logged-has-leader'],
+  [/quorum is not active/g, 'logged-loses-quorum'],
+  [/became leader/g, 'logged-leader'],
+] as const)('Every line with %s has a headline', (line, key) => {
+  const pattern = factPattern(key);
+  const shown = CLUSTERS.flatMap((files) => headlinesOf(...files));
+  expect(shown.filter((text) => pattern.test(text))).toHaveLength(
+    CLUSTERS.join().match(line)!.length,
+  );
 });
 
 const vote = (candidate: string, index: number) =>
@@ -55,34 +59,36 @@ it.each([
   expect(judgeTexts(text).findings).toMatchObject([{ divergence: { kind } }]);
 });
 
+const A_AND_B = { node: 'a', peer: 'b' };
+
 it.each([
-  ['failed to make requestVote RPC: target="{Voter b b:1}"', 'a fails to reach b.'],
-  ['failed to contact: server-id=b time=1s', 'a fails to reach b.'],
+  ['failed to make requestVote RPC: target="{Voter b b:1}"', loggedText(['cannot-reach'], A_AND_B)],
+  ['failed to contact: server-id=b time=1s', loggedText(['cannot-reach'], A_AND_B)],
   [
     'peer {Voter b b:1} has newer term, stopping replication',
-    'a learns that b is in a higher term.',
+    loggedText(['finds-newer-term'], A_AND_B),
   ],
-  ['Election timeout reached, restarting election', 'a’s election timer runs out.'],
-  ['entering leader state', 'a becomes the leader in term 6.'],
-  ['...\nentering leader state', 'a becomes the leader. Its term is not recorded.'],
+  ['Election timeout reached, restarting election', loggedText(['times-out'], A_AND_B)],
+  ['entering leader state', loggedText(['leader'], { node: 'a', term: 6 })],
+  ['...\nentering leader state', loggedText(['leader', 'no-term'], { node: 'a' })],
   [
     'rejecting vote request since our last term is greater: candidate=b',
-    'a rejects b’s request for a vote. b’s log is behind its own.',
+    loggedText(['rejects', 'log-behind'], A_AND_B),
   ],
   [
     'rejecting vote request since node is not a voter: from=b',
-    'a rejects b’s request for a vote. It does not know b as a voter.',
+    loggedText(['rejects', 'not-voter'], A_AND_B),
   ],
 ])('A line of hashicorp/raft is shown as it is: %s', (line, headline) => {
   const text = `entering candidate state: node="Node at a [Candidate]" term=6\n${line}`;
-  expect(headlinesOf(text)).toEqual(['a becomes a candidate in term 6.', headline]);
+  expect(headlinesOf(text)).toEqual([loggedText(['candidate'], { node: 'a', term: 6 }), headline]);
 });
 
 it.each([
-  ['closed etcd server', 'aa shuts down.'],
+  ['closed etcd server', loggedText(['stops'], { node: 'aa' })],
   [
     vote('bb', 5e6).replace('cast MsgVote for', 'rejected MsgVote from'),
-    'aa rejects bb’s request for a vote in term 3. The reason is not recorded.',
+    loggedText(['rejects', 'no-reason'], { node: 'aa', peer: 'bb', term: 3 }),
   ],
 ])('A line of etcd is shown as it is: %s', (line, headline) => {
   expect(headlinesOf(`aa became follower at term 3\n${line}`).at(-1)).toBe(headline);
@@ -96,5 +102,5 @@ it('A file with the newest line first is shown in the order of time', () => {
 it('A win gets no term from a candidacy that may have timed out since', () => {
   const text = `2024-05-01T10:00:00.000Z [INFO] raft: entering candidate state: node="Node at a [Candidate]" term=6
 2024-05-01T10:00:01.500Z [INFO] raft: entering leader state: leader="Node at a [Leader]"`;
-  expect(headlinesOf(text).at(-1)).toBe('a becomes the leader. Its term is not recorded.');
+  expect(headlinesOf(text).at(-1)).toBe(loggedText(['leader', 'no-term'], { node: 'a' }));
 });
