@@ -247,7 +247,7 @@ async function measureLeaks(bench: PageBench): Promise<readonly Measurement[]> {
   ).flat();
 }
 
-/** Time until the first paint, until the playback buttons are painted, and until they work, with an empty cache. */
+/** Time until the first paint, until a frame has the playback buttons, and until they work, with an empty cache. */
 async function measureLoading({ browser, url, loads }: PageBench): Promise<readonly Measurement[]> {
   reportProgress('page: loading');
   const entryNames = ['first-contentful-paint', 'controls', 'ready'];
@@ -271,13 +271,14 @@ async function measureLoading({ browser, url, loads }: PageBench): Promise<reado
   ];
 }
 
-/** Runs in the page before any other script: records when the controls are painted, and when the live page starts. */
+/** Runs in the page before any other script: records when a frame has the controls, and when the live page starts. */
 function markControlTimes(): void {
   const marks = { controls: '.transport .play', ready: '.stage [data-node]' };
   for (const [name, selector] of Object.entries(marks)) {
     requestAnimationFrame(function checkFrame() {
       if (document.querySelector(selector) === null) requestAnimationFrame(checkFrame);
-      // The frame has been painted by the time the next task runs.
+      // The next task runs when the main thread has finished the frame. The browser presents the frame later, so this
+      // mark can come before the first paint.
       else setTimeout(() => performance.mark(name));
     });
   }
