@@ -66,9 +66,6 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
   return requests;
 }
 
-/** The plays of a case share most expectations, and each is tried once. */
-const triedEndings = new Set<string>();
-
 describe.each(PLAYS)(
   'the failure scenario for play $i of $name',
   { tags: 'slow' },
@@ -103,17 +100,22 @@ describe.each(PLAYS)(
         normalize(inCheck.slice(0, count)),
       );
     });
+  },
+);
 
-    it('is a valid scenario that ends at the expectation that failed', async () => {
-      const simulated = await simulatePlay(plan.servers, plan.play);
-      const ends =
-        simulated === null
-          ? []
-          : [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
+it.each(CASES)(
+  'ends a valid scenario of $name at each expectation that can fail',
+  { tags: 'slow' },
+  async (testCase) => {
+    // The plays of a case share most expectations, and each is tried once.
+    const tried = new Set<string>();
+    for (const [i, play] of playsOf(testCase).entries()) {
+      const simulated = await simulatePlay(testCase.servers, play);
+      if (simulated === null) continue;
+      const ends = [...simulated.checkedAt, ['A message is wrong.', simulated.endsAt] as const];
       for (const [correct, at] of ends) {
-        const ending = `${testCase.name} ${correct}`;
-        if (triedEndings.has(ending)) continue;
-        triedEndings.add(ending);
+        if (tried.has(correct)) continue;
+        tried.add(correct);
         const story = (await storyOf(testCase, i, correct, 'Your node crashed. '.repeat(20)))!;
         expect(story.runDescription?.end).toMatchObject({
           at,
@@ -121,7 +123,7 @@ describe.each(PLAYS)(
         });
         expect(parseScenario(scenarioToJson(story))).toMatchObject({ ok: true });
       }
-    });
+    }
   },
 );
 

@@ -5,6 +5,7 @@ import { undecidedCasesOf } from '../../../src/node/check/missing-evidence.js';
 import { editedExample, NO_OP, type Edit } from './example-node.js';
 import { decideVirtually, virtualNodes } from './mutants/check-program.js';
 import { compileProgram } from './mutants/virtual-process.js';
+import { PASSED, saying } from './verdict-matchers.js';
 
 async function check(names: readonly string[], edits: readonly Edit[]) {
   const start = await virtualNodes(compileProgram(editedExample(edits)));
@@ -14,9 +15,7 @@ async function check(names: readonly string[], edits: readonly Edit[]) {
   ).slice(1);
 }
 
-const saying = (text: string) => ({ verdict: 'broken', observed: expect.stringContaining(text) });
 const because = (text: string) => ({ verdict: 'undecided', reason: expect.stringContaining(text) });
-const PASSED = { verdict: 'passed' };
 const FOLLOWS_LEADER = "  role = 'follower';\n  resetElectionTimer();";
 
 it('finds a late vote that counts only from the fourth election on', async () => {

@@ -3,14 +3,12 @@ import { describe, expect, it, type TestContext } from 'vitest';
 import type { Edit } from './example-node.js';
 import { agreeWith, decideCase } from './example-program.js';
 import { decideVirtually } from './mutants/check-program.js';
+import { PASSED, saying } from './verdict-matchers.js';
 
 async function decide(test: TestContext, name: string, edits: readonly Edit[]) {
   const { program } = await agreeWith(test, edits, { routes: { submit: '/submit' } });
   return decideCase(program, name);
 }
-
-const saying = (text: string) => ({ verdict: 'broken', observed: expect.stringContaining(text) });
-const PASSED = { verdict: 'passed' };
 
 const confirms = (value: string): Edit => ['success: true }', `success: true, upTo: ${value} }`];
 const TRUSTS_REPLY: Edit = ['peer], prevLogIndex + body.entries.length)', 'peer], reply.upTo)'];
