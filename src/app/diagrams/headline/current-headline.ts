@@ -32,11 +32,21 @@ import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
 import { findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
+/** The headline, the subject and the announcements all ask for the headline of the same state. */
+const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>();
+
 /**
  * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
  * When paused, it explains the span of events that led there.
  */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
+  const [cachedWords, cached] = headlineCache.get(state) ?? [];
+  const headline = (cachedWords === words && cached) || chooseHeadline(state, words);
+  headlineCache.set(state, [words, headline]);
+  return headline;
+}
+
+function chooseHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const special =

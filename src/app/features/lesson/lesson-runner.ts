@@ -281,6 +281,12 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
   return {
     name: 'lesson',
     lessonProgress: progress,
+    shownTexts(state) {
+      const current = activeLessonStep(state);
+      if (current === null) return [];
+      const { say, ask, seen } = current.step;
+      return current.phase === 'complete' ? [say, ask, seen] : [say, ask];
+    },
     ...(isByTeacher && {
       isStepPlaying: (state: AppState) => hasEventsToPlay(activeLessonStep(state)),
     }),

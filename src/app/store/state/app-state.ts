@@ -14,6 +14,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
 import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type {
   Highlight,
@@ -68,6 +69,8 @@ interface SuspendedTools {
 export interface LessonTool extends ToolHandlers {
   readonly name: 'lesson';
   readonly lessonProgress: LessonProgress;
+  /** Returns the texts of the step that the picture illustrates now. They never include an answer. */
+  readonly shownTexts: (state: AppState) => readonly (LocalizedText | undefined)[];
   /**
    * Returns whether the step is playing, rather than waiting for the learner. Only a teacher's lesson has this
    * function, because a built-in lesson's own text describes what its steps play.

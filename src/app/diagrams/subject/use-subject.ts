@@ -1,0 +1,25 @@
+import { useMemo } from 'react';
+import type { AppState } from '../../store/state/app-state.js';
+import { useWords } from '../../ui/app-context.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import { hasSameHeadline } from '../headline/current-headline.js';
+import { subjectOf, type Subject } from './subject.js';
+
+const hasSameSubject = (before: AppState, now: AppState): boolean =>
+  hasSameHeadline(before, now) &&
+  before.highlight === now.highlight &&
+  before.isAtStop === now.isAtStop;
+
+/** Returns the subject. It keeps its identity while its content stays the same. */
+export function useSubject(): Subject {
+  const words = useWords();
+  const selectSubject = useMemo(() => {
+    let last: { readonly state: AppState; readonly subject: Subject } | undefined;
+    return (state: AppState): Subject => {
+      if (last === undefined || !hasSameSubject(last.state, state))
+        last = { state, subject: subjectOf(state, words) };
+      return last.subject;
+    };
+  }, [words]);
+  return useDeepEqualSlice(selectSubject);
+}
