@@ -1,3 +1,4 @@
+import { en as words } from '../../src/i18n/en/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test('The request that caused a vote stays labelled in both diagrams, and a click inspects it', async ({
@@ -9,7 +10,7 @@ test('The request that caused a vote stays labelled in both diagrams, and a clic
   await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S2' })`);
   await page.keyboard.press('ArrowRight');
   const cause = page.locator('.message.request[role="button"][data-part="cause"]');
-  await expect(cause).toContainText(/S2→S\d:/);
+  await expect(cause).toContainText(words.messageLabels.texts['asks-vote']);
   await expect(page.locator('.message.reply[data-part="effect"] .message-label')).toHaveCount(1);
   await expect(page.locator('[role="button"][data-part="unrelated"]').first()).not.toHaveCSS(
     'opacity',

@@ -1,3 +1,4 @@
+import { chooseCaptionDetail } from '../../src/app/diagrams/stage/caption-detail.js';
 import type { StageGeometry } from '../../src/app/diagrams/stage/geometry.js';
 import {
   placeLabels,
@@ -9,7 +10,7 @@ import {
   type StageLabel,
   type StageLabelInputs,
 } from '../../src/app/diagrams/stage/labels/stage-labels.js';
-import type { World } from '../../src/core/simulation/world.js';
+import { findServer, type World } from '../../src/core/simulation/world.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
 import { findNetworkSides } from '../../src/teaching/annotations/network-sides.js';
 import { visibleTallies } from '../../src/teaching/annotations/server-annotations.js';
@@ -18,7 +19,7 @@ import { visibleTallies } from '../../src/teaching/annotations/server-annotation
 export function placedLabelsOf(
   world: World,
   geometry: StageGeometry,
-  changes: Partial<StageLabelInputs> = {},
+  { inFocus = [], ...changes }: Partial<StageLabelInputs> & { inFocus?: readonly string[] } = {},
   words: Words = en,
 ): readonly PlacedLabel<StageLabel>[] {
   const scene: StageLabelInputs = {
@@ -27,7 +28,8 @@ export function placedLabelsOf(
     groups: serverGroupsOfPartition(findNetworkSides(world), words),
     tallies: visibleTallies(world, changes.highlight ?? null),
     serversWithClients: [],
-    selected: null,
+    captionDetailOf: (id) =>
+      chooseCaptionDetail(findServer(world, id)!, world.servers.length, inFocus),
     hasCaptionNotes: false,
     ...changes,
   };

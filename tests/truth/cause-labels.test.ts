@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatCauseLabel } from '../../src/app/diagrams/stage/messages/step-messages.js';
+import { formatCauseLabelWithRoute } from '../../src/app/diagrams/stage/messages/step-messages.js';
 import { en } from '../../src/i18n/en/words.js';
 import { playEventfulSteps } from '../support/eventful-steps.js';
 
@@ -15,7 +15,7 @@ it('labels a failed call with its caller, its receiver and the failure that the 
   });
   expect(new Set(failed.map(({ fact }) => fact.failure))).toEqual(new Set(reasons.keys()));
   for (const { step, fact, call } of failed)
-    expect(formatCauseLabel(step, en, 'usual')).toBe(
+    expect(formatCauseLabelWithRoute(step, en, 'usual')).toBe(
       `${call.from}→${call.to}: ${reasons.get(fact.failure)}`,
     );
 });
@@ -28,5 +28,5 @@ it('labels a counted vote as going from the voter to the candidate', () => {
   );
   expect(counted).not.toEqual([]);
   for (const { step, fact } of counted)
-    expect(formatCauseLabel(step, en, 'usual')).toContain(`${fact.voter}→${fact.node}: `);
+    expect(formatCauseLabelWithRoute(step, en, 'usual')).toContain(`${fact.voter}→${fact.node}: `);
 });

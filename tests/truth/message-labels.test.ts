@@ -5,6 +5,7 @@ import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   beginnerLabelPhrase,
+  consistencyCheckPhrase,
   messageLabelPhrase,
   type MessageLabelPhrase,
 } from '../../src/i18n/describe/message-labels.js';
@@ -99,6 +100,8 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
       ({ leadership, currentTerm }) => leadership !== null && currentTerm === term,
     ),
   checks: (exchange, _, { index }) => index > 0 && heartbeatOf(exchange)?.prevLogIndex === index,
+  'checks-entry': (exchange, _, { index, term }) =>
+    appendOf(exchange)?.prevLogIndex === index && appendOf(exchange)?.prevLogTerm === term,
   committed: (exchange, scene, { index }) =>
     index > 0 && heartbeatOf(exchange) !== null && scene.is(exchange.from).commitIndex >= index,
   heartbeat: (exchange, scene) =>
@@ -172,7 +175,9 @@ beforeAll(() => {
         if (row !== null && !isTrueRow(row, exchange, scene)) falseRows.push(`“${row}” in ${name}`);
         const forBeginners = beginnerLabelPhrase(exchange, scene.after, false);
         if (appendOf(exchange)) beginnerTexts.add(formatPhrase(enMessageLabels, forBeginners));
-        for (const label of [messageLabelPhrase(exchange, scene.after), forBeginners]) {
+        const quoted =
+          exchange.path === '/append_entries' ? [consistencyCheckPhrase(exchange)] : [];
+        for (const label of [messageLabelPhrase(exchange, scene.after), forBeginners, ...quoted]) {
           used.add(label.text);
           const holds = CLAIMS[label.text] as Holds<Key>;
           if (holds(exchange, scene, label.values) || failures.has(label.text)) continue;

@@ -81,6 +81,7 @@ function drawnCauses(page: Raftarium) {
     ofHighlight: [],
     selected: null,
     minFlightMs: 0,
+    isStopped: true,
   })
     .filter(({ part }) => part === 'cause')
     .map(({ exchange: { id, phase } }) => ({ id, phase }));

@@ -46,7 +46,7 @@ export interface TrackedClientResult {
 type ErrorReply = Exclude<ClientReply, { index: number }>;
 
 /** How long a client stays visible after its reply, in simulated ms. Playback is usually much slower than real time. */
-const VISIBLE_AFTER_REPLY_MS = 150;
+export const VISIBLE_AFTER_REPLY_MS = 150;
 
 /**
  * Returns the requests to display, in order of arrival: pending requests, requests that finished in the last

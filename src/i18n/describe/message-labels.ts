@@ -40,7 +40,14 @@ export function beginnerLabelPhrase(exchange: Exchange, world: World, knowsTerms
   }
 }
 
-export type MessageLabelPhrase = PhrasesReturnedBy<{ label: typeof beginnerLabelPhrase }>;
+/** Returns a label that quotes the fields of a request's consistency check. */
+export const consistencyCheckPhrase = ({ request }: AppendExchange) =>
+  phrase('checks-entry', { index: request.prevLogIndex, term: request.prevLogTerm });
+
+export type MessageLabelPhrase = PhrasesReturnedBy<{
+  label: typeof beginnerLabelPhrase;
+  quote: typeof consistencyCheckPhrase;
+}>;
 
 function requestPhrase(exchange: Exchange, world: World) {
   switch (exchange.path) {

@@ -18,6 +18,7 @@ export const enMessageLabels = defineEnglishTemplates<MessageLabelPhrase>()({
   'old-term': 'your term is over',
   leads: 'I lead term {term}',
   checks: 'does entry {index} match?',
+  'checks-entry': 'is entry {index} from term {term}?',
   committed: 'entry {index} is committed',
   heartbeat: 'I still lead',
   received: 'got the heartbeat',

@@ -17,6 +17,7 @@ export const zhMessageLabels = defineChineseTemplates<MessageLabelPhrase>()({
   'old-term': '你的任期已过期',
   leads: '我是任期 {term} 的领导者',
   checks: '条目 {index} 一致吗？',
+  'checks-entry': '条目 {index} 来自任期 {term} 吗？',
   committed: '条目 {index} 已提交',
   heartbeat: '我仍是领导者',
   received: '收到心跳',

@@ -20,13 +20,14 @@ import {
   type StageObstacles,
 } from '../../../src/app/diagrams/stage/messages/message-separation.js';
 import {
-  placeStepLabels,
-  type StepLabel,
-} from '../../../src/app/diagrams/stage/messages/step-label-placement.js';
+  placeStillLabels,
+  type StillLabel,
+} from '../../../src/app/diagrams/stage/messages/still-label-placement.js';
 import {
   createMessageRoleLookup,
   findStepTriggerMessage,
   formatCauseLabel,
+  formatCauseLabelWithRoute,
   formatMessageLabel,
   type WorldsAroundStep,
 } from '../../../src/app/diagrams/stage/messages/step-messages.js';
@@ -52,7 +53,7 @@ interface Still {
   readonly arriving: readonly PlacedStageMessage[];
   readonly causes: readonly PlacedStageMessage[];
   readonly effects: readonly PlacedStageMessage[];
-  readonly labels: readonly StepLabel[];
+  readonly labels: readonly StillLabel[];
 }
 
 function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Still {
@@ -70,6 +71,7 @@ function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Stil
         ofHighlight: [],
         selected: null,
         minFlightMs: 0,
+        isStopped: shown !== null,
       }),
       (message) => flightProgressAt(message, after.time),
       obstacles,
@@ -77,12 +79,14 @@ function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Stil
   const placed = place(after, step);
   const causes = placed.filter(({ message }) => message.part === 'cause');
   const effects = placed.filter(({ message }) => message.part === 'effect');
-  const labels = placeStepLabels(
-    causes[0] ? { message: causes[0].message, text: formatCauseLabel(step, en, 'usual') } : null,
-    effects.map(({ message }) => ({
-      message,
-      text: formatMessageLabel(message.exchange, after, en, 'usual'),
-    })),
+  const labels = placeStillLabels(
+    [
+      causes.map(({ message }) => ({ message, text: formatCauseLabel(step, en, 'usual') })),
+      effects.map(({ message }) => ({
+        message,
+        text: formatMessageLabel(message.exchange, after, en, 'usual'),
+      })),
+    ],
     placed,
     obstacles,
   );
@@ -111,15 +115,23 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
   const eventsWhere = (isFaulty: (still: Still) => boolean): readonly number[] =>
     stills.filter(isFaulty).map(({ step }) => step.after.events);
 
-  it('the stage draws that message once, with a label', () => {
+  it('the stage draws that message once', () => {
     expect(stills.length).toBeGreaterThan(12);
-    for (const { step, causes, labels } of stills) {
+    for (const { step, causes } of stills) {
       expect(causes).toHaveLength(1);
       expect(step.after.event).toMatchObject({
         exchange: { id: causes[0]?.message.exchange.id },
       });
-      expect(labels[0]?.message).toBe(causes[0]?.message);
     }
+  });
+
+  it('that message has a label', () => {
+    const unlabelled = eventsWhere(
+      ({ causes, labels }) => labels[0]?.message !== causes[0]?.message,
+    );
+    // Among seven servers, a phone does not always have a free place for a label.
+    const isCrowded = screen.nodes === 7 && screen.name === 'a phone';
+    expect(unlabelled.length).toBeLessThanOrEqual(isCrowded ? stills.length / 4 : 0);
   });
 
   it('the message stays where its flight ended', () => {
@@ -173,7 +185,7 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
       const traffic = withoutConnectionErrors(collectSpaceTimeData(run, run.branch(0), ...window));
       const emphasis = {
         partOf: createMessageRoleLookup(step),
-        causeLabel: formatCauseLabel(step, en, 'usual'),
+        causeLabel: formatCauseLabelWithRoute(step, en, 'usual'),
       };
       const x = scaleLinear(window, [0, layout.width]);
       const { flights, events } = placeSpaceTimeElements(

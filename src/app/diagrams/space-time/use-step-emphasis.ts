@@ -4,7 +4,7 @@ import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import {
   createMessageRoleLookup,
   findWorldsAroundStep,
-  formatCauseLabel,
+  formatCauseLabelWithRoute,
 } from '../stage/messages/step-messages.js';
 import type { StepMessageHighlights } from './element-placement.js';
 
@@ -17,7 +17,7 @@ export function useStepMessageHighlights(): StepMessageHighlights {
   return useMemo(
     () => ({
       partOf: createMessageRoleLookup(step),
-      causeLabel: step === null ? '' : formatCauseLabel(step, words, vocabulary),
+      causeLabel: step === null ? '' : formatCauseLabelWithRoute(step, words, vocabulary),
     }),
     [vocabulary, step, words],
   );

@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useMemo } from 'react';
+import { Suspense, useCallback, useMemo, useState } from 'react';
 import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
@@ -15,6 +15,8 @@ import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import { useNodePerspective } from '../../ui/use-node-view.js';
+import { usePointedName } from '../../ui/use-pointed-name.js';
+import { useSubject } from '../subject/use-subject.js';
 import { layOutStage } from './stage-layout.js';
 import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
@@ -75,10 +77,13 @@ export function ClusterDiagram({
   const nodeView = useNodePerspective();
   const tool = useAppState((state) => state.tool?.name);
   const planned = useAppState((state) => plannedPartitionGroupsOf(state.tool));
-  const { groups, sides } = useServerGroups(world, voterSets);
-  const hasCaptionNotes = nodeView !== null || decorationOf !== undefined;
+  const { groups, unnamedSides } = useServerGroups(world, voterSets);
+  const subject = useSubject();
+  const pointedName = usePointedName();
+  const [pointedDisc, setPointedDisc] = useState<string | null>(null);
+  const pointed = pointedName?.kind === 'server' ? pointedName.id : pointedDisc;
   const { notes, clients, clientBoxes, captions, countdownCaptions, texts } = useStageLabels(
-    { world, highlight, groups, selected, hasCaptionNotes },
+    { world, highlight, groups, subject, selected, pointed, decorationOf },
     nodeView,
     geometry,
   );
@@ -111,13 +116,12 @@ export function ClusterDiagram({
               role="group"
               aria-label={words.stage.label}
             >
-              <ServerGroupBackgrounds groups={groups} geometry={geometry} />
+              <ServerGroupBackgrounds {...{ groups, unnamedSides, geometry }} />
               <ServerSpotlights highlight={highlight} geometry={geometry} />
-              <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry, sides }} />}>
+              <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry }} />}>
                 <layers.ClickableNetworkLinks
                   world={nodeView?.world ?? world}
                   geometry={geometry}
-                  sides={sides}
                 />
               </RenderWhenIdle>
               <Suspense>
@@ -155,6 +159,7 @@ export function ClusterDiagram({
                         selected={selected === spot.id}
                         words={words}
                         onSelect={onNodePress ?? pressNode}
+                        onPoint={setPointedDisc}
                         {...decorationOf?.(server)}
                       />
                     )

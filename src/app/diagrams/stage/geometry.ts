@@ -24,11 +24,11 @@ export interface NodePlacement extends Point {
 /** The boxes of one kind of label, for the servers that have one. */
 export type LabelBoxes = Readonly<Partial<Record<NodeId, LabelBox>>>;
 
-/**
- * The largest cluster with full captions. Above this, only the selected server shows its countdown as text, and
- * followers have no caption.
- */
-export const MAX_LABELLED_SERVERS = 5;
+/** The largest cluster in which every server has its role and its countdown in words. */
+export const MAX_CAPTIONED_SERVERS = 3;
+
+/** The largest cluster with room for large discs, and for the ballots of a tally. */
+export const MAX_ROOMY_SERVERS = 5;
 
 /** The cluster's layout for a given space. All lengths are in px. */
 export interface StageGeometry {

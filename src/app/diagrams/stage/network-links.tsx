@@ -2,10 +2,9 @@ import { memo } from 'react';
 import { isServerRunning } from '../../../core/server/raft-server.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
-import type { NetworkSide } from '../../../teaching/annotations/network-sides.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import {
-  MAX_LABELLED_SERVERS,
+  MAX_CAPTIONED_SERVERS,
   nodePairs,
   type StageGeometry,
   type NodePlacement,
@@ -24,8 +23,6 @@ import {
 export interface NetworkLinksProps {
   readonly world: World;
   readonly geometry: StageGeometry;
-  /** The sides of a partition that are drawn with a background band. */
-  readonly sides: readonly NetworkSide[];
 }
 
 interface LinkAppearance {
@@ -38,27 +35,20 @@ interface LinkAppearance {
   readonly faultBack: LinkFault | null;
   /** True if the server at either end is not running. */
   readonly isIdle: boolean;
-  /** True if the link runs between the sides of a partition, whose bands already show the cut. */
+  /** True if the link runs between the sides of a partition, whose outlines already show the cut. */
   readonly isBetweenSides: boolean;
 }
 
 /** The link between each two servers of the run. */
-export function networkLinksOf({
-  world,
-  geometry,
-  sides,
-}: NetworkLinksProps): readonly LinkAppearance[] {
+export function networkLinksOf({ world, geometry }: NetworkLinksProps): readonly LinkAppearance[] {
   // If only one link is cut, always draw that link, to show what happened. `cuts` lists each direction separately,
   // hence the 2.
   const isSingleLink = world.cuts.length <= 2;
-  const groups = sides.length === 0 || isSingleLink ? null : findPartitionGroups(world);
+  const groups = isSingleLink ? null : findPartitionGroups(world);
   return nodePairs(geometry).flatMap(([a, b]) => {
     const ends = world.servers.filter(({ id }) => id === a.id || id === b.id);
     if (ends.length < 2) return [];
     const crossesPartition = groups?.some((group) => group.includes(a.id) !== group.includes(b.id));
-    const areEndsOnBands = ends.every(
-      ({ id, status }) => status !== 'up' || sides.some(({ ids }) => ids.includes(id)),
-    );
     return {
       a,
       b,
@@ -67,13 +57,13 @@ export function networkLinksOf({
       faultThere: linkFaultOf(world, a.id, b.id),
       faultBack: linkFaultOf(world, b.id, a.id),
       isIdle: !ends.every(isServerRunning),
-      isBetweenSides: crossesPartition === true && areEndsOnBands,
+      isBetweenSides: crossesPartition === true,
     };
   });
 }
 
 export const linksClassName = ({ spots }: StageGeometry): string =>
-  spots.length > MAX_LABELLED_SERVERS ? 'links many' : 'links';
+  spots.length > MAX_CAPTIONED_SERVERS ? 'links many' : 'links';
 
 /** Draws non-interactive links, as a placeholder until the code for clickable links has loaded. */
 export function StaticNetworkLinks(props: NetworkLinksProps) {

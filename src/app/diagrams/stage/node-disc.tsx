@@ -54,13 +54,24 @@ interface Props extends NodeDecoration {
    */
   readonly eventWord?: string | undefined;
   readonly onSelect: (id: string) => void;
+  /** Reports the server when the pointer or the focus is on it, and null when it has left. */
+  readonly onPoint?: (id: string | null) => void;
 }
 
 type ShapeProps = Omit<Props, 'onSelect' | 'selected'>;
 
 /** A node's disc, and its caption. The frame loop draws its countdown. */
 export const SelectableNode = memo(function SelectableNode(props: Props) {
-  const { server, caption, selected, words, className = '', ariaDetails, onSelect } = props;
+  const {
+    server,
+    caption,
+    selected,
+    words,
+    className = '',
+    ariaDetails,
+    onSelect,
+    onPoint,
+  } = props;
   const { raftarium } = useApp();
   const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
   const hasRole = useHasRole();
@@ -71,6 +82,10 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
   return (
     <g
       className={`${nodeClassNames(server, selected)} ${className}`}
+      onPointerEnter={() => onPoint?.(server.id)}
+      onPointerLeave={() => onPoint?.(null)}
+      onFocus={({ target }) => target.matches(':focus-visible') && onPoint?.(server.id)}
+      onBlur={() => onPoint?.(null)}
       {...rightClickProps(() => raftarium.select({ kind: 'node', id: server.id }))}
     >
       <g

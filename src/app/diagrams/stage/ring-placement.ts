@@ -5,7 +5,8 @@
 import { cross, greatest, min, pairs, range } from 'd3';
 import { CAPTION_SIZES_EM } from './caption-layout.js';
 import {
-  MAX_LABELLED_SERVERS,
+  MAX_CAPTIONED_SERVERS,
+  MAX_ROOMY_SERVERS,
   distanceToBox,
   type Box,
   type Point,
@@ -89,9 +90,9 @@ function isFlatTriangle({ points, disc }: RingLayout, clearance = LINK_CLEARANCE
  */
 export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLayout {
   if (room.height < MIN_RING_HEIGHT_EM) return placeServersInRow(count, room);
-  const areAllShown = count <= MAX_LABELLED_SERVERS;
+  const isRoomy = count <= MAX_ROOMY_SERVERS;
   // Larger discs come with larger messages, which need longer links.
-  const minGap = (disc: number) => Math.max(0.3, (areAllShown ? 1.5 : 1) * (disc ** 2 - 1));
+  const minGap = (disc: number) => Math.max(0.3, (isRoomy ? 1.5 : 1) * (disc ** 2 - 1));
 
   const fits = ({ points, disc }: RingLayout) =>
     points.length > 0 &&
@@ -119,8 +120,10 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
 
   const isWide = room.width >= MIN_ROOM_FOR_COUNTDOWNS_EM.width;
   const isHigh = room.height >= MIN_ROOM_FOR_COUNTDOWNS_EM.height;
-  const arrangements = ARRANGEMENTS.filter(({ place }) =>
-    count <= 3 ? isWide || isHigh : isWide && isHigh && place === 'beside',
+  const arrangements = ARRANGEMENTS.filter(({ captionSize }) =>
+    count <= MAX_CAPTIONED_SERVERS
+      ? isWide || isHigh
+      : isWide && isHigh && captionSize === 'narrow',
   );
   const options = cross(arrangements, new Set([0, tabs.height])).flatMap(([arrangement, top]) => {
     const layout = largestLayout(arrangement, top);
@@ -156,7 +159,7 @@ function placeServersInRow(count: number, { width, height }: Size): RingLayout {
  */
 function layoutsWithoutCountdowns(count: number, room: Size, tabs: Box): readonly RingLayout[] {
   return cross(
-    count <= MAX_LABELLED_SERVERS
+    count <= MAX_ROOMY_SERVERS
       ? SMALL_DISC_RADII_EM
       : SMALL_DISC_RADII_EM.filter((disc) => disc < 1.15),
     [0, tabs.height],

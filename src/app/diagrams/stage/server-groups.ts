@@ -14,6 +14,8 @@ import {
 export interface ServerGroup {
   readonly ids: readonly NodeId[];
   readonly tone: 'cool' | 'warm' | 'broken';
+  /** True for a side of a partition, which has an outline. */
+  readonly isSide?: boolean;
   /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
   readonly forms: readonly NoteLayout[];
   /** The text for screen readers. */
@@ -31,6 +33,7 @@ export function serverGroupsOfPartition(
     const verdict = side.isMajority ? stage.side.majority : stage.side.noMajority;
     return {
       ids: side.ids,
+      isSide: true,
       tone: side.isMajority ? 'cool' : 'warm',
       forms: [
         measureNoteLayout([plainLine(connected), verdictLine(verdict)]),

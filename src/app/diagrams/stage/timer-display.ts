@@ -1,5 +1,7 @@
-import { range, scaleLinear, type ScaleLinear } from 'd3';
+import { least, range, scaleLinear, type ScaleLinear } from 'd3';
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
@@ -45,6 +47,30 @@ export function findTimersOutlastingScenario(
   const [shortest] = settings.electionTimeout;
   if (time > end || shortest <= Math.max(end, DEFAULT_SETTINGS.electionTimeout[1])) return [];
   return servers.flatMap(({ id, node }) => ((node.electionTimer?.deadline ?? 0) > end ? id : []));
+}
+
+/**
+ * Returns the server whose timer will start the next election, or null if every timer is about to be reset. A leader,
+ * a candidate that is collecting votes, and a request in flight all reset the timers of the servers that they reach.
+ */
+export function findNextToTimeOut(world: World): NodeId | null {
+  const inFlight = world.exchanges.filter(
+    (one) => isInFlight(one) && one.lost === null && !one.held,
+  );
+  const senders = world.servers.filter(
+    ({ id, node }) =>
+      node.leadership !== null ||
+      (node.candidacy !== null && inFlight.some(({ from }) => from === id)),
+  );
+  const reached = new Set([
+    ...senders.flatMap(({ id }) => nodesReachableFrom(world, id)),
+    ...inFlight.filter(({ phase }) => phase === 'request').map(({ to }) => to),
+  ]);
+  const waiting = world.servers.filter(
+    ({ id, status, node }) =>
+      status === 'up' && displayedTimerOf(node) !== null && !reached.has(id),
+  );
+  return least(waiting, ({ node }) => node.electionTimer?.deadline)?.id ?? null;
 }
 
 /** The remaining time in whole ms. */

@@ -46,20 +46,19 @@ export function useVoterSetGroups(
       const [count, ending] = describeVoterSetCount(set, choice, moment, knowsCopies, words);
       const { confirmed, votes, majority } = words.counts;
       const later = [confirmed, votes, majority].map((format) => format(set.length, set.length));
+      const formOf = (heading: string, countLine: typeof strongLine) => {
+        const lines = [plainLine(heading), countLine(count), plainLine(ending)];
+        // Reserve space for the text after the count, so that the note's size does not change with that text.
+        return {
+          ...measureNoteLayout(lines, later.map(countLine)),
+          lines: ending === '' ? lines.slice(0, -1) : lines,
+        };
+      };
       return {
         ids: set,
         tone,
-        forms: [
-          ...[title, name].map((text) => {
-            const lines = [plainLine(text), verdictLine(count), plainLine(ending)];
-            // Reserve space for the text after the count, so that the note's size does not change with that text.
-            return {
-              ...measureNoteLayout(lines, later.map(verdictLine)),
-              lines: ending === '' ? lines.slice(0, -1) : lines,
-            };
-          }),
-          measureNoteLayout([plainLine(name), strongLine(count)], later.map(strongLine)),
-        ],
+        // Every form keeps the ending, because it may name the server that the count is about.
+        forms: [formOf(title, verdictLine), formOf(name, verdictLine), formOf(name, strongLine)],
         description: `${title} · ${count} ${ending}`.trim(),
       };
     }),

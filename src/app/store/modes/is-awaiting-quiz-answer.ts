@@ -5,8 +5,12 @@ import { lessonProgressOf, predictionStateOf, type AppState } from '../state/app
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.
  */
 export function isAwaitingQuizAnswer(state: AppState): boolean {
-  const { tool, moment, presenting } = state;
-  if (presenting) return false;
+  return !state.presenting && hasOpenQuestion(state);
+}
+
+/** True while Predict or a lesson asks a question that has no answer yet. */
+export function hasOpenQuestion(state: AppState): boolean {
+  const { tool, moment } = state;
   const predicting = predictionStateOf(tool);
   if (predicting)
     return predicting.pending?.answer === null && predicting.pending.moment === moment;

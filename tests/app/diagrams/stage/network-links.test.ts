@@ -7,7 +7,6 @@ import type { SimulationCommand } from '../../../../src/core/simulation/command.
 import { createWorld } from '../../../../src/core/simulation/world.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
 import { StaticNetworkLinks } from '../../../../src/app/diagrams/stage/network-links.js';
-import { findNetworkSides } from '../../../../src/teaching/annotations/network-sides.js';
 
 function drawAfter(
   nodes: number,
@@ -21,7 +20,7 @@ function drawAfter(
   const ids = world.servers.map(({ id }) => id);
   const geometry = layOutStage(ids, size, 16);
   const markup = renderToStaticMarkup(
-    createElement(StaticNetworkLinks, { world, geometry, sides: findNetworkSides(world) }),
+    createElement(StaticNetworkLinks, { world, geometry }),
   ).replaceAll(/<g class="between-sides">.*?<\/g>/g, '');
   return { markup, spots: geometry.spots };
 }
@@ -51,10 +50,10 @@ it('Links across a partition are not drawn', () => {
   });
 });
 
-it('Links from a side to servers without a band keep their slashes', () => {
+it('Only a cut link inside a side of a partition has slashes', () => {
   expect(
     visibleAfter(4, { do: 'partition', groups: [['S1']] }, { do: 'cut', from: 'S2', to: 'S4' }),
-  ).toEqual({ links: 6, slashes: 4 });
+  ).toEqual({ links: 3, slashes: 1 });
 });
 
 it('A single cut link has slashes even if it splits the cluster', () => {

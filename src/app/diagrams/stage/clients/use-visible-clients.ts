@@ -1,10 +1,13 @@
+import { ageOf } from '../../../../core/history/event-age.js';
 import {
+  VISIBLE_AFTER_REPLY_MS,
   visibleClientRequests,
   type TrackedClientRequest,
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
+import type { Subject } from '../../subject/subject.js';
 
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */
 const LIVE_RESULT_DISPLAY_MS = 2000;
@@ -14,8 +17,34 @@ export function useVisibleClients(): readonly TrackedClientRequest[] {
   return useDeepEqualSlice(visibleClients);
 }
 
-export function visibleClients({ moment, liveSource }: AppState): readonly TrackedClientRequest[] {
-  return visibleClientRequests(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
+export function visibleClients(state: AppState): readonly TrackedClientRequest[] {
+  return visibleClientRequests(state.moment, resultDisplayMs(state));
+}
+
+const resultDisplayMs = ({ liveSource }: AppState): number =>
+  liveSource === null ? VISIBLE_AFTER_REPLY_MS : LIVE_RESULT_DISPLAY_MS;
+
+/** Returns the clients that the stage draws. It returns the same array until one of them changes. */
+export function useDrawnClients(subject: Subject): readonly TrackedClientRequest[] {
+  return useDeepEqualSlice((state) => drawnClients(state, subject));
+}
+
+/**
+ * Lists the visible clients, without one that gave up some time ago. That client is drawn only if the text is about it,
+ * or if the user has selected it or its server, so that its request can still be retried.
+ */
+export function drawnClients(
+  state: AppState,
+  { hasClient }: Subject,
+): readonly TrackedClientRequest[] {
+  const { moment, selection } = state;
+  const isSelected = (node: NodeId): boolean =>
+    (selection?.kind === 'node' && selection.id === node) ||
+    (selection?.kind === 'clients' && selection.node === node);
+  return visibleClients(state).filter(
+    ({ node, end }) =>
+      end === null || ageOf(end, moment) < resultDisplayMs(state) || hasClient || isSelected(node),
+  );
 }
 
 /** A server's clients: first the newest, then those that wait, and then those that have their replies. */

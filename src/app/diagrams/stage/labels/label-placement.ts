@@ -32,7 +32,7 @@ const LABEL_KINDS = {
 } as const;
 
 /**
- * The costs of covering a countdown, of touching another server's caption, and of a tally covering its server's
+ * The costs of covering a countdown, of touching the text of other servers, and of a tally covering its server's
  * clients.
  */
 const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
@@ -54,6 +54,8 @@ export interface LabelToPlace {
   readonly forms: readonly LabelForm[];
   /** True if the label is hidden but reserves its position, so that nothing moves when it appears. */
   readonly isAbsent?: boolean;
+  /** True if only its first line is shown. The other lines reserve their position in the same way. */
+  readonly hasOneLine?: boolean;
 }
 
 export type PlacedLabel<Label extends LabelToPlace> = Label & {
@@ -85,7 +87,9 @@ export function placeLabels<Label extends LabelToPlace>(
   labels: readonly Label[],
   geometry: StageGeometry,
 ): readonly PlacedLabel<Label>[] {
-  const choices = choosePlaces(labels, geometry);
+  const choices = choosePlaces(labels, geometry).map((choice) =>
+    choice.label.hasOneLine ? { ...choice, box: choice.minBox } : choice,
+  );
   const priorityOf = ({ label }: Choice) => LABEL_KINDS[label.kind].priority;
   const shown: Choice<Label>[] = [];
   for (const choice of choices.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
@@ -153,12 +157,13 @@ function costOfMeeting(label: LabelToPlace, box: Box, other: Choice, em: number)
   if (!boxesCollide(box, other.box, TOUCHING_EM * em)) return 0;
   const { kind, owner } = other.label;
   const isSameOwner = owner.ids.some((id) => label.owner.ids.includes(id));
-  // Penalize a tally or link label next to another server's caption, because it would look like that caption's next
-  // line.
-  const touchingCost =
-    kind === 'caption' && (label.kind === 'tally' || label.kind === 'link') && !isSameOwner
-      ? COSTS.touching
-      : 0;
+  // Next to another server's caption or to another group's note, a note would look like their next line.
+  const isMisleading =
+    label.kind !== 'caption' &&
+    label.kind !== 'client' &&
+    (kind === 'caption' || kind === 'group') &&
+    !isSameOwner;
+  const touchingCost = isMisleading ? COSTS.touching : 0;
   if (!boxesCollide(box, other.box, GAP_EM * em)) return touchingCost;
   // This overlap is cheap, because a candidate rarely has clients.
   if (isSameOwner && label.kind === 'tally' && kind === 'client') return COSTS.sharing;

@@ -1,15 +1,13 @@
 import type { NodeId } from '../../../../core/raft/node.js';
-import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
+import { rulesOf, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type {
   Highlight,
   TallyAnnotation,
 } from '../../../../teaching/annotations/annotation-types.js';
-import {
-  findNewestVoter,
-  findServerEvent,
-} from '../../../../teaching/annotations/server-annotations.js';
+import { findNewestVoter } from '../../../../teaching/annotations/server-annotations.js';
 import { termColorClass } from '../../../ui/formatting.js';
+import type { CaptionDetail } from '../caption-detail.js';
 import { CAPTION_SIZES_EM } from '../caption-layout.js';
 import {
   CLIENT_SIZES_EM,
@@ -17,7 +15,7 @@ import {
   SMALL_CLIENT_SIZES_EM,
 } from '../clients/client-queues.js';
 import { faultLabels } from './fault-labels.js';
-import { MAX_LABELLED_SERVERS, type StageGeometry } from '../geometry.js';
+import type { StageGeometry } from '../geometry.js';
 import type { LabelToPlace } from './label-placement.js';
 import { withCardPadding, type MultilineStageLabel } from './note-forms.js';
 import type { ServerGroup } from '../server-groups.js';
@@ -32,7 +30,7 @@ export interface StageLabelInputs {
   readonly serversWithClients: readonly NodeId[];
   /** True if one of those clients has a command that needs a large label. */
   readonly hasLongRequests?: boolean;
-  readonly selected: NodeId | null;
+  readonly captionDetailOf: (id: NodeId) => CaptionDetail;
   /** True if a caption can say more than a countdown, such as the time left in a lease. */
   readonly hasCaptionNotes: boolean;
 }
@@ -67,8 +65,8 @@ export function stageLabelsOf(
 
 function captionLabel(
   id: NodeId,
-  { world, highlight, selected, hasCaptionNotes }: StageLabelInputs,
-  { spots, captionSize }: StageGeometry,
+  { captionDetailOf, hasCaptionNotes }: StageLabelInputs,
+  { captionSize }: StageGeometry,
 ): StageLabel {
   const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
   const forms = {
@@ -76,13 +74,13 @@ function captionLabel(
     narrow: [narrow, role],
     role: hasCaptionNotes ? [narrow, flat, role] : [role],
   }[captionSize];
-  const label = { kind: 'caption', owner: { at: 'server', ids: [id] }, forms } as const;
-  if (spots.length <= MAX_LABELLED_SERVERS || id === selected) return label;
-  const node = findServer(world, id)?.node;
+  const detail = captionDetailOf(id);
   return {
-    ...label,
-    forms: [role],
-    isAbsent: !(node?.leadership ?? node?.candidacy ?? findServerEvent(highlight, id)),
+    kind: 'caption',
+    owner: { at: 'server', ids: [id] },
+    forms,
+    isAbsent: detail === 'none',
+    hasOneLine: detail === 'role',
   };
 }
 

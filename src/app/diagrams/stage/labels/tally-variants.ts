@@ -3,7 +3,7 @@ import { tallyVoterSet } from '../../../../core/raft/quorum.js';
 import { FIGURE_2_RULES, type Rules } from '../../../../core/raft/rules.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { TallyAnnotation } from '../../../../teaching/annotations/annotation-types.js';
-import { MAX_LABELLED_SERVERS } from '../geometry.js';
+import { MAX_ROOMY_SERVERS } from '../geometry.js';
 import {
   measureNoteLayout,
   plainLine,
@@ -74,7 +74,7 @@ export function voteTallyLayouts(
     measureNoteLayout([...linesOf(tally), ...ballots], later.flatMap(linesOf));
   const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
   const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
-  const hasBallots = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
+  const hasBallots = voters.every((set) => set.length <= MAX_ROOMY_SERVERS);
   return [
     ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
     ...layouts.map((layout) => formOf(layout, [])),

@@ -1,5 +1,7 @@
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
+import type { RaftServer } from '../../../../core/server/raft-server.js';
+import { findServer } from '../../../../core/simulation/world.js';
 import type { NodePerspective } from '../../../../teaching/explain/knowledge/node-perspective.js';
 import {
   findServerEvent,
@@ -7,17 +9,22 @@ import {
 } from '../../../../teaching/annotations/server-annotations.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import type { AppState } from '../../../store/state/app-state.js';
+import { hasOpenQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
+import { areElectionsScripted } from '../../../store/modes/lesson-view.js';
 import { isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
-import { useWords } from '../../../ui/app-context.js';
+import { useAppState, useWords } from '../../../ui/app-context.js';
 import { isLongCommand } from '../../../ui/shorten-command.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
+import type { Subject } from '../../subject/subject.js';
+import { chooseCaptionDetail } from '../caption-detail.js';
+import type { NodeDecoration } from '../node-disc.js';
 import { layOutCaption } from '../caption-layout.js';
 import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
 import { placeLabels, type PlacedLabel } from './label-placement.js';
 import type { MultilineStageLabel } from './note-forms.js';
 import { stageLabelsOf, type StageLabel, type StageLabelInputs } from './stage-labels.js';
-import { findTimersOutlastingScenario } from '../timer-display.js';
-import { useVisibleClients } from '../clients/use-visible-clients.js';
+import { findNextToTimeOut, findTimersOutlastingScenario } from '../timer-display.js';
+import { useDrawnClients } from '../clients/use-visible-clients.js';
 
 interface StageLabels {
   readonly notes: readonly PlacedLabel<MultilineStageLabel>[];
@@ -30,23 +37,44 @@ interface StageLabels {
   readonly texts: readonly Box[];
 }
 
+/** Decides which servers show their words. */
+interface CaptionFocus {
+  readonly subject: Subject;
+  readonly selected: NodeId | null;
+  readonly pointed: NodeId | null;
+  readonly decorationOf: ((server: RaftServer) => NodeDecoration) | undefined;
+}
+
 /** Places the stage's labels, and groups them by the component that draws them. */
 export function useStageLabels(
-  scene: Omit<StageLabelInputs, 'tallies' | 'serversWithClients'>,
+  scene: Pick<StageLabelInputs, 'world' | 'highlight' | 'groups'> & CaptionFocus,
   nodeView: NodePerspective | null,
   geometry: StageGeometry,
 ): StageLabels {
   const words = useWords();
-  const allClients = useVisibleClients();
+  const allClients = useDrawnClients(scene.subject);
   const omitted = useDeepEqualSlice(omittedCountdowns);
-  const { world, highlight } = scene;
+  const nextToTimeOut = useAppState((state) => findEmphasizedTimer(state, omitted));
+  const { world, highlight, subject, selected, pointed, decorationOf } = scene;
   const { tabs, em, captionSize } = geometry;
   const clients = nodeView === null ? allClients : [];
   const tallies = visibleTallies(world, highlight).filter(
     ({ node }) => nodeView === null || node === nodeView.knowledge.node,
   );
-  const visible = {
+  // A server's view is about what it knows of every other server.
+  const inFocus =
+    nodeView === null
+      ? [...subject.servers, selected, pointed, nextToTimeOut]
+      : world.servers.map(({ id }) => id);
+  const visible: StageLabelInputs = {
     ...scene,
+    captionDetailOf: (id) => {
+      const server = findServer(world, id);
+      // A server that is not in the run yet belongs to the change that the user is editing.
+      if (server === undefined) return 'full';
+      return chooseCaptionDetail(server, geometry.spots.length, inFocus, decorationOf?.(server));
+    },
+    hasCaptionNotes: nodeView !== null || decorationOf !== undefined,
     world: nodeView?.world ?? world,
     tallies,
     serversWithClients: clients.map(({ node }) => node),
@@ -75,6 +103,13 @@ export function useStageLabels(
       ...(tabs?.width ? [{ x: 0, y: 0, ...tabs }] : []),
     ]),
   };
+}
+
+/** Returns the server whose timer will start the next election, unless it has no number or could answer a question. */
+function findEmphasizedTimer(state: AppState, omitted: readonly NodeId[]): NodeId | null {
+  if (hasOpenQuestion(state) || areElectionsScripted(state)) return null;
+  const id = findNextToTimeOut(state.moment.world);
+  return id === null || omitted.includes(id) ? null : id;
 }
 
 /** Returns the servers whose timers get an arc but no number. By hand, the numbers would never change. */

@@ -1,19 +1,8 @@
 import { isServerRunning } from '../../../../core/server/raft-server.js';
 import { findServer, type World } from '../../../../core/simulation/world.js';
-import {
-  messageLabelPhrase,
-  type MessageLabelPhrase,
-} from '../../../../i18n/describe/message-labels.js';
+import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js';
 import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
-import type { StageMessage } from './messages-in-flight.js';
-
-export interface LabelCandidate {
-  readonly message: StageMessage;
-  readonly phrase: MessageLabelPhrase;
-}
-
-/** Which messages may be labelled. `news` means highlighted messages and those that carry new information. */
-export type MessageLabelScope = 'none' | 'news' | 'all';
+import { isMessageWithId, type StageMessage } from './messages-in-flight.js';
 
 /** The ranks of messages, from the most notable. */
 const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
@@ -22,22 +11,17 @@ const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
 const MAX_CANDIDATES = 4;
 
 /**
- * The stage labels one moving message at a time. This lists the candidates, best first: the highlighted messages, or
- * else the most notable. Later candidates are used if there is no room beside the first.
+ * Lists the messages that compete for one label, best first: those of the subject, or else the most notable. Later
+ * candidates are used if there is no room beside the first.
  */
 export function rankMessagesToLabel(
   messages: readonly StageMessage[],
   world: World,
-  ofHighlight: readonly MessageId[],
-  reach: MessageLabelScope,
-): readonly LabelCandidate[] {
-  if (reach === 'none') return [];
-  const candidateOf = (message: StageMessage) => {
-    const phrase = messageLabelPhrase(message.exchange, world);
-    return { message, phrase, rank: rankOf({ message, phrase }, world) };
-  };
-  const named = ofHighlight.flatMap(({ exchange: id, leg }) =>
-    messages.filter(({ exchange }) => exchange.id === id && exchange.phase === leg),
+  ofSubject: readonly MessageId[],
+): readonly StageMessage[] {
+  const candidateOf = (message: StageMessage) => ({ message, rank: rankOf(message, world) });
+  const named = ofSubject.flatMap((id) =>
+    messages.filter(({ exchange }) => isMessageWithId(exchange, id)),
   );
   const candidates =
     named.length > 0
@@ -46,19 +30,20 @@ export function rankMessagesToLabel(
           .toSorted((a, b) => Number(a.rank === UNHEARD) - Number(b.rank === UNHEARD))
       : messages
           .map(candidateOf)
-          .filter(({ rank }) => reach === 'all' || rank < ROUTINE)
+          .filter(({ rank }) => rank < ROUTINE)
           .toSorted((a, b) => a.rank - b.rank || b.message.sentAt - a.message.sentAt);
-  return candidates.filter(({ rank }) => rank === candidates[0]?.rank).slice(0, MAX_CANDIDATES);
+  return candidates
+    .filter(({ rank }) => rank === candidates[0]?.rank)
+    .slice(0, MAX_CANDIDATES)
+    .map(({ message }) => message);
 }
 
-function rankOf(
-  { message: { exchange, glyph, to }, phrase }: LabelCandidate,
-  world: World,
-): number {
+function rankOf({ exchange, glyph, to }: StageMessage, world: World): number {
   const receiver = findServer(world, to.id);
   if (exchange.lost !== null || receiver === undefined || !isServerRunning(receiver))
     return UNHEARD;
   if (glyph.kind === 'cross') return REFUSAL;
   if (glyph.kind !== 'dot') return CONTENT;
-  return phrase.text === 'heartbeat' || phrase.text === 'received' ? ROUTINE : NEWS;
+  const { text } = messageLabelPhrase(exchange, world);
+  return text === 'heartbeat' || text === 'received' ? ROUTINE : NEWS;
 }

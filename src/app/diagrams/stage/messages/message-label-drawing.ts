@@ -3,8 +3,8 @@ import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { appendSvgMarker } from './draw-message-shapes.js';
 import { LABEL_LINE_HEIGHT_EM, type PlacedMovingMessageLabel } from './message-label-placement.js';
 import { formatSvgPoints } from './message-lanes.js';
-import type { MovableBox } from './message-separation.js';
 import type { StageMessage } from './messages-in-flight.js';
+import type { StillLabel } from './still-label-placement.js';
 
 export interface DrawnLabel {
   readonly parent: SVGGElement;
@@ -20,7 +20,6 @@ export function drawLabel(
   parent: SVGGElement,
   message: StageMessage,
   lines: readonly string[],
-  frame: MovableBox | null = null,
 ): DrawnLabel {
   const group = select(parent)
     .append('g')
@@ -28,17 +27,6 @@ export function drawLabel(
     .classed('refusal', message.glyph.kind === 'cross')
     .attr('aria-hidden', true);
   const { marker, url } = appendSvgMarker(group);
-  if (frame !== null) {
-    const { halfWidth, halfHeight } = frame;
-    marker
-      .append('rect')
-      .attr('class', 'label-frame')
-      .attr('x', -halfWidth)
-      .attr('y', -halfHeight)
-      .attr('width', 2 * halfWidth)
-      .attr('height', 2 * halfHeight)
-      .attr('rx', halfHeight / (1 + lines.length));
-  }
   for (const [i, line] of lines.entries()) {
     const offset = (i - (lines.length - 1) / 2) * LABEL_LINE_HEIGHT_EM;
     marker
@@ -56,5 +44,25 @@ export function drawLabel(
       setOpacity(opacity.toFixed(1));
     },
     remove: () => group.remove(),
+  };
+}
+
+/** Draws a label of a stopped picture into the groups of its message. Returns a function that removes it. */
+export function drawStillLabel(
+  glyphGroup: SVGGElement,
+  trailGroup: SVGGElement,
+  { message, lines, box, connector }: StillLabel,
+): () => void {
+  const line =
+    connector &&
+    select(trailGroup)
+      .append('polyline')
+      .attr('class', 'label-line')
+      .attr('points', formatSvgPoints(connector));
+  const text = drawLabel(glyphGroup, message, lines);
+  text.move({ box, opacity: 1 });
+  return () => {
+    line?.remove();
+    text.remove();
   };
 }

@@ -56,21 +56,20 @@ const SIDE_TURNS = [90, -90, 45, -45];
 const COST_PER_EM = 0.08;
 
 /**
- * Chooses the first candidate whose label would be visible, and the side with the most room during its flight.
- * Visibility is checked in the layout `still` while paused, and otherwise at the time when the message was sent.
+ * Chooses the first candidate whose label would be visible when its message is sent, and the side with the most room
+ * during its flight.
  */
 export function chooseLabel(
   candidates: readonly Omit<MovingMessageLabel, 'side'>[],
   messages: readonly StageMessage[],
   obstacles: StageObstacles,
-  still: readonly PlacedStageMessage[] | null,
 ): MovingMessageLabel | null {
   const pictureAt = (time: number, some: readonly StageMessage[]) =>
     placeMessages(some, (message) => flightProgressAt(message, time), obstacles);
   for (const { message, text } of candidates) {
     const { sentAt, arrivesAt } = message;
     const older = messages.filter((other) => other.sentAt <= sentAt);
-    const picture = still ?? pictureAt(sentAt, older);
+    const picture = pictureAt(sentAt, older);
     const labels = SIDE_TURNS.map((turn) => ({
       message,
       text,

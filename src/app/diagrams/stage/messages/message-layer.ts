@@ -1,16 +1,18 @@
 import { select } from 'd3';
+import { consistencyCheckPhrase } from '../../../../i18n/describe/message-labels.js';
+import { formatPhrase } from '../../../../i18n/phrases.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
-import type { StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
-import { rankMessagesToLabel, type MessageLabelScope } from './message-label-choice.js';
-import { drawLabel, type DrawnLabel } from './message-label-drawing.js';
+import { rankMessagesToLabel } from './message-label-choice.js';
+import { drawLabel, drawStillLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
   chooseLabel,
   placeLabel,
@@ -26,8 +28,8 @@ import {
   type PlacedStageMessage,
 } from './message-placement.js';
 import { isQueued } from './queued-messages.js';
-import { drawCauseHighlight, drawStepLabel } from './step-drawing.js';
-import { placeStepLabels, type MessageText } from './step-label-placement.js';
+import { drawCauseHighlight } from './cause-highlight.js';
+import { placeStillLabels, type MessageText } from './still-label-placement.js';
 import { formatCauseLabel, formatMessageLabel } from './step-messages.js';
 
 interface DrawnMessage {
@@ -41,7 +43,10 @@ interface DrawnMessage {
 export interface MessageLayerState extends Required<MessageFilter> {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
-  readonly labelReach: MessageLabelScope;
+  /** False if messages move too fast for anyone to read a label. */
+  readonly labelsMovingMessages: boolean;
+  /** The ID of the exchange whose request a lesson quotes, or null. */
+  readonly quoted: number | null;
   readonly vocabulary: LabelVocabulary;
 }
 
@@ -75,14 +80,14 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   let placed: readonly PlacedStageMessage[] = [];
   let placedLabel: PlacedMovingMessageLabel | null = null;
   let label: (MovingMessageLabel & DrawnLabel) | null = null;
-  let stepErasers: readonly (() => void)[] = [];
+  let stillErasers: readonly (() => void)[] = [];
 
   function syncMessages(world: World, view: MessageLayerState): void {
     const { minFlightMs, selected } = view;
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
     drawn = listDrawnMessages(geometry, world, view).map((flight) => {
       const old = previous.get(flight.key);
-      if (old?.flight.count !== flight.count || !looksSame(old.flight.exchange, flight.exchange))
+      if (old === undefined || !looksSame(old.flight, flight))
         return drawMessage(root, trails, flight, options);
       previous.delete(flight.key);
       return { ...old, flight };
@@ -111,49 +116,51 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofHighlight, labelReach, vocabulary }: MessageLayerState,
+    { ofHighlight, quoted, vocabulary }: MessageLayerState,
   ): readonly MessageText[] {
-    return rankMessagesToLabel(messages, world, ofHighlight, labelReach).map(({ message }) => ({
-      message,
-      text: formatMessageLabel(message.exchange, world, words, vocabulary),
-    }));
+    const known = messages.filter(({ from }) => !isUnknown(from.id));
+    return rankMessagesToLabel(known, world, ofHighlight).map((message) => {
+      const { exchange } = message;
+      const text =
+        exchange.id === quoted && exchange.path === '/append_entries'
+          ? formatPhrase(words.messageLabels, consistencyCheckPhrase(exchange))
+          : formatMessageLabel(exchange, world, words, vocabulary);
+      return { message, text };
+    });
   }
 
-  /**
-   * Highlights and labels the message that caused the current step. Also labels one message that was sent in the step.
-   */
-  function syncStep(world: World, view: MessageLayerState): void {
-    for (const erase of stepErasers) erase();
-    stepErasers = [];
+  /** In a stopped picture, highlights and labels the message that caused the step, and labels one more of the subject. */
+  function syncStillPicture(world: World, view: MessageLayerState): void {
+    for (const erase of stillErasers) erase();
     const { step, texts, vocabulary } = view;
-    if (step === null) return;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const cause = placed.find(({ message }) => message.part === 'cause');
     const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
-    const labels = placeStepLabels(
-      cause ? { message: cause.message, text: formatCauseLabel(step, words, vocabulary) } : null,
-      labelTextsOf(effects, world, view),
+    const labels = placeStillLabels(
+      [
+        cause && step ? [{ ...cause, text: formatCauseLabel(step, words, vocabulary) }] : [],
+        labelTextsOf(effects, world, view),
+      ],
       placed,
       { geometry, texts },
     );
-    stepErasers = [
+    stillErasers = [
       ...(cause ? [drawCauseHighlight(groupsOf(cause.message).trail, cause, geometry.em)] : []),
       ...labels.map((one) => {
         const { element, trail } = groupsOf(one.message);
-        return drawStepLabel(element, trail, one);
+        return drawStillLabel(element, trail, one);
       }),
     ];
   }
 
-  /** Chooses the label that travels with a message. A step has its own labels instead. */
+  /** Chooses the label that travels with a message. A stopped picture has its own labels instead. */
   function syncLabel(world: World, view: MessageLayerState): void {
-    const { texts, minFlightMs } = view;
+    const { texts, isStopped, labelsMovingMessages } = view;
     const messages = drawn.map(({ flight }) => flight);
-    const eligible = messages.filter(({ from, part }) => part === null && !isUnknown(from.id));
-    const candidates = labelTextsOf(eligible, world, view);
-    const still = minFlightMs === 0 ? placed : null;
-    const chosen = chooseLabel(candidates, messages, { geometry, texts }, still);
+    const candidates =
+      labelsMovingMessages && !isStopped ? labelTextsOf(messages, world, view) : [];
+    const chosen = chooseLabel(candidates, messages, { geometry, texts });
     const parent = drawn.find(({ flight }) => flight === chosen?.message)?.element;
     const isStillDrawn = label?.parent === parent && label?.text === chosen?.text;
     if (label !== null && isStillDrawn) {
@@ -185,8 +192,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       placed = placeMessages(messages, progressOf, obstacles);
       for (const [i, one] of placed.entries())
         drawn[i]?.move(one, placed, isPaused || one.message.exchange.id === view.selected);
-      if (hasChanged) syncStep(world, view);
-      if (hasChanged || isPaused) syncLabel(world, view);
+      if (hasChanged || view.isStopped) syncStillPicture(world, view);
+      if (hasChanged) syncLabel(world, view);
       placedLabel = label && placeLabel(label, placed, obstacles);
     }
     last = { world, view, time };
@@ -200,7 +207,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
 }
 
 function isSameView(a: MessageLayerState, b: MessageLayerState): boolean {
-  return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) => a[key] === b[key]);
+  return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) =>
+    key === 'ofHighlight' ? isDeepEqual(a[key], b[key]) : a[key] === b[key],
+  );
 }
 
 /** Draws a message on top of those that overlap it. A focused element is not moved, because it would lose the focus. */
@@ -215,8 +224,10 @@ function findNodeElement(page: Document, node: string): SVGElement | null {
 
 const isDeepEqual = (x: unknown, y: unknown) => x === y || JSON.stringify(x) === JSON.stringify(y);
 
-/** True if two exchanges look the same. On another branch, a different exchange can have the same number. */
-function looksSame(a: Exchange, b: Exchange): boolean {
+/** True if two messages look the same. On another branch, a different exchange can have the same number. */
+function looksSame(old: StageMessage, now: StageMessage): boolean {
+  if (old.count !== now.count || drawnScaleOf(old) !== drawnScaleOf(now)) return false;
+  const [a, b] = [old.exchange, now.exchange];
   if (a === b) return true;
   return (
     a.from === b.from &&

@@ -1,5 +1,5 @@
 import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
-import type { StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
 import type { Point } from '../geometry.js';
 import {
   drawMessageWithArrow,
@@ -30,13 +30,20 @@ export type MessageMover = (
 export function createMessageMover(
   group: SvgGroupSelection,
   trailGroup: SvgGroupSelection,
-  { exchange, lane, glyph, count }: StageMessage,
+  message: StageMessage,
   em: number,
 ): MessageMover {
+  const { exchange, lane, glyph, count } = message;
   const halo = group.append('polygon').attr('class', 'halo');
   const trail = trailGroup.append('polyline').attr('class', 'trail');
   const { marker, url } = appendSvgMarker(group);
-  const rotateArrow = drawMessageWithArrow(marker, exchange, glyph, em, count);
+  const rotateArrow = drawMessageWithArrow(
+    marker,
+    exchange,
+    glyph,
+    drawnScaleOf(message) * em,
+    count,
+  );
   const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
 
   let haloAt: Point = { x: Infinity, y: Infinity };

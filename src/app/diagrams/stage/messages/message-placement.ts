@@ -26,7 +26,7 @@ import {
   COUNT_BADGE_PX,
   messageBoundingBox,
 } from './message-shape-geometry.js';
-import type { StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
 
 /** A message's position on the stage at one point in time. */
 export interface PlacedStageMessage {
@@ -95,7 +95,14 @@ export function placeMessages(
   return bodies.map(({ message, along, isGone, onLane, start, box }) => {
     const shift = { x: box.x - start.x, y: box.y - start.y };
     const position = { x: onLane.x + shift.x, y: onLane.y + shift.y };
-    return { message, along, angle: onLane.angle, position, shift, box, isGone };
+    // A message shrinks only after it is placed, so that nothing moves when the picture stops.
+    const scale = drawnScaleOf(message);
+    const drawnBox = {
+      ...box,
+      halfWidth: scale * box.halfWidth,
+      halfHeight: scale * box.halfHeight,
+    };
+    return { message, along, angle: onLane.angle, position, shift, box: drawnBox, isGone };
   });
 }
 

@@ -10,7 +10,7 @@ import {
   type MessageShapeSize,
 } from './message-shape-geometry.js';
 
-/** Whether a message caused the current step, was sent in it, or has nothing to do with it. */
+/** In a stopped picture, a message has caused the current step, is otherwise part of the subject, or is unrelated. */
 export type MessageRoleInStep = 'cause' | 'effect' | 'unrelated';
 
 export interface StageMessage {
@@ -52,6 +52,12 @@ function chooseGlyph(exchange: Exchange, geometry: StageGeometry): MessageGlyph 
 export function isConnectionError({ phase, reply }: Exchange): boolean {
   return phase === 'reply' && reply?.failure != null && reply.failure !== 'bad-answer';
 }
+
+/** Returns the factor by which a message is drawn smaller than its `size`. */
+export const drawnScaleOf = ({ part }: StageMessage): number => (part === 'unrelated' ? 0.6 : 1);
+
+export const isMessageWithId = ({ id, phase }: Exchange, { exchange, leg }: MessageId): boolean =>
+  id === exchange && phase === leg;
 
 /** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is highlighted. */
 export function withLostMessages(

@@ -122,11 +122,21 @@ export function formatCauseLabel(
 ): string {
   const cause = findStepTriggerMessage(step);
   if (cause === null) return '';
-  const { exchange, failure } = cause;
   // Use the world before the step, because a heartbeat's label names what is new to its receiver.
-  const label =
-    failure === null
-      ? formatMessageLabel(exchange, step.before, words, vocabulary)
-      : words.messages[failure];
-  return words.messages.withRoute(...senderAndReceiver(exchange), label);
+  return cause.failure === null
+    ? formatMessageLabel(cause.exchange, step.before, words, vocabulary)
+    : words.messages[cause.failure];
+}
+
+/** Puts the sender and the receiver before that label, for a diagram in which they are hard to see. */
+export function formatCauseLabelWithRoute(
+  step: WorldsAroundStep,
+  words: Words,
+  vocabulary: LabelVocabulary,
+): string {
+  const cause = findStepTriggerMessage(step);
+  const label = formatCauseLabel(step, words, vocabulary);
+  return cause === null
+    ? ''
+    : words.messages.withRoute(...senderAndReceiver(cause.exchange), label);
 }

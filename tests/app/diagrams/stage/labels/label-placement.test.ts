@@ -87,7 +87,7 @@ const arbitraryScene = fc.integer({ min: 3, max: 9 }).chain((nodes) => {
     nodes: fc.constant(nodes),
     faults: fc.array(fault),
     serversWithClients: fc.subarray(ids),
-    selected: fc.constantFrom(null, ...ids),
+    inFocus: fc.subarray(ids),
     hasCaptionNotes: fc.boolean(),
   });
 });
@@ -170,6 +170,7 @@ describe.each([
         if (before) recent = withAnnotatedEvent(recent, before, moment);
         const scene = {
           highlight: highlightAt(recent, world, world.time),
+          inFocus: highlightAt(recent, world, world.time)?.highlightedServers ?? [],
           serversWithClients: visibleClientRequests(moment).map(({ node }) => node),
         };
         const { length } = world.servers;
@@ -197,7 +198,12 @@ describe.each([
             .filter(([a, b]) => a <= b)
             .filter((side) => {
               const world = worldAfter(nodes, { do: 'partition', groups: [[...new Set(side)]] });
-              const labels = placedLabelsOf(world, geometry, { serversWithClients: ids }, words);
+              const labels = placedLabelsOf(
+                world,
+                geometry,
+                { serversWithClients: ids, inFocus: ids },
+                words,
+              );
               const count = (wanted: string) =>
                 labels.filter(({ kind, box }) => kind === wanted && box.width > 3 * stage.em)
                   .length;
@@ -242,9 +248,10 @@ describe.each([
 });
 
 it.each(cross(range(1, 6), [LAPTOP, PROJECTOR]))(
-  'Each of %i servers has a countdown caption, in %o',
+  'Each of %i servers has room for a countdown, in %o',
   (nodes, stage) => {
     const labels = placedLabelsOf(worldAfter(nodes), geometryOf(nodes, stage), {
+      inFocus: idsOf(nodes),
       serversWithClients: stage === LAPTOP ? idsOf(nodes) : [],
     });
     expect(

@@ -1,11 +1,8 @@
 // @module-tag slow
 import { cross, max, pairs, range } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { rankMessagesToLabel } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
-import {
-  chooseLabel,
-  placeLabel,
-} from '../../../../../src/app/diagrams/stage/messages/message-label-placement.js';
+import { formatMessageLabel } from '../../../../../src/app/diagrams/stage/messages/step-messages.js';
+import { placeStillLabels } from '../../../../../src/app/diagrams/stage/messages/still-label-placement.js';
 import { mergeAlikeMessages } from '../../../../../src/app/diagrams/stage/messages/message-merging.js';
 import {
   placeMessages,
@@ -19,8 +16,7 @@ import { stageMessagesOf } from '../../../../../src/app/diagrams/stage/messages/
 
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
 import type { World } from '../../../../../src/core/simulation/world.js';
-import { enMessageLabels } from '../../../../../src/i18n/en/message-labels.js';
-import { formatPhrase } from '../../../../../src/i18n/phrases.js';
+import { en } from '../../../../../src/i18n/en/words.js';
 import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../../../../src/teaching/scenarios/play-scenario.js';
 import {
@@ -123,15 +119,11 @@ describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
   it('most frames with messages have room for one message label', () => {
     const withMessages = namesWhere(({ placed }) => placed.length > 0);
     const labelled = namesWhere(({ world, placed, obstacles }) => {
-      const messages = placed.map(({ message }) => message);
-      const candidates = rankMessagesToLabel(messages, world, [], 'all').map(
-        ({ message, phrase }) => ({
-          message,
-          text: formatPhrase(enMessageLabels, phrase),
-        }),
-      );
-      const label = chooseLabel(candidates, messages, obstacles, placed);
-      return label !== null && placeLabel(label, placed, obstacles).opacity === 1;
+      const alternatives = placed.map(({ message }) => ({
+        message,
+        text: formatMessageLabel(message.exchange, world, en, 'usual'),
+      }));
+      return placeStillLabels([alternatives], placed, obstacles).length === 1;
     });
     expect(labelled.length / withMessages.length).toBeGreaterThan(0.75);
   });

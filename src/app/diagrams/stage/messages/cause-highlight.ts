@@ -1,9 +1,7 @@
 import { range, select } from 'd3';
-import { drawLabel } from './message-label-drawing.js';
-import { formatSvgPoints, laneLength, lanePolylinePoints, pointOnTrail } from './message-lanes.js';
+import { laneLength, lanePolylinePoints, pointOnTrail } from './message-lanes.js';
 import type { PlacedStageMessage } from './message-placement.js';
 import { centerToBorderDistance } from './message-shape-geometry.js';
-import type { StepLabel } from './step-label-placement.js';
 
 /* All of these are in em. */
 const ARROW_PATH = 'M0.45,0L-0.4,-0.42L-0.2,0L-0.4,0.42Z';
@@ -46,24 +44,4 @@ export function drawCauseHighlight(
       .attr('transform', `translate(${at.x},${at.y}) rotate(${at.angle}) scale(${em})`);
   }
   return () => group.remove();
-}
-
-/** Draws a step's label into the groups of its message. Returns a function that removes it. */
-export function drawStepLabel(
-  glyphGroup: SVGGElement,
-  trailGroup: SVGGElement,
-  { message, lines, box, connector }: StepLabel,
-): () => void {
-  const line =
-    connector &&
-    select(trailGroup)
-      .append('polyline')
-      .attr('class', 'label-line')
-      .attr('points', formatSvgPoints(connector));
-  const text = drawLabel(glyphGroup, message, lines, message.part === 'cause' ? box : null);
-  text.move({ box, opacity: 1 });
-  return () => {
-    line?.remove();
-    text.remove();
-  };
 }

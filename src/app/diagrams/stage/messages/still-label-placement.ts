@@ -19,8 +19,8 @@ export interface MessageText {
   readonly text: string;
 }
 
-/** The label of a message that caused a step, or that the step has sent. */
-export interface StepLabel extends MessageText {
+/** The label of a message in a stopped picture. */
+export interface StillLabel extends MessageText {
   readonly box: MovableBox;
   /** The text, on one line or two. */
   readonly lines: readonly string[];
@@ -28,73 +28,72 @@ export interface StepLabel extends MessageText {
   readonly connector: readonly [Point, Point] | null;
 }
 
-/* All of these are in em. The label of a cause is larger, because it has a frame. */
-const CAUSE_SIZE = { padding: 0.45, halfHeight: 0.78 };
-const EFFECT_SIZE = { padding: 0.1, halfHeight: 0.58 };
-const SEARCH_REACH = 9;
+/* All of these are in em. */
+const LABEL_SIZE = { padding: 0.1, halfHeight: 0.58 };
 /** A label that is further than this from its message is joined to it by a line, if nothing is in between. */
 const MAX_UNJOINED_GAP = 0.7;
-/** The label of a sent message is left out if it would be further away than this. */
-const MAX_EFFECT_GAP = 3;
+/** A label is left out if it would be further from its message than this. */
+const MAX_GAP = 5;
 const TRAIL_HALF_WIDTH = 0.45;
 
 /** The cost per em of each flaw in a label's position. An em of distance from the message costs 1. */
-const COST = { covering: 200, coveringUnrelated: 30, onTrail: 3, nearerToOther: 2, offCentre: 0.2 };
+const COST = { covering: 200, onTrail: 3, nearerToOther: 2, offCentre: 0.2 };
 const SECOND_LINE_COST = 1;
 
 /**
- * Places up to two labels for the current step. The message that caused the step is always labelled, however crowded
- * the stage is. The second label goes to the first of `effects` (the messages sent) that has room. Playback is paused,
- * so a label can take any free position nearby.
+ * Places the labels of a stopped picture. Each group of alternatives gets one label, on the first of its messages that
+ * has room. Nothing moves, so a label can take any free position nearby.
  */
-export function placeStepLabels(
-  cause: MessageText | null,
-  effects: readonly MessageText[],
+export function placeStillLabels(
+  groups: readonly (readonly MessageText[])[],
   placed: readonly PlacedStageMessage[],
   obstacles: StageObstacles,
-): readonly StepLabel[] {
-  const labels = cause === null ? [] : [findBestPlace(cause, placed, [], obstacles).label];
-  const taken = labels.map(({ box }) => box);
-  for (const effect of effects) {
-    const { label, fits } = findBestPlace(effect, placed, taken, obstacles);
-    if (fits) return [...labels, label];
+): readonly StillLabel[] {
+  const labels: StillLabel[] = [];
+  for (const alternatives of groups) {
+    const taken = labels.map(({ box }) => box);
+    for (const alternative of alternatives) {
+      const label = findBestPlace(alternative, placed, taken, obstacles);
+      if (label === null) continue;
+      labels.push(label);
+      break;
+    }
   }
   return labels;
 }
 
+/** Returns null if the label would cover something, or would not clearly belong to its message. */
 function findBestPlace(
   { message, text }: MessageText,
   placed: readonly PlacedStageMessage[],
   taken: readonly MovableBox[],
   obstacles: StageObstacles,
-): { readonly label: StepLabel; readonly fits: boolean } {
+): StillLabel | null {
   const { em, outerRadius } = obstacles.geometry;
   const own = placed.find((one) => one.message === message) as PlacedStageMessage;
-  const boxesOf = (...parts: readonly StageMessage['part'][]): readonly MovableBox[] =>
-    placed.filter((one) => parts.includes(one.message.part)).map(({ box }) => box);
-  const ofStep = [...boxesOf('cause', 'effect'), ...taken];
-  const unrelated = boxesOf('unrelated');
-  const rivals = boxesOf(message.part === 'cause' ? 'effect' : 'cause');
+  const occupied = [...placed.map(({ box }) => box), ...taken];
+  const rivals = placed
+    .filter(({ message: { part } }) => part !== message.part && part !== 'unrelated')
+    .map(({ box }) => box);
   const trail = placed.flatMap((one) => (one.message.part === 'cause' ? trailBoxes(one, em) : []));
 
   const gapTo = (others: readonly MovableBox[], box: MovableBox): number =>
     others.reduce((gap, other) => Math.min(gap, gapBetween(box, other) / em), Infinity);
   const clearanceOf = (box: MovableBox): number =>
-    Math.min(gapToObstacles(box, obstacles, outerRadius) / em, gapTo(ofStep, box));
+    Math.min(gapToObstacles(box, obstacles, outerRadius) / em, gapTo(occupied, box));
   const distanceOf = (box: MovableBox): number => gapBetween(box, own.box) / em;
   const costs: readonly PositionCost[] = [
     (box) =>
       distanceOf(box) +
       (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em,
     (box) => COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)),
-    (box) => COST.coveringUnrelated * Math.max(0, SEPARATION_EM - gapTo(unrelated, box)),
     (box) => COST.nearerToOther * Math.max(0, distanceOf(box) + SEPARATION_EM - gapTo(rivals, box)),
     (box) => COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)),
   ];
 
   const forms = lineBreaksOf(text).map((lines) => {
     const start = labelBoxOn(own, lines, em);
-    const reach = (message.part === 'cause' ? SEARCH_REACH : MAX_EFFECT_GAP) * em + start.halfWidth;
+    const reach = MAX_GAP * em + start.halfWidth;
     const { box, cost } = findLowestCostBoxPosition(start, reach, obstacles.geometry, costs);
     return { lines, box, cost: cost + SECOND_LINE_COST * (lines.length - 1) };
   });
@@ -104,11 +103,8 @@ function findBestPlace(
   const connector = isAdjacent
     ? null
     : findConnector(box, own.position, [...rivals, ...taken], obstacles);
-  const isAttached = isAdjacent || (connector !== null && gap <= MAX_EFFECT_GAP);
-  return {
-    label: { message, text, lines, box, connector },
-    fits: isAttached && Math.min(clearanceOf(box), gapTo(unrelated, box)) >= 0,
-  };
+  const isAttached = isAdjacent || (connector !== null && gap <= MAX_GAP);
+  return isAttached && clearanceOf(box) >= 0 ? { message, text, lines, box, connector } : null;
 }
 
 /** Lists the ways to write a label: on one line, after a break at its colon, and on two lines of similar length. */
@@ -127,11 +123,11 @@ const widthOfLines = (lines: readonly string[], em: number): number =>
   Math.max(...lines.map((line) => textWidth(line, em, 'bold')));
 
 function labelBoxOn(
-  { message, position }: PlacedStageMessage,
+  { position }: PlacedStageMessage,
   lines: readonly string[],
   em: number,
 ): MovableBox {
-  const { padding, halfHeight } = message.part === 'cause' ? CAUSE_SIZE : EFFECT_SIZE;
+  const { padding, halfHeight } = LABEL_SIZE;
   return {
     ...position,
     halfWidth: widthOfLines(lines, em) / 2 + padding * em,
@@ -145,7 +141,7 @@ function findConnector(
   to: Point,
   others: readonly MovableBox[],
   obstacles: StageObstacles,
-): StepLabel['connector'] {
+): StillLabel['connector'] {
   const from = {
     x: Math.max(x - halfWidth, Math.min(x + halfWidth, to.x)),
     y: Math.max(y - halfHeight, Math.min(y + halfHeight, to.y)),
