@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { chooseCaptionDetail } from '../../../src/app/diagrams/stage/caption-detail.js';
-import { drawnClients } from '../../../src/app/diagrams/stage/clients/use-visible-clients.js';
+import {
+  drawnClients,
+  visibleClients,
+} from '../../../src/app/diagrams/stage/clients/use-visible-clients.js';
 import { listDrawnMessages } from '../../../src/app/diagrams/stage/messages/drawn-messages.js';
 import { drawnScaleOf } from '../../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
@@ -102,7 +105,7 @@ describe('A stopped picture', () => {
   });
 });
 
-describe('A client that gave up some time ago', () => {
+describe('A client that got no answer', () => {
   function pageWithOldClient() {
     const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
     page.dispatch(timeOut('S1'));
@@ -121,6 +124,12 @@ describe('A client that gave up some time ago', () => {
     expect(commandsOn(page)).toEqual([]);
     page.select({ kind: 'node', id: 'S1' });
     expect(commandsOn(page)).toEqual(['SET x = 1']);
+  });
+
+  it('leaves at the next fault, although its request has only just ended', async () => {
+    const page = await openStep('own-term', 4);
+    expect(visibleClients(page.store.getState())).toHaveLength(1);
+    expect(commandsOn(page)).toEqual([]);
   });
 
   it('stays while a lesson asks about it', async () => {

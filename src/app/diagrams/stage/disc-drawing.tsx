@@ -42,6 +42,9 @@ export function DiscDrawing({
   const detailBaseline = idBaseline + 1.12 * detailSize;
   const detailRoom = 2 * halfChord(disc, detailBaseline);
   const fits = (text: string) => textWidth(text, detailSize, 'bold') < 0.9 * detailRoom;
+  const detail = details.find(fits) ?? details.at(-1) ?? '';
+  // The last version is condensed if it would cross the rim.
+  const isCondensed = textWidth(detail, detailSize, 'bold') > detailRoom;
   return (
     <g transform={`translate(${spot.x},${spot.y})`}>
       <circle className="halo" r={outerRadius + HALO_WIDTH_EM * em} />
@@ -63,8 +66,13 @@ export function DiscDrawing({
         {spot.id}
       </text>
       {hasTwoLines && (
-        <text className="term" y={detailBaseline} fontSize={detailSize}>
-          {details.find(fits) ?? details.at(-1)}
+        <text
+          className="term"
+          y={detailBaseline}
+          fontSize={detailSize}
+          {...(isCondensed && { textLength: detailRoom, lengthAdjust: 'spacingAndGlyphs' })}
+        >
+          {detail}
         </text>
       )}
     </g>

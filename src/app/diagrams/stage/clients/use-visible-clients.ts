@@ -3,8 +3,10 @@ import {
   VISIBLE_AFTER_REPLY_MS,
   visibleClientRequests,
   type TrackedClientRequest,
+  type TrackedClientResult,
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
+import { isAction, recentFacts } from '../../../../teaching/explain/recent-facts.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 import type { Subject } from '../../subject/subject.js';
@@ -30,8 +32,9 @@ export function useDrawnClients(subject: Subject): readonly TrackedClientRequest
 }
 
 /**
- * Lists the visible clients, without one that gave up some time ago. That client is drawn only if the text is about it,
- * or if the user has selected it or its server, so that its request can still be retried.
+ * Lists the clients that wait, or whose request has just ended. The next action, other than a request, also ends their
+ * stay. Any other visible client is drawn only if the text is about a client, or if the user has selected it or its
+ * server, so that its request can still be retried.
  */
 export function drawnClients(
   state: AppState,
@@ -41,9 +44,13 @@ export function drawnClients(
   const isSelected = (node: NodeId): boolean =>
     (selection?.kind === 'node' && selection.id === node) ||
     (selection?.kind === 'clients' && selection.node === node);
+  const hasJustEnded = (end: TrackedClientResult): boolean =>
+    ageOf(end, moment) < resultDisplayMs(state) &&
+    ![...recentFacts(moment, end.event)].some(
+      (timed) => isAction(timed) && timed.fact.kind !== 'client-asked',
+    );
   return visibleClients(state).filter(
-    ({ node, end }) =>
-      end === null || ageOf(end, moment) < resultDisplayMs(state) || hasClient || isSelected(node),
+    ({ node, end }) => end === null || hasClient || isSelected(node) || hasJustEnded(end),
   );
 }
 
