@@ -76,9 +76,9 @@ for (const [width, height] of [
     await app.open();
     await hideDrawings(page);
     const scenarios = SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name));
-    const { covered, overwrites } = await page.evaluate(findCoveredEntries, scenarios);
+    const { covered, marked } = await page.evaluate(findCoveredEntries, scenarios);
     expect(covered).toEqual([]);
-    expect(overwrites).toBeGreaterThan(0);
+    expect(marked).toBeGreaterThan(0);
   });
 }
 

@@ -52,7 +52,7 @@ for (const { name, presents, ...viewport } of SCREENS) {
         await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
         await expect(
           page
-            .locator('.struck:not(.corner, .in-slot), .deleted-entries')
+            .locator('.struck:not(.listed, .in-slot), .deleted-entries')
             .filter({ hasText: lost }),
         ).toBeVisible();
         await expect(app.logRow('S1')).toContainText(kept, visible);

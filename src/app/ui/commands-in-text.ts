@@ -1,4 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
+import type { Entry } from '../../core/raft/log.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { commandInSentence, shortCommand } from '../../i18n/short-command-formats.js';
 import { recentCalls } from '../../core/history/client-calls.js';
@@ -51,7 +52,10 @@ export function entryOfCommand(
   return { term, state: isCommitted ? 'committed' : 'stored' };
 }
 
-const recentEntries = ({ world }: Moment) =>
+/** Lists the latest entries of all logs, each with the commitIndex of its server. */
+export const recentEntries = ({
+  world,
+}: Moment): readonly { entry: Entry; index: number; commitIndex: number }[] =>
   world.servers.flatMap(({ node: { log, commitIndex } }) => {
     const from = Math.max(log.start, log.length - MAX_ITEMS_SEARCHED) + 1;
     return log.slice(from).map((entry, i) => ({ entry, index: from + i, commitIndex }));

@@ -161,7 +161,7 @@ export const enHelp = {
     },
     log: {
       title: 'Log',
-      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is hollow and dashed until this server learns that it is committed, and is then filled in. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Both also appear while a log is being repaired. Click a collapsed part of a long log to expand it.',
+      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is hollow and dashed until this server learns that it is committed, and is then filled in. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Each also appears when the text is about it. Click a collapsed part of a long log to expand it.',
     },
     time: {
       title: 'Timeline and Space-time',

@@ -278,6 +278,7 @@ export const en = {
     commit: 'commit',
     match: 'match',
     next: 'next',
+    markOf: (mark: string, id: string) => `${mark} for ${id}`,
     empty: 'No entries yet.',
     noEntry: 'none',
     deleted: 'deleted',

@@ -16,7 +16,7 @@ const geometry = {
   logs: servers.map(({ id, node }) => ({ node: id, length: node.log.length })),
   rows: layOutRows(300, 14, servers.length),
   columns: layOutColumns(findImportantLogIndexes(servers, []), span.width, 14),
-  spans: { term: span, vote: span, cells: span },
+  spans: { term: span, vote: span, cells: span, row: span },
   em: 14,
 };
 

@@ -1,9 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
-import { findServer } from '../../../src/core/simulation/world.js';
 import {
   indexRangePixelBounds,
   CELL_WIDTH_EM,
@@ -12,9 +10,8 @@ import {
 } from '../../../src/app/diagrams/log/log-columns.js';
 import { cellWidthForCommands, layOutCell } from '../../../src/app/diagrams/log/cell-layout.js';
 import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
-import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/is-repairing-follower-log.js';
-import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
-import { applyUserCommand, playFor } from '../../support/moments.js';
+import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
+import { layOutLogRows, layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 
 const EM = 14;
 /** The room for cells, in px. */
@@ -27,7 +24,6 @@ function withLog(terms: readonly number[]): RaftServer {
   return { ...empty, node: { ...empty.node, log } };
 }
 
-const server = ({ world }: Moment, id: string) => findServer(world, id) as RaftServer;
 const repeat = (term: number, count: number) => Array.from({ length: count }, () => term);
 const foldsOf = ({ ranges }: LogColumns) => ranges.filter(({ from, to }) => from < to);
 const isUnfolded = ({ ranges }: LogColumns, index: number) =>
@@ -167,29 +163,45 @@ it('The rows of one to nine servers fit, and each cell fits in its row', () => {
   );
 });
 
-const repaired = (now: Moment) =>
-  ['S2', 'S3'].filter((id) => isRepairingFollowerLog(server(now, 'S1'), server(now, id)));
+it.each([
+  { length: 6, widthEm: 13.8, isTall: true },
+  { length: 6, widthEm: 16, isTall: false },
+  { length: 9, widthEm: 15.6, isTall: false },
+  { length: 30, widthEm: 16, isTall: true },
+])(
+  'Discussed entries keep their commands before older ones do: %o',
+  ({ length, widthEm, isTall }) => {
+    const empty = withLog([]);
+    const log = Log.of(
+      repeat(7, length).map((term, i) => ({ term, command: `SET x = ${i + 10}` })),
+    );
+    const height = { isTall, maxLines: isTall ? 2 : 1 };
+    const discussed = [length, 3];
+    const { x } = layOutPanelColumns(
+      {
+        servers: [{ ...empty, node: { ...empty.node, log } }],
+        mentioned: [],
+        discussed,
+        strikes: [],
+        opened: null,
+      },
+      { ...height, width: widthEm, em: 1, isPicture: false },
+    );
+    for (const index of discussed) {
+      const cell = layOutCell('x=10', 7, { ...height, widthEm: x(index) - x(index - 1) });
+      expect(cell.className).not.toContain('term-only');
+    }
+  },
+);
 
-it('A repair lasts from the restart of a follower that is behind until the leader knows that it has caught up', () => {
-  let moment = playFor(
-    applyUserCommand(createFirstMoment({ seed: 1 }), { do: 'time-out', node: 'S1' }),
-    200,
-  );
-  moment = applyUserCommand(moment, { do: 'kill', node: 'S3' });
-  for (let i = 1; i <= 3; i++) {
-    moment = applyUserCommand(moment, { do: 'request', to: 'S1', command: `SET x = ${i}` });
-    for (; server(moment, 'S2').node.commitIndex < i; moment = nextMoment(moment))
-      expect(repaired(moment)).toEqual([]);
+it('Rows never touch, and marks move no row', () => {
+  for (let height = 4; height < 30; height += 0.1) {
+    const [plain, marked] = [layOutLogRows(height, 1, 5, false), layOutLogRows(height, 1, 5, true)];
+    expect(plain.row - plain.cell).toBeGreaterThan(0.14);
+    expect(marked.row).toBe(plain.row);
+    expect(marked.cell).toBeGreaterThan(0.9);
+    expect(marked.row - marked.cell).toBeGreaterThan(marked.namesMarks ? 1 : 0.14);
   }
-  moment = applyUserCommand(moment, { do: 'restart', node: 'S3' });
-  for (
-    ;
-    server(moment, 'S1').node.leadership?.matchIndex['S3'] !== 3;
-    moment = nextMoment(moment)
-  ) {
-    expect(repaired(moment)).toEqual(['S3']);
-  }
-  expect(repaired(moment)).toEqual([]);
 });
 
 it.each([true, false])(

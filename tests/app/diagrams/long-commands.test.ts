@@ -45,7 +45,13 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     named?: number,
   ) =>
     layOutPanelColumns(
-      { servers, mentioned, named, strikes: [], opened: null },
+      {
+        servers,
+        mentioned,
+        discussed: named === undefined ? [] : [named],
+        strikes: [],
+        opened: null,
+      },
       { ...rows, width, em: 1, isPicture: false },
     );
 

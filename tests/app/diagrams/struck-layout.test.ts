@@ -21,8 +21,9 @@ const logWith = (command: string) => Log.of(range(strike!.index).map(() => ({ te
 
 it.each([
   [5, true, 'hanging x=2 t2,in-slot y=2 t2'],
-  [5, false, 'corner x=2 t2,in-slot y=2 t2'],
-  [2, false, 'corner t2,in-slot t2'],
+  [5, false, 'listed x=2 t2,in-slot y=2 t2'],
+  [2, true, 'listed t2,in-slot t2'],
+  [2, false, 'listed t2,in-slot t2'],
 ])('Slots of %s em (tall: %s) show all deleted entries', (slotEm, isTall, forms) => {
   const columns = layOutColumns(
     { length: 6, compacted: 0, pinned: [], breaks: [] },
@@ -33,33 +34,11 @@ it.each([
     columns,
     maxLines: 1,
     isTall,
+    canHang: isTall,
     em: EM,
   });
   expect(placed.map(({ form, text }) => `${form} ${text}`).join()).toBe(forms);
 });
-
-it.each([
-  [5.5, 10.5],
-  [4.5, 0],
-])(
-  'At nextIndex, a struck-out entry in a slot of %s em keeps its text and leaves %s px free',
-  (slotEm, spared) => {
-    const columns = layOutColumns(
-      { length: 6, compacted: 0, pinned: [], breaks: [] },
-      6 * slotEm * EM,
-      EM,
-    );
-    const next = strike!.index;
-    const [placed] = layOutStruckOutEntries(strike!, logWith('SET x = 3'), {
-      columns,
-      maxLines: 1,
-      isTall: true,
-      em: EM,
-      next,
-    });
-    expect(placed).toMatchObject({ text: 'x=2 t2', spared });
-  },
-);
 
 it.each([true, false])(
   'A column with room shows a deleted entry beside its replacement (tall: %s)',
@@ -69,13 +48,14 @@ it.each([true, false])(
       200,
     ).store.getState();
     const columns = layOutPanelColumns(
-      { servers: moment.world.servers, mentioned: [], strikes, opened: null },
+      { servers: moment.world.servers, mentioned: [], discussed: [], strikes, opened: null },
       { ...layOutRows(isTall ? 20 : 5, 1, 3), width: 34 * EM, em: EM, isPicture: false },
     );
     const [placed] = layOutStruckOutEntries(strike!, logWith('SET x = 3'), {
       columns,
       maxLines: 1,
       isTall,
+      canHang: isTall,
       em: EM,
     });
     expect(placed).toMatchObject({ form: 'side-by-side', text: 'x=2 t2' });
@@ -95,6 +75,7 @@ it.each(['SET d = 5', 'SET x = 100', 'SET owner = alice', ''])(
           ...rows,
           columns,
           em: 1,
+          canHang: rows.isTall,
         })[0]!;
         if (taken === 0) continue;
         const { className, lines } = layOutCell(text, 3, { ...rows, widthEm: slotEm - taken });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { interpolateRgb, lab, range, rgb } from 'd3';
+import { hcl, interpolateRgb, lab, range, rgb } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { termColorClass } from '../../../src/app/ui/formatting.js';
 
@@ -15,6 +15,8 @@ const MAX_HOLLOW_DIFFERENCE = 8;
 const MIN_STRIPE_DIFFERENCE = 8;
 /** The distance in CIELAB. */
 const MIN_COLOR_DIFFERENCE = 15;
+/** In degrees. Two shades of blue are about 20 apart. */
+const MIN_HUE_DIFFERENCE = 30;
 /** WCAG 1.4.3 and 1.4.11. */
 const MIN_CONTRAST = { text: 4.5, line: 3 };
 
@@ -49,13 +51,18 @@ describe.each([
     return Math.max(...both) / Math.min(...both);
   }
 
-  it.each(TERMS)('entries of term %i differ from the next term’s, also in greyscale', (term) => {
-    for (const state of ['', '-edge']) {
-      const pair = [`t${term}${state}`, `t${(term % 6) + 1}${state}`] as const;
-      expect(greyDifference(...pair)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
-      expect(colorDifference(...pair)).toBeGreaterThan(MIN_COLOR_DIFFERENCE);
-    }
-  });
+  it.each(TERMS)(
+    'entries of term %i differ from the next term’s in hue, and in greyscale',
+    (term) => {
+      for (const state of ['', '-edge']) {
+        const pair = [`t${term}${state}`, `t${(term % 6) + 1}${state}`] as const;
+        expect(greyDifference(...pair)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
+        expect(colorDifference(...pair)).toBeGreaterThan(MIN_COLOR_DIFFERENCE);
+        const turn = Math.abs(hcl(token(pair[0])).h - hcl(token(pair[1])).h);
+        expect(Math.min(turn, 360 - turn)).toBeGreaterThan(MIN_HUE_DIFFERENCE);
+      }
+    },
+  );
 
   it.each(TERMS)(
     'a stored entry of term %i is nearly hollow, unlike a committed one of any term',

@@ -2,8 +2,8 @@
 
 interface CoveredEntries {
   readonly covered: readonly string[];
-  /** The number of stops with both a deleted entry and a nextIndex in one row. */
-  readonly overwrites: number;
+  /** The number of stops with a mark for nextIndex. */
+  readonly marked: number;
 }
 
 /** Lists the entries that a marker covers at any stop of the scenarios. It runs inside the page. */
@@ -37,7 +37,7 @@ export async function findCoveredEntries(scenarios: readonly string[]): Promise<
       .map(({ textContent }) => `${markers} covers ${textContent}`);
 
   const covered: string[] = [];
-  let overwrites = 0;
+  let marked = 0;
   for (const name of scenarios) {
     location.hash = `scenario=${name}`;
     do await frame();
@@ -47,10 +47,10 @@ export async function findCoveredEntries(scenarios: readonly string[]): Promise<
       for (const key of ['PageDown', 'PageDown'])
         document.dispatchEvent(new KeyboardEvent('keydown', { key }));
       await frame();
-      if (has('.log-mark.next ~ .struck')) overwrites++;
-      const texts = '.log-cells :is(.cell, .struck:not(.corner)) :is(code, small, b)';
+      if (has('.log-mark.next')) marked++;
+      const texts = '.log-cells :is(.cell, .struck:not(.listed)) :is(code, small, b)';
       const found = [
-        ...coveredBy('.log-mark.next', '.struck.hanging > div', boxOf),
+        ...coveredBy('.log-mark b', `${texts}, .log-vote b, .log-verdict b`, lettersOf),
         ...coveredBy('.log-mark.next', texts, lettersOf),
         ...coveredBy('.log-mark.match', texts, lettersOf),
         ...coveredBy('.log .badge circle', texts, lettersOf),
@@ -58,5 +58,5 @@ export async function findCoveredEntries(scenarios: readonly string[]): Promise<
       covered.push(...found.map((fault) => `${name}, stop ${stop}: ${fault}`));
     }
   }
-  return { covered, overwrites };
+  return { covered, marked };
 }

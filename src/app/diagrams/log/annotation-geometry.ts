@@ -23,7 +23,7 @@ export interface LogGeometry {
   readonly logs: readonly { readonly node: NodeId; readonly length: number }[];
   readonly rows: RowLayout;
   readonly columns: LogColumns;
-  readonly spans: Readonly<Record<'term' | 'vote' | 'cells', ColumnSpan>>;
+  readonly spans: Readonly<Record<'term' | 'vote' | 'cells' | 'row', ColumnSpan>>;
   readonly em: number;
 }
 
@@ -59,10 +59,12 @@ const MAX_JOINED_CHECKS = 3;
  */
 export const SIDE_BADGE_MIN_CELL_WIDTH_EM = 5;
 const BADGE_RADIUS_EM = { side: 0.48, corner: 0.46, dot: 0.22 } as const;
-const BALLOT_WIDTH_EM = 2.1;
+const [BALLOT_WIDTH_EM, EMPTY_LOG_WIDTH_EM] = [2.1, 1.3];
+/** How far a yellow background extends above and below its cell, in px, if the rows are far enough apart. */
+const SPOT_MARGIN_PX = 3;
 
 /**
- * Returns the box of a server's cell, term or vote, or null if it is not drawn. The first slot represents an empty log.
+ * Returns the box of a server's cell, term or vote, or null if it is not drawn. A sliver represents an empty log.
  */
 function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box | null {
   const { logs, rows, columns, spans, em } = geometry;
@@ -77,6 +79,12 @@ function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box 
     return { x: spans.vote.left + (spans.vote.width - width) / 2, width, ...vertical };
   }
   const index = Math.max(1, column);
+  if (index === 1 && logs[row]?.length === 0)
+    return {
+      x: spans.cells.left,
+      width: Math.min(columns.x(1), EMPTY_LOG_WIDTH_EM * em),
+      ...vertical,
+    };
   const range = columns.ranges.find(({ from, to }) => from <= index && index <= to);
   if (range === undefined) return null;
   const { left, width } = indexRangePixelBounds(columns, range);
@@ -151,8 +159,13 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
   const plainSpots = annotations
     .flatMap((annotation) => annotationSymbolPositions(annotation, rows).spots ?? [])
     .flatMap((place) => boxOf(place, geometry) ?? []);
+  const margin = Math.min(SPOT_MARGIN_PX, (geometry.rows.row - geometry.rows.cell) / 2 - 1);
   return {
-    spots: [...all.map(({ box }) => box), ...plainSpots],
+    spots: [...all.map(({ box }) => box), ...plainSpots].map((box) => ({
+      ...box,
+      y: box.y - margin,
+      height: box.height + 2 * margin,
+    })),
     emptySlots: all.filter(isEmpty).map(({ box }) => box),
     lines: placed.flatMap((chain) => {
       const [first, last] = [chain[0], chain.at(-1)];

@@ -18,9 +18,6 @@ export function SpotlightLayer({ checkedColumn, events }: PlacedHighlight) {
   );
 }
 
-/** How far a yellow background extends above and below its cell, in px. */
-const SPOT_MARGIN_PX = 3;
-
 function EventSpots({ spots, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
@@ -30,9 +27,9 @@ function EventSpots({ spots, isLatest }: EventAnnotations) {
           key={`${x} ${y}`}
           className="spot"
           x={x - 1}
-          y={y - SPOT_MARGIN_PX}
+          y={y}
           width={width + 2}
-          height={height + 2 * SPOT_MARGIN_PX}
+          height={height}
           rx="7"
         />
       ))}

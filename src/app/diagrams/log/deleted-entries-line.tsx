@@ -1,8 +1,7 @@
 import { groups } from 'd3';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
 import { useWords } from '../../ui/app-context.js';
-import { termColorClass } from '../../ui/formatting.js';
-import { StrikeLine } from './struck-entry.js';
+import { termHueClass } from '../../ui/formatting.js';
 import { cellCommandOf } from './struck-layout.js';
 
 /** The most entries that are listed for one deletion. The rest are counted. */
@@ -44,9 +43,8 @@ function DeletedEntries({ index: first, entry, following }: DeletionAnnotation) 
   return (
     <>
       {entries.slice(0, MAX_LISTED).map((one) => (
-        <code key={one.index} className={`log-entry ${termColorClass(one.term)}`}>
+        <code key={one.index} className={`log-entry ${termHueClass(one.term)}`}>
           {cellCommandOf(one, one.index) || `t${one.term}`}
-          <StrikeLine />
         </code>
       ))}
       {entries.length > MAX_LISTED && `+${entries.length - MAX_LISTED}`}

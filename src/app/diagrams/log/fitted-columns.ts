@@ -14,8 +14,8 @@ import {
 export interface ColumnNeeds {
   /** The indexes whose commands matter most, the most important first. */
   readonly featured: readonly number[];
-  /** The index of the entry that the headline names, which gets room before any other. */
-  readonly named: number | null;
+  /** The indexes of the entries under discussion, which get room before any other. */
+  readonly discussed: readonly number[];
   readonly widthsAt: (index: number) => CellWidths;
 }
 
@@ -31,7 +31,7 @@ const SHORT_LOG_LENGTH = 6;
 const ROOM_EM = { fold: 2.3, foldWithWord: 3.8, snapshot: 3.5, padding: 0.8 } as const;
 
 /**
- * Lays out columns of different widths, for logs with long commands. It starts with as many entries collapsed as
+ * Lays out columns of different widths, for logs whose commands do not fit otherwise. It starts with as many entries collapsed as
  * possible, and then grants requests for room in order of importance while they fit into `width` px.
  */
 export function layOutFittedColumns(
@@ -61,8 +61,8 @@ export function layOutFittedColumns(
     return fits;
   }
 
-  const { featured, named, widthsAt } = needs;
-  if (named !== null) grantIfFits([[named, widthsAt(named).command]]);
+  const { featured, discussed, widthsAt } = needs;
+  for (const index of discussed) grantIfFits([[index, widthsAt(index).command]]);
   const paddedWidthAt = (index: number) => widthsAt(index).entry + ROOM_EM.padding;
   const newestFirst = range(length, Math.max(compacted, length - MEASURED_ENTRIES), -1);
   const isShortAndWhole =

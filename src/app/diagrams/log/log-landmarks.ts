@@ -43,7 +43,7 @@ export function findImportantLogIndexes(
 }
 
 /** The first index at which two logs have different entries, or null. */
-export function firstConflictOf(a: Log, b: Log): number | null {
+function firstConflictOf(a: Log, b: Log): number | null {
   const end = Math.min(a.length, b.length) + 1;
   // A binary search works, because by the Log Matching Property all entries after a difference also differ.
   const index = binarySearch(

@@ -2,10 +2,18 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { LogColumns } from './log-columns.js';
 import type { CellHeight } from './row-layout.js';
 
+/** A leader's nextIndex and matchIndex for one follower. A variable that is not drawn is undefined. */
+export interface IndexMarks {
+  readonly leader: string;
+  readonly next: number | undefined;
+  readonly match: number | undefined;
+}
+
 export interface LogRowProps extends CellHeight {
   readonly server: RaftServer;
-  /** The leader whose matchIndex and nextIndex for this follower are shown under the row. */
-  readonly leader: RaftServer | null;
+  readonly marks: IndexMarks | null;
+  /** True if the gap under the row has room for the names of the marks. */
+  readonly namesMarks: boolean;
   readonly columns: LogColumns;
   /** The length of the longest log. */
   readonly length: number;

@@ -38,6 +38,7 @@ interface Props extends LogRowProps, LessonAids {
   readonly memoryOnly?: MemoryOnlyState | null | undefined;
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
+  readonly canHang?: boolean;
   readonly isSpotted?: boolean;
   /** The event being animated, if it moves something in this row. */
   readonly moving?: AnnotatedEvent | undefined;
@@ -46,7 +47,17 @@ interface Props extends LogRowProps, LessonAids {
 
 /** One server's persistent state, as in Figure 2, and its commitIndex. */
 export const LogRow = memo(function LogRow(props: Props) {
-  const { server, leader, columns, isTall, maxLines, onOpenFold, behind = 0 } = props;
+  const {
+    server,
+    marks,
+    namesMarks,
+    canHang = false,
+    columns,
+    isTall,
+    maxLines,
+    onOpenFold,
+    behind = 0,
+  } = props;
   const {
     length,
     isSpotted = false,
@@ -66,8 +77,6 @@ export const LogRow = memo(function LogRow(props: Props) {
   const isSelected = useAppState(
     ({ selection }) => selection?.kind === 'node' && selection.id === id,
   );
-  const next = unrecorded.has('nextIndex') ? undefined : leader?.node.leadership?.nextIndex[id];
-  const hasIndexMarkers = leader && next !== undefined;
   const pointed = usePointedName();
   const motion = useHighlightAnimation<HTMLLIElement>(moving !== undefined);
   const annotations = moving?.annotations.filter((annotation) => annotation.node === id) ?? [];
@@ -78,7 +87,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const em = useRootFontSizePx();
   const struck = strike
-    ? layOutStruckOutEntries(strike, log, { columns, isTall, maxLines, em, next })
+    ? layOutStruckOutEntries(strike, log, { columns, isTall, maxLines, em, canHang })
     : [];
   function renderMissing({ from }: IndexRange) {
     if (from <= log.length + behind) return null;
@@ -117,9 +126,9 @@ export const LogRow = memo(function LogRow(props: Props) {
             })}
           />
         )}
-        {hasIndexMarkers && (
+        {marks && (
           <MatchAndNextIndexMarkers
-            {...{ leader, columns, length, struck }}
+            {...{ marks, namesMarks, columns, length }}
             follower={id}
             slidesFrom={annotations.find((annotation) => annotation.kind === 'next-index')?.before}
           />
@@ -134,7 +143,7 @@ export const LogRow = memo(function LogRow(props: Props) {
         {behind > 0 && !struck.some(({ form }) => form === 'in-slot') && (
           <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />
         )}
-        {hasIndexMarkers && <ConflictRangeBracket follower={id} columns={columns} />}
+        {marks?.next !== undefined && <ConflictRangeBracket follower={id} columns={columns} />}
       </div>
       <div className="log-ends" aria-hidden="true">
         {isServerRunning(server) ? knownCommitIndex : <small>–</small>}
@@ -148,8 +157,8 @@ export const LogRow = memo(function LogRow(props: Props) {
 
 function areRowsEqual(before: Props, after: Props): boolean {
   return arePropsEqualIgnoringTimers(
-    { ...before, columns: before.columns.key },
-    { ...after, columns: after.columns.key },
+    { ...before, columns: before.columns.key, marks: JSON.stringify(before.marks) },
+    { ...after, columns: after.columns.key, marks: JSON.stringify(after.marks) },
   );
 }
 

@@ -1,4 +1,4 @@
-import { max, range } from 'd3';
+import { max, range, sum } from 'd3';
 import { NO_OP_COMMAND } from '../../../core/raft/leader.js';
 import { isSameEntry, type Entry } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -13,6 +13,7 @@ import {
 } from './cell-layout.js';
 import { layOutFittedColumns } from './fitted-columns.js';
 import {
+  CELL_WIDTH_EM,
   indexRangePixelBounds,
   layOutColumns,
   placeColumns,
@@ -28,8 +29,8 @@ export interface LogPanelContent {
   readonly servers: readonly RaftServer[];
   /** The indexes that the current event or its causes are about. */
   readonly mentioned: readonly number[];
-  /** The index of the entry that the headline names. */
-  readonly named?: number | undefined;
+  /** The indexes of the entries under discussion, the most important first. */
+  readonly discussed: readonly number[];
   readonly strikes: readonly DeletionAnnotation[];
   /** The first index of the collapsed range that the user expanded. */
   readonly opened: number | null;
@@ -45,13 +46,17 @@ export interface LogPanelSpace extends CellHeight {
 
 /**
  * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
- * visible is long, or a deleted entry stands beside its replacement.
+ * visible is long, a discussed entry needs more room, or a deleted entry stands beside its replacement.
  */
 export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpace): LogColumns {
-  const { servers, mentioned, named = 0, strikes, opened } = content;
+  const { servers, mentioned, strikes, opened } = content;
   const { width, em, isPicture } = space;
   const struck = strikes.map(({ index }) => index);
-  const landmarks = findImportantLogIndexes(servers, [...mentioned, ...struck]);
+  const landmarks = findImportantLogIndexes(servers, [
+    ...mentioned,
+    ...content.discussed,
+    ...struck,
+  ]);
   const { length, pinned } = landmarks;
   const expanded = opened === null ? [] : [opened, opened + 1];
   const newest = range(Math.max(0, length - MEASURED_ENTRIES) + 1, length + 1);
@@ -60,14 +65,23 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) =>
       cellCommandOf(one, index),
     );
-  if (!indexes.some((index) => textsAt(index).some(isLongCommand))) {
+  const discussed = content.discussed.filter((index) => textsAt(index).some((text) => text !== ''));
+  const hasLongCommands = indexes.some((index) => textsAt(index).some(isLongCommand));
+  if (!hasLongCommands) {
     const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
-    return widenReplaced(
+    const even = widenReplaced(
       layOutColumns(landmarks, width, em, opened, minCellEm),
       length,
       strikes,
       width,
     );
+    const needed = discussed.map(
+      (index) => [index, measureColumn(content, index, space, false).entry * em] as const,
+    );
+    const columns = widenDiscussed(even, new Map(needed), space);
+    if (columns !== null) return columns;
+    // A figure whose entries have only terms is recognizable only whole.
+    if (textsAt(1).includes('')) return even;
   }
 
   const disputed = indexes.filter((index) => textsAt(index).length > 1);
@@ -93,7 +107,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     }
     return layOutFittedColumns(
       { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
-      { featured, named: textsAt(named).length > 0 ? named : null, widthsAt },
+      { featured, discussed, widthsAt },
       width,
       em,
     );
@@ -102,7 +116,9 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const widened = fit(true);
   const columns = widened.isCrowded && strikes.length > 0 ? fit(false) : widened;
   const rivals = new Map(disputed.map((index) => [index, textsAt(index)]));
-  return { ...columns, rivals, key: `${columns.key} ${JSON.stringify([...rivals])}` };
+  // Only long commands may take the room of the side columns, which would otherwise come and go with the text.
+  const isCrowded = hasLongCommands && columns.isCrowded === true;
+  return { ...columns, isCrowded, rivals, key: `${columns.key} ${JSON.stringify([...rivals])}` };
 }
 
 /**
@@ -126,6 +142,25 @@ function widenReplaced(
     (column) => (isReplaced(column) ? 2 : 1) * indexRangePixelBounds(columns, column).width,
     width,
   );
+}
+
+/**
+ * Gives some indexes the widths in px that they need, and narrows the other columns evenly. Returns null if a cell
+ * would become too narrow to press, so that older entries must be collapsed instead.
+ */
+function widenDiscussed(
+  columns: LogColumns,
+  needed: ReadonlyMap<number, number>,
+  { width, em }: LogPanelSpace,
+): LogColumns | null {
+  const widthOf = (column: IndexRange) => indexRangePixelBounds(columns, column).width;
+  const neededBy = ({ from, to }: IndexRange) => (from === to ? needed.get(to) : undefined);
+  if (width === 0 || columns.ranges.every((one) => (neededBy(one) ?? 0) <= widthOf(one)))
+    return columns;
+  const others = columns.ranges.filter((one) => neededBy(one) === undefined);
+  const scale = (width - sum(columns.ranges, neededBy)) / sum(others, widthOf);
+  if (others.some((one) => scale * widthOf(one) < CELL_WIDTH_EM.min * em)) return null;
+  return placeColumns(columns.ranges, (one) => neededBy(one) ?? scale * widthOf(one), width);
 }
 
 /** Returns the different entries that the logs have at an index. */

@@ -22,6 +22,12 @@ const DENSE_LINES_EM = [0, 1.7, 2.85];
 /** The gap of a tall row in em, and the largest share of a short row that its cell takes. */
 const [TEXT_GAP_EM, CELL_SHARE] = [1.2, 0.78];
 
+/** Even the lowest rows do not touch. */
+const MIN_GAP_EM = 0.15;
+
+const denseLinesIn = (cellEm: number): number =>
+  DENSE_LINES_EM.filter((needed) => needed <= cellEm).length;
+
 /**
  * Divides `height` px among the servers' rows. The result never depends on the logs or annotations, so rows do not
  * shift.
@@ -31,9 +37,36 @@ export function layOutRows(height: number, em: number, servers: number): RowLayo
   const isTall = row >= ROW_EM.tall;
   const cell = isTall
     ? Math.min(CELL_EM.max, row - TEXT_GAP_EM)
-    : Math.min(CELL_EM.twoLines, Math.max(1, row * CELL_SHARE));
-  const maxLines = DENSE_LINES_EM.filter((needed) => needed <= cell).length;
-  return { row: row * em, cell: cell * em, isTall, maxLines };
+    : Math.min(CELL_EM.twoLines, Math.max(1, row * CELL_SHARE), row - MIN_GAP_EM);
+  return { row: row * em, cell: cell * em, isTall, maxLines: denseLinesIn(cell) };
+}
+
+/** The rows of the log panel, and what the gaps under their cells can hold. */
+export interface LogRowsLayout extends RowLayout {
+  /** The height that is kept free under the last row, for the names of its marks, in px. */
+  readonly foot: number;
+  readonly namesMarks: boolean;
+  /** True if a deleted entry can hang under its replacement. */
+  readonly canHang: boolean;
+}
+
+/** In em: the lowest row whose marks have names, and the reach of these below the last row. */
+const MARKS_EM = { row: 2.2, foot: 0.35 } as const;
+
+/** Lays out the log panel's rows. Marks do not move a row, but its cells may become lower to make room for their names. */
+export function layOutLogRows(
+  height: number,
+  em: number,
+  servers: number,
+  hasMarks: boolean,
+): LogRowsLayout {
+  const namesMarks = height / em >= MARKS_EM.row * servers + MARKS_EM.foot;
+  const foot = namesMarks ? MARKS_EM.foot * em : 0;
+  const rows = layOutRows(height - foot, em, servers);
+  const cell =
+    hasMarks && namesMarks ? Math.min(rows.cell, rows.row - TEXT_GAP_EM * em) : rows.cell;
+  const canHang = rows.isTall && !hasMarks;
+  return { ...rows, cell, maxLines: denseLinesIn(cell / em), foot, namesMarks, canHang };
 }
 
 export const rowCssVariables = ({ row, cell }: RowLayout): CSSProperties => ({

@@ -1,11 +1,11 @@
-import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { World } from '../../../core/simulation/world.js';
 import { useWords } from '../../ui/app-context.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
-import type { PlacedStruckOutEntry } from './struck-layout.js';
+import type { IndexMarks } from './log-row-props.js';
 
 interface FollowerProps {
   readonly follower: string;
@@ -37,55 +37,56 @@ export function MissingEntriesLabel({
   );
 }
 
-/**
- * The offsets of the nextIndex triangle from the left edge of its slot, in em. The first applies after the end of the
- * longest log, and the second beside a deleted entry.
- */
-const [PAST_END_EM, BESIDE_STRUCK_EM] = [0.7, 0.4];
+/** In em: the offset of the nextIndex triangle after the end of the longest log, and that of its name. */
+const [PAST_END_EM, NAME_OFFSET_EM] = [0.7, 0.7];
 
 interface MatchAndNextProps extends FollowerProps {
-  readonly leader: RaftServer;
+  readonly marks: IndexMarks;
+  readonly namesMarks: boolean;
   /** The length of the longest log. */
   readonly length: number;
-  readonly struck?: readonly PlacedStruckOutEntry[];
   /** The previous nextIndex. It is set while the triangle is animated from there to the new nextIndex. */
   readonly slidesFrom?: number | undefined;
 }
 
-/** The leader's knowledge of a follower, in the gap under its row: a line up to matchIndex, and a triangle at nextIndex. */
+/**
+ * The leader's knowledge of a follower, in the gap under its row: a line up to matchIndex, and a triangle at nextIndex.
+ * Their labels name the follower, because the gap also borders the next row.
+ */
 export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
-  const { leader, follower, columns, length, struck, slidesFrom } = props;
+  const { marks, namesMarks, follower, columns, length, slidesFrom } = props;
+  const { leader, match, next } = marks;
+  const words = useWords().log;
   const em = useRootFontSizePx();
-  const match = leader.node.leadership?.matchIndex[follower] ?? 0;
-  const next = leader.node.leadership?.nextIndex[follower] ?? 1;
   const pointed = usePointedName();
   const isPointed = (kind: 'nextIndex' | 'matchIndex'): boolean =>
-    pointed?.kind === kind && pointed.leader === leader.id && pointed.follower === follower;
+    pointed?.kind === kind && pointed.leader === leader && pointed.follower === follower;
   const xOf = (index: number) =>
     index > length
       ? columns.x(length) + PAST_END_EM * em
       : (columns.x(index - 1) + columns.x(index)) / 2;
-  // If a deleted entry is drawn in the triangle's place, the triangle moves beside it, or is hidden if the slot is too
-  // narrow.
-  const hanging = struck?.find(({ index, form }) => index === next && form === 'hanging');
-  const x = hanging ? hanging.box.left + BESIDE_STRUCK_EM * em : xOf(next);
-  const earlierX = slidesFrom === undefined ? x : xOf(slidesFrom);
+  const nextName = words.markOf(words.next, follower);
+  const nameWidth = (NAME_OFFSET_EM + textWidth(nextName, SMALL_TEXT_EM, 'bold')) * em;
+  const sideAt = (x: number) => (x + nameWidth > columns.x(Infinity) ? 'before' : 'after');
   return (
     <>
-      {match > 0 && (
-        <i
+      {match !== undefined && (
+        <span
           className={`log-mark match ${isPointed('matchIndex') ? 'pointed' : ''}`}
           style={{ width: columns.x(match) }}
           title={`matchIndex ${match}`}
-        />
+        >
+          {namesMarks && <b className="before">{words.markOf(words.match, follower)}</b>}
+        </span>
       )}
-      {hanging?.spared !== 0 && (
+      {next !== undefined && (
         <span
           className={`log-mark next phase ${isPointed('nextIndex') ? 'pointed' : ''}`}
-          style={{ '--x': `${x}px`, '--earlier-x': `${earlierX}px` }}
+          style={{ '--x': `${xOf(next)}px`, '--earlier-x': `${xOf(slidesFrom ?? next)}px` }}
           title={`nextIndex ${next}`}
         >
           <NextTriangle />
+          {namesMarks && <b className={sideAt(xOf(next))}>{nextName}</b>}
         </span>
       )}
     </>
@@ -100,7 +101,7 @@ function NextTriangle() {
   );
 }
 
-/** The legend for the matchIndex line and the nextIndex triangle. */
+/** Names the marks when the rows are too low to do so. */
 export function MatchAndNextIndexLegend() {
   const { match, next } = useWords().log;
   return (

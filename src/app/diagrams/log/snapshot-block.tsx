@@ -1,6 +1,9 @@
 import { Archive } from 'lucide-react';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Log } from '../../../core/raft/log.js';
+import { stateInSnapshot } from '../../../core/server/state-machine-state.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import { useShownValues } from '../../ui/use-shown-values.js';
 import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
@@ -15,12 +18,20 @@ interface Props {
 
 /** The minimum width of the block for each part of its label, in em. */
 const MIN_WIDTH_EM = { name: 4.7, term: 6.8, range: 11 } as const;
+/** The width of the icon with the block's padding, and the gap before the values, in em. */
+const [ICON_WIDTH_EM, GAP_EM] = [2.3, 0.4];
 
-/** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. */
+/** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. Its values get room first, if all of them fit. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const widthEm = x(start) / useRootFontSizePx();
+  const blockEm = x(start) / useRootFontSizePx();
+  const values = useShownValues(stateInSnapshot(snapshot).machine)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(' ');
   if (snapshot === null) return null;
+  const valuesEm = textWidth(values, SMALL_TEXT_EM, 'mono') + GAP_EM;
+  const showsValues = values !== '' && valuesEm + ICON_WIDTH_EM <= blockEm;
+  const widthEm = blockEm - (showsValues ? valuesEm : 0);
   const button = press && {
     role: 'button',
     tabIndex: -1,
@@ -36,6 +47,7 @@ export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
       >
         {widthEm >= MIN_WIDTH_EM.name ? <b>{words.snapshot}</b> : <Archive size="1.1em" />}
         {widthEm >= MIN_WIDTH_EM.range && start > 1 && <span>1–{start}</span>}
+        {showsValues && <code>{values}</code>}
         {widthEm >= MIN_WIDTH_EM.term && <small>t{snapshot.lastIncludedTerm}</small>}
       </span>
     </span>

@@ -9,31 +9,24 @@ interface Props extends PlacedStruckOutEntry {
 }
 
 /** A deleted entry: crossed out in its slot, then pushed aside by the entry that replaces it. */
-export function StruckOutEntry({ index, entry, box, form, text, taken, spared, isMoving }: Props) {
+export function StruckOutEntry({ index, entry, box, form, text, taken, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
   const label = words.cell(index, shownCommandOf(entry, index), entry.term, words.deleted);
   return (
     <div
       className={`struck ${form} ${phase}`}
-      style={{ ...box, '--taken': `${taken}px`, '--spared': `${spared}px` }}
+      style={{ ...box, '--taken': `${taken}px` }}
       role="img"
       aria-label={label}
       title={label}
     >
       <div className={`log-entry ${termColorClass(entry.term)}`}>
         <code>{text}</code>
-        <StrikeLine className={phase} />
+        <svg className={`strike-line ${phase}`}>
+          <line x1="4%" y1="88%" x2="96%" y2="12%" />
+        </svg>
       </div>
     </div>
-  );
-}
-
-/** The diagonal line that crosses out its parent. */
-export function StrikeLine({ className = '' }: { readonly className?: string }) {
-  return (
-    <svg className={`strike-line ${className}`}>
-      <line x1="4%" y1="88%" x2="96%" y2="12%" />
-    </svg>
   );
 }

@@ -15,21 +15,19 @@ export interface PlacedStruckOutEntry {
   readonly box: { readonly left: number; readonly width: number };
   /**
    * How the deleted entry is drawn. It stays `in-slot` if no entry has replaced it. Otherwise it is `side-by-side` with the
-   * new entry, or `hanging` under it. If neither fits, it leaves a red `corner` and is listed under the logs.
+   * new entry, or `hanging` under it. If neither fits, it fades out and is `listed` under the logs.
    */
-  readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'corner';
+  readonly form: 'in-slot' | 'hanging' | 'side-by-side' | 'listed';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */
   readonly taken: number;
-  /** The width in px that is reserved for the nextIndex triangle, if the deleted entry is drawn under its slot. */
-  readonly spared: number;
 }
 
 /**
  * Widths in em. `frame` is the border and padding around the text, and `gaps` is the space at a slot's sides.
- * `triangle` is the nextIndex triangle, and `badge` keeps a tick at the slot's edge off the text.
+ * `badge` keeps a tick at the slot's edge off the text.
  */
-const ROOM_EM = { frame: 0.4, gaps: 0.5, triangle: 0.75, badge: 0.8 } as const;
+const ROOM_EM = { frame: 0.4, gaps: 0.5, badge: 0.8 } as const;
 
 const widthEmOf = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono') + ROOM_EM.frame;
 
@@ -78,8 +76,8 @@ function liveWidthEm(log: Log, index: number, height: CellHeight): number {
 interface StruckRow extends CellHeight {
   readonly columns: LogColumns;
   readonly em: number;
-  /** The leader's nextIndex for this server, if it is drawn. */
-  readonly next?: number | undefined;
+  /** True if the gap under the row is high enough and free of marks. */
+  readonly canHang: boolean;
 }
 
 /**
@@ -89,7 +87,7 @@ interface StruckRow extends CellHeight {
 export function layOutStruckOutEntries(
   strike: DeletionAnnotation,
   log: Log,
-  { columns, isTall, maxLines, em, next }: StruckRow,
+  { columns, isTall, maxLines, em, canHang }: StruckRow,
 ): readonly PlacedStruckOutEntry[] {
   const entries = [strike.entry, ...strike.following];
   return columns.ranges.flatMap((column): PlacedStruckOutEntry | [] => {
@@ -106,7 +104,7 @@ export function layOutStruckOutEntries(
     const fitting = [whole, command, commandIn(box.width / em - ROOM_EM.gaps), term].find(
       (text) => text !== undefined && spareEmOf(text) >= 0,
     );
-    const placed = { index, entry, box, text: fitting ?? `${entry.term}`, taken: 0, spared: 0 };
+    const placed = { index, entry, box, text: fitting ?? `${entry.term}`, taken: 0 };
     if (index > log.length) return { ...placed, form: 'in-slot' };
     const slotEm = box.width / em;
     const freeEm = Math.min(slotEm / 2, slotEm - liveWidthEm(log, index, { isTall, maxLines }));
@@ -117,10 +115,8 @@ export function layOutStruckOutEntries(
       const takenEm = Math.min(freeEm, widthEmOf(beside) + ROOM_EM.badge);
       return { ...placed, form: 'side-by-side', text: beside, taken: takenEm * em };
     }
-    if (isTall) {
-      const sharesSlot = index === next && spareEmOf(placed.text) >= ROOM_EM.triangle;
-      return { ...placed, form: 'hanging', spared: sharesSlot ? ROOM_EM.triangle * em : 0 };
-    }
-    return { ...placed, form: 'corner' };
+    // The list under the logs has room for a command that the slot has not.
+    const keepsCommand = command === term || (fitting !== undefined && fitting !== term);
+    return { ...placed, form: canHang && keepsCommand ? 'hanging' : 'listed' };
   });
 }

@@ -9,7 +9,12 @@ const spanOf = (element: HTMLElement | null | undefined): ColumnSpan =>
 
 /** Measures the positions of the rows' columns on the axis. `track` is the part of the axis above the cells. */
 export function useColumnSpans(track: RefObject<HTMLElement | null>): LogGeometry['spans'] {
-  const [spans, setSpans] = useState({ term: NO_SPAN, vote: NO_SPAN, cells: NO_SPAN });
+  const [spans, setSpans] = useState({
+    term: NO_SPAN,
+    vote: NO_SPAN,
+    cells: NO_SPAN,
+    row: NO_SPAN,
+  });
   useLayoutEffect(() => {
     const cells = track.current;
     if (cells === null) return undefined;
@@ -19,6 +24,7 @@ export function useColumnSpans(track: RefObject<HTMLElement | null>): LogGeometr
         term: spanOf(sibling('.log-term')),
         vote: spanOf(sibling('.log-vote')),
         cells: spanOf(cells),
+        row: spanOf(cells.parentElement),
       }),
     );
     observer.observe(cells);

@@ -24,11 +24,8 @@ interface VerdictLayout {
   readonly below: readonly VerdictBelowRows[];
 }
 
-/**
- * `gap` is the distance between the last log column and a verdict. `commit` is how far a verdict may extend into the
- * commitIndex column. Both are in em.
- */
-const ROOM_EM = { gap: 1, commit: 1 } as const;
+/** The distance between a verdict and the end of its row, in em. */
+const END_GAP_EM = 0.3;
 /** Font sizes in em. A verdict takes the first that fits. */
 const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;
 /** The line height, as a multiple of the font size. */
@@ -69,18 +66,17 @@ function chooseBelow(
 }
 
 /**
- * Puts each verdict in its server's row, to the right of the logs and the highlighted indexes. If there is no room, one
- * verdict is shown under the rows.
+ * Puts each verdict in its server's row, after the `usedWidth` px of the logs and the commitIndex that follows them. If
+ * there is no room, one verdict is shown under the rows.
  */
 export function layOutVerdicts(
   all: readonly VerdictText[],
   geometry: LogGeometry,
-  annotated: readonly number[],
+  usedWidth: number,
 ): VerdictLayout {
-  const { logs, rows, columns, spans, em } = geometry;
-  const used =
-    columns.x(Math.max(1, ...annotated, ...logs.map(({ length }) => length))) + ROOM_EM.gap * em;
-  const [width, height] = [spans.cells.width + ROOM_EM.commit * em - used, rows.row];
+  const { logs, rows, spans, em } = geometry;
+  const left = spans.row.width - (spans.cells.width - usedWidth);
+  const [width, height] = [spans.row.width - left - END_GAP_EM * em, rows.row];
   const fits = ({ text, compared }: VerdictText, size: number) =>
     heightOf(text, size * em, 'serif', width) +
       heightOf(compared, FONT_EM.compared * em, 'sans', width) <=
@@ -89,7 +85,7 @@ export function layOutVerdicts(
   if (size === undefined) return { inRows: [], below: chooseBelow(all, geometry) };
   const inRows = all.map((verdict) => {
     const top = height * logs.findIndex(({ node }) => node === verdict.node);
-    const box = { left: spans.cells.left + used, top, width, height, fontSize: size * em };
+    const box = { left, top, width, height, fontSize: size * em };
     return { ...verdict, box };
   });
   return { inRows, below: [] };

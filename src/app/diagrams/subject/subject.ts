@@ -27,6 +27,6 @@ export function subjectOf(state: AppState, words: Words): Subject {
   return {
     servers: highlight?.highlightedServers ?? [],
     hasClient: CLIENT.test(text),
-    ...logSubjectOf(text, highlight, state.moment),
+    ...logSubjectOf(text, highlight, state),
   };
 }

@@ -11,7 +11,7 @@ import { CellStateLegend } from '../../diagrams/log/log-legend.js';
 import { findImportantLogIndexes } from '../../diagrams/log/log-landmarks.js';
 import { layOutRows, rowCssVariables } from '../../diagrams/log/row-layout.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { MatchAndNextIndexLegend } from '../../diagrams/log/row-markers.js';
+import { marksOf } from '../../diagrams/log/use-index-marks.js';
 import { LogRow } from '../../diagrams/log/log-row.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
@@ -228,7 +228,8 @@ function LogSection({ words }: Props) {
             <LogRow
               key={server.id}
               server={server}
-              leader={server === leader ? null : leader}
+              marks={server === leader ? null : marksOf(leader, server.id)}
+              namesMarks
               columns={columns}
               length={landmarks.length}
               isTall
@@ -238,7 +239,6 @@ function LogSection({ words }: Props) {
         </ul>
         <div className="log-key">
           <CellStateLegend />
-          <MatchAndNextIndexLegend />
         </div>
       </div>
       <p className="note">{words.log.note}</p>

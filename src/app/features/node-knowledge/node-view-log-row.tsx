@@ -25,7 +25,8 @@ export function NodeViewLogRow({
   known,
   view,
   server,
-  leader,
+  marks,
+  namesMarks,
   columns,
   length,
   isTall,
@@ -60,8 +61,8 @@ export function NodeViewLogRow({
             )
           }
         />
-        {leader?.node.leadership?.nextIndex[id] !== undefined && (
-          <MatchAndNextIndexMarkers {...{ leader, columns, length }} follower={id} />
+        {marks && (
+          <MatchAndNextIndexMarkers {...{ marks, namesMarks, columns, length }} follower={id} />
         )}
       </div>
       <div className="log-ends">{known.commitIndex ?? words.unknown}</div>
