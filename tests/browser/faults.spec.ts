@@ -143,7 +143,7 @@ test('The action buttons keep their positions, and an unavailable action explain
     buttons.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
   await app.openEmptyRun();
   const atStart = await places();
-  expect(atStart).toHaveLength(5);
+  expect(atStart).toHaveLength(6);
   await app.action('restart').press('Enter');
   await expect(app.actions.getByRole('alert')).toHaveText(reasons.nobodyDown);
   const { leader, followers } = await app.stepUntilLeader();
@@ -439,6 +439,32 @@ test.describe('On a phone', () => {
     await app.exitButton.tap();
     await expect(hand).toHaveCount(0);
   });
+});
+
+test('With two leaders, the request form names the newer one and offers the other', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.advance(1000);
+  const leaders = () =>
+    page.evaluate<string[]>(
+      'raftarium.world().servers.filter(({ node }) => node.leadership).map(({ id }) => id)',
+    );
+  const picker = app.actions.getByRole('combobox', { name: words.page.client.server });
+  await expect(picker).toHaveCount(0);
+  const [old = ''] = await leaders();
+  const sendBox = await app.sendButton.boundingBox();
+  await app.partition(old);
+  await app.advance(1000);
+  await expect(picker).toHaveValue((await leaders()).find((id) => id !== old)!);
+  expect(await app.sendButton.boundingBox()).toEqual(sendBox);
+  await picker.selectOption(old);
+  await app.sendCommand('SET x = 5');
+  await expect(app.entry(old, logCellName(3, 'SET x = 5', 1, 'stored'))).toBeVisible();
+  await app.action('heal').click();
+  await app.advance(1000);
+  await expect(picker).toHaveCount(0);
 });
 
 test('Message loss is visible on its link and in the top bar', async ({ app, page }) => {

@@ -208,6 +208,11 @@ test.describe('A newcomer', () => {
   }) => {
     await app.open('/');
     const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
+    await expect(offer).toBeVisible();
+    await page.locator('.to-present').click();
+    await expect(app.exitButton).toBeVisible();
+    await expect(offer).toHaveCount(0);
+    await app.exitButton.click();
     await app.step();
     await expect(app.headline).not.toHaveText(greetingPattern('purpose'));
     await offer.click();

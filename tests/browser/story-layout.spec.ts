@@ -71,15 +71,9 @@ for (const [place, address, width, height] of [
       send,
       () => app.action('crashLeader').click(),
       () => app.action('restart').click(),
+      () => page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S1']] })`),
+      () => app.action('heal').click(),
     ];
-    if (width > 1000)
-      steps.push(
-        () => app.partition('S1'),
-        async () => {
-          if (!(await app.action('heal').isVisible())) await app.openMore();
-          await app.action('heal').click();
-        },
-      );
     for (const step of steps) {
       await step();
       await app.waitForFrame();

@@ -433,6 +433,7 @@ export const en = {
     reasons: {
       noLeader: 'There is no leader right now.',
       nobodyDown: 'No server is down.',
+      noCuts: 'No link is cut.',
       noLinks: 'A single server has no links.',
       full: 'The page cannot show any more servers.',
       noTimers: 'No election timer is running.',

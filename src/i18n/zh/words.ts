@@ -407,6 +407,7 @@ export const zh: Words = {
     reasons: {
       noLeader: '现在没有领导者。',
       nobodyDown: '没有服务器宕机。',
+      noCuts: '没有被切断的链路。',
       noLinks: '只有一台服务器，没有链路。',
       full: '页面无法显示更多服务器。',
       noTimers: '没有正在运行的选举计时器。',

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
   crashLeaderAction,
+  healAction,
   lastCrashedServer,
-  partitionOrHealAction,
+  partitionAction,
   suggestedAction,
 } from '../../../src/app/features/actions/action-bar-actions.js';
 import { placeMenuBeside } from '../../../src/app/features/actions/menu-placement.js';
@@ -41,9 +42,11 @@ describe('The fixed actions', () => {
     expect(lastCrashedServer(after([...crashes, { do: 'wipe', node: 'S4' }]))).toBe('S4');
   });
 
-  it('offer Heal instead of Partition while any link is cut', () => {
-    expect(partitionOrHealAction(elected).name).toBe('partition');
-    expect(partitionOrHealAction(after([{ do: 'cut', from: 'S1', to: 'S2' }])).name).toBe('heal');
+  it('enable Heal only while a link is cut, and keep Partition', () => {
+    const cut = after([{ do: 'cut', from: 'S1', to: 'S2' }]);
+    expect(healAction(elected).impossible).toBe('noCuts');
+    expect(healAction(cut).impossible).toBeUndefined();
+    expect(partitionAction(cut)).toEqual(partitionAction(elected));
   });
 
   it('suggest a next step only in free play', () => {

@@ -25,16 +25,20 @@ export function restartAction(node: NodeId | null): Action {
   };
 }
 
-/**
- * Returns the Heal action while any link is cut, and otherwise the Partition action. The partition's groups are empty,
- * because the user has yet to choose them.
- */
-export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Action {
-  if (cuts.length > 0) return { name: 'heal', command: { do: 'heal-all' } };
+/** The partition's groups are empty, because the user has yet to choose them. */
+export function partitionAction({ world }: Moment): Action {
   return {
     name: 'partition',
     command: { do: 'partition', groups: [] },
-    impossible: servers.length < 2 ? 'noLinks' : undefined,
+    impossible: world.servers.length < 2 ? 'noLinks' : undefined,
+  };
+}
+
+export function healAction({ world }: Moment): Action {
+  return {
+    name: 'heal',
+    command: { do: 'heal-all' },
+    impossible: world.cuts.length === 0 ? 'noCuts' : undefined,
   };
 }
 

@@ -5,9 +5,10 @@ import { ClientRequestForm } from './client-request-form.js';
 import { useClientRequestDraft } from '../client/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
 import { isSameAction } from './action.js';
-import { PartitionOrHealButton } from './partition-and-add-buttons.js';
+import { PartitionButton } from './partition-and-add-buttons.js';
 import {
   crashLeaderAction,
+  healAction,
   lastCrashedServer,
   restartAction,
   suggestedAction,
@@ -16,13 +17,14 @@ import {
 import { MoreActions } from './lazy.js';
 
 /**
- * The bar with the main actions. Its buttons keep their positions and widths when the run changes or the panel is
+ * The bar with the main actions. Its buttons keep their meanings, positions and widths when the run changes or the panel is
  * toggled.
  */
 export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: boolean }) {
   const words = useWords().actions;
   const draft = useClientRequestDraft();
   const crashLeader = useAppState(({ moment }) => crashLeaderAction(moment), isSameAction);
+  const heal = useAppState(({ moment }) => healAction(moment), isSameAction);
   const lastCrashed = useAppState(({ moment }) => lastCrashedServer(moment));
   const suggested = useAppState(suggestedAction);
   const emphasis = (name: SuggestedAction) => (name === suggested ? 'primary' : '');
@@ -36,7 +38,8 @@ export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: 
       >
         {lastCrashed === null ? words.names.restart : words.restart(lastCrashed)}
       </CommandButton>
-      <PartitionOrHealButton className={emphasis('heal')} />
+      <PartitionButton />
+      <CommandButton className={`heal ${emphasis('heal')}`} action={heal} />
       <MenuButton
         className="more"
         label={words.more}

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { useAppState, useLocalizedCatalog, useNodeIds, useWords } from '../../ui/app-context.js';
+import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
@@ -20,8 +20,7 @@ interface Props {
 export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();
-  const isPresenting = useAppState(({ presenting }) => presenting);
-  const { text, suggestion, label, obstacle, error } = draft;
+  const { text, to, recipients, suggestion, label, obstacle, error } = draft;
   const valueStart = label.search(/[^ =]*$/);
 
   function submit(): void {
@@ -43,7 +42,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
         autoCapitalize="off"
         onChange={({ target }) => draft.setText(target.value)}
       />
-      {isPresenting && <ServerPicker draft={draft} />}
+      {recipients.length > 0 && <ServerPicker draft={draft} />}
       <button
         type="submit"
         className={sendClassName}
@@ -55,6 +54,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
           {label.slice(0, valueStart)}
           <span className="unbroken">{label.slice(valueStart)}</span>
         </code>
+        {to !== CURRENT_LEADER_ALIAS && <code translate="no">→ {to}</code>}
       </button>
       {error !== null && (
         <p className="action-hint popup error" id={errorId} role="alert">
@@ -68,18 +68,27 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   );
 }
 
-/** Lets a lecturer choose the server without opening that server's menu over the cluster. */
-function ServerPicker({ draft: { to, setTo } }: Pick<Props, 'draft'>) {
+/** Shows and chooses the server that gets the request, without opening that server's menu over the cluster. */
+function ServerPicker({ draft: { to, recipients, setTo } }: Pick<Props, 'draft'>) {
   const { client, roles } = useWords();
-  const ids = useNodeIds();
   return (
-    <select aria-label={client.server} value={to} onChange={({ target }) => setTo(target.value)}>
-      <option value={CURRENT_LEADER_ALIAS}>{roles.leader}</option>
-      {ids.map((id) => (
-        <option key={id} value={id} translate="no">
-          {id}
-        </option>
-      ))}
+    <select
+      aria-label={client.server}
+      title={client.server}
+      value={to}
+      onChange={({ target }) => setTo(target.value)}
+    >
+      {recipients.map((id) =>
+        id === CURRENT_LEADER_ALIAS ? (
+          <option key={id} value={id}>
+            {roles.leader}
+          </option>
+        ) : (
+          <option key={id} value={id} translate="no">
+            {id}
+          </option>
+        ),
+      )}
     </select>
   );
 }

@@ -6,7 +6,7 @@ import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
+import { AddServerButton, PartitionButton } from './partition-and-add-buttons.js';
 import {
   commandsToTimeOutAll,
   leaderVoteGivesMajority,
@@ -28,7 +28,7 @@ export function MoreActions({ draft, close, children }: Props) {
       <div>
         {children}
         <ClientRequestForm draft={draft} onSent={close} />
-        <PartitionOrHealButton className="menu-item" onDone={close} />
+        <PartitionButton className="menu-item" onDone={close} />
         <AddServerButton className="menu-item" onDone={close} />
       </div>
       {!isLive && (

@@ -5,35 +5,34 @@ import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { loadFaults } from '../faults/lazy.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton } from './action-button.js';
-import { isSameAction, disableIfUnsupportedLive } from './action.js';
-import { partitionOrHealAction } from './action-bar-actions.js';
+import { disableIfUnsupportedLive } from './action.js';
+import { partitionAction } from './action-bar-actions.js';
 
 interface Props {
-  readonly className: string;
+  readonly className?: string;
   readonly onDone?: () => void;
 }
 
 /** This button is in the bar if there is room, and otherwise under More. */
-export function PartitionOrHealButton({ className, onDone }: Props) {
+export function PartitionButton({ className = '', onDone }: Props) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
-  const { name, command, impossible } = useAppState(
-    ({ moment, liveSource }) => disableIfUnsupportedLive(partitionOrHealAction(moment), liveSource),
-    isSameAction,
+  const impossible = useAppState(
+    ({ moment, liveSource }) =>
+      disableIfUnsupportedLive(partitionAction(moment), liveSource).impossible,
   );
   function press(): void {
-    if (name === 'heal') raftarium.dispatch(command);
-    else void loadFaults().then(({ startPartitionTool }) => startPartitionTool(raftarium));
+    void loadFaults().then(({ startPartitionTool }) => startPartitionTool(raftarium));
     onDone?.();
   }
   return (
     <ActionButton className={`partition ${className}`} impossible={impossible} onPress={press}>
-      {names[name]}
+      {names.partition}
     </ActionButton>
   );
 }
 
-export function AddServerButton({ className, onDone }: Props) {
+export function AddServerButton({ className = '', onDone }: Props) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
   const isFull = useAppState(({ moment: { world } }) => {

@@ -8,7 +8,7 @@ interface RequestInput {
   readonly text: string;
   readonly lastSent?: string;
   readonly readMode?: ReadMode;
-  /** The server that the lecturer has chosen. It applies only in presenter mode, which shows the choice. */
+  /** The server that the user has chosen. It applies only while the request form shows the choice. */
   readonly to?: NodeId;
 }
 

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import {
   findUnansweredSession,
   nextClientSequence,
@@ -7,8 +8,15 @@ import { formatKvCommand, type KvCommand } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
-import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
+import {
+  findAllLeaders,
+  findLeader,
+  findServer,
+  rulesOf,
+  type World,
+} from '../../../core/simulation/world.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
 import { parseTypedRequest } from './typed-request.js';
@@ -22,6 +30,8 @@ export interface ClientRequestDraft {
   readonly setText: (text: string) => void;
   /** The server that gets the request, or the alias for the current leader. */
   readonly to: NodeId;
+  /** The values of `to` that the user can choose from. It is empty if the page offers no choice. */
+  readonly recipients: readonly NodeId[];
   readonly setTo: (to: NodeId) => void;
   /** The command that is sent if nothing is typed. */
   readonly suggestion: string;
@@ -42,17 +52,16 @@ export interface ClientRequestDraft {
   readonly send: () => boolean;
 }
 
-/** Without a `server`, the request goes to the server that the lecturer has chosen, or else to the leader. */
+/** Without a `server`, the request goes to the server that the user has chosen, or else to the leader. */
 export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
   const { client: words, actions } = useWords();
   const { raftarium } = useApp();
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
   const [input, setInput] = useRequestInput();
   const { text, lastSent } = input;
-  const chosen = useAppState(({ presenting, moment }) =>
-    presenting ? findServer(moment.world, input.to ?? '')?.id : undefined,
-  );
-  const to = server ?? chosen ?? CURRENT_LEADER_ALIAS;
+  const recipients = useAppState(recipientsOf, shallow);
+  const defaultRecipient = useAppState(({ moment }) => defaultRecipientOf(moment.world));
+  const to = server ?? recipients.find((id) => id === input.to) ?? defaultRecipient;
   // Count the failures, so that each one restarts the error's timer.
   const [failures, setFailures] = useState(0);
   const hasFailed = failures > 0;
@@ -103,6 +112,7 @@ export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
       setFailures(0);
     },
     to,
+    recipients,
     setTo: (id) => setInput({ ...input, to: id }),
     suggestion,
     label: parsed.ok ? labelOf(parsed.command) : '',
@@ -113,6 +123,20 @@ export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
     error: hasFailed ? problem : null,
     send,
   };
+}
+
+/** Returns the alias for the leader. If several servers lead, the alias is ambiguous, so it names the newest leader. */
+function defaultRecipientOf(world: World): NodeId {
+  const newest = findAllLeaders(world).length > 1 ? findLeader(world) : null;
+  return newest?.id ?? CURRENT_LEADER_ALIAS;
+}
+
+/** A lecturer can choose any server. Other users choose only if there are several leaders. */
+function recipientsOf({ presenting, moment: { world } }: AppState): readonly NodeId[] {
+  const leaders = findAllLeaders(world);
+  const ids = (presenting ? world.servers : leaders).map(({ id }) => id);
+  if (leaders.length > 1) return ids;
+  return presenting ? [CURRENT_LEADER_ALIAS, ...ids] : [];
 }
 
 /** Returns the button's label, which shows how the typed text was understood. */

@@ -35,6 +35,7 @@ export function HeadlineBar() {
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
     ['description', 'stop', 'entry', 'run'].includes(kind);
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
+  const isPresenting = useAppState((state) => state.presenting);
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();
   const sender = useAppState((state) =>
@@ -57,7 +58,7 @@ export function HeadlineBar() {
         <HeadlineOfKind kind={kind} />
       </Suspense>
       <FastForwardNote />
-      {(kind === 'greeting' || offersLesson) && <FirstLessonOffer />}
+      {((kind === 'greeting' && !isPresenting) || offersLesson) && <FirstLessonOffer />}
       {sender !== null && <DropMessagesButton sender={sender} />}
       {offersToWatch && sender === null && <WatchFromStartButton />}
       <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>
