@@ -200,11 +200,11 @@ describe('The lesson on Figure 8', () => {
     }
   });
 
-  it('says when links are cut, and when they are repaired', () => {
+  it('says when links are cut, and when they are healed', () => {
     const doing = (command: string) =>
       steps.filter(({ commands }) => commands.includes(command)).map(({ text }) => text);
     expect(doing('partition').filter((text) => !text.includes('cut off'))).toEqual([]);
-    expect(steps.map(({ text }) => text).filter((text) => text.includes('repaired'))).toEqual(
+    expect(steps.map(({ text }) => text).filter((text) => text.includes('healed'))).toEqual(
       doing('heal-all'),
     );
   });
