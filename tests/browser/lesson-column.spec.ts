@@ -92,6 +92,48 @@ test('The tools appear on request, and leave the question in view', async ({ app
   expect((await boundingBoxOf(page.locator('.step-figure td').first())).width).toBeGreaterThan(80);
 });
 
+test('On a phone, five logs get the whole picture in a step that is only about them', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.open('/lesson/five-logs/');
+  const [cluster, logs] = [page.locator('.main-view'), page.locator('.log-view')];
+  await test.step('Rows do not touch beside the cluster and the tools', async () => {
+    await button(page, words.lesson.experiment).click();
+    await expect(page.locator('.acts')).toBeVisible();
+    await expect(cluster).toHaveCSS('opacity', '1');
+    expect((await boundingBoxOf(page.locator('.log-row').first())).height).toBeGreaterThan(20);
+  });
+  await advanceUntil(page, '[data-sole-diagram]');
+  for (const size of [
+    { width: 664, height: 390 },
+    { width: 390, height: 664 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(cluster).toHaveCSS('opacity', '0');
+    expect(await boundingBoxOf(logs)).toEqual(await boundingBoxOf(cluster));
+  }
+  await test.step('The keyboard still reaches the cluster', async () => {
+    await cluster.getByRole('button', { name: /^S1/ }).first().focus();
+    await expect(cluster).toHaveCSS('opacity', '1');
+  });
+});
+
+test('On a laptop, the diagrams stay in place between steps, and a selection ends with its step', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 625 });
+  await app.open('/lesson/leader-dies/');
+  const before = await boundingBoxOf(page.locator('.stage'));
+  await server(page, 'S2').click({ force: true });
+  await expect(page.locator('.log-row.selected')).toHaveCount(1);
+  await advanceUntil(page, '.answers');
+  expect(await boundingBoxOf(page.locator('.stage'))).toEqual(before);
+  await expect(page.locator('.log-row.selected')).toHaveCount(0);
+});
+
 test('A learner picks two majorities, and is told what they share', async ({ app, page }) => {
   await app.open('/lesson/majority/');
   await advanceUntil(page, '.lesson-page[style*="5"]');

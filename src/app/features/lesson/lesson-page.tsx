@@ -8,9 +8,12 @@ import { PlaybackBar } from '../playback/playback-bar.js';
 import { LessonCard } from './lesson-card.js';
 import { answerByPress, type ActiveLessonStep } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
-import { pictureOfStep, showsRun } from './step-picture.js';
+import { pictureOfStep, showsRun, soleDiagramOf } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords } from './words.js';
+
+/** From this number of servers on, a phone has too little room for both diagrams at a readable size. */
+const CROWDED_SERVERS = 5;
 
 interface Props {
   readonly isCovered: boolean;
@@ -36,12 +39,19 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const followsStep = current !== null && current.phase !== 'other-branch';
   const isToggled = toggledStep === current?.step;
   const showsTools = !followsStep || introducesTools(current) !== isToggled;
+  const isCrowded = nodes >= CROWDED_SERVERS;
+  const showsDiagrams =
+    picture === 'diagrams' && view === 'cluster' && logView === 'logs' && panel === false;
+  const soleDiagram =
+    isCrowded && showsDiagrams && followsStep ? soleDiagramOf(current.step) : undefined;
   return (
     <main
       className="lesson-page"
       style={{ '--nodes': nodes }}
       inert={isCovered}
       data-step-picture={picture}
+      data-crowded={isCrowded ? '' : undefined}
+      data-sole-diagram={soleDiagram}
       data-view={view}
       data-log-view={logView}
       data-unexplained={hiddenParts}

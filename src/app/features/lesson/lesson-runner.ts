@@ -106,6 +106,7 @@ export function openLessonStep(
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said: otherAnswers });
   saveCurrentStep(runDescription, step);
+  raftarium.select(null);
   raftarium.toggleSheet(null);
   raftarium.hideControls();
   if (pagePartsIntroducedAt(lesson, step).includes('details')) raftarium.showControls();

@@ -49,7 +49,7 @@ export function LessonStepContent({
         )}
         {step.figure !== undefined && !isTestOver && (
           // Outside a test, the figure is the step's picture, and this copy is for screen readers.
-          <div className={lesson.test ? undefined : 'in-words'}>
+          <div className={lesson.test ? 'test-figure' : 'in-words'}>
             <QuestionLogsFigure rows={step.figure} />
           </div>
         )}
