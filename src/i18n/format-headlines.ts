@@ -1,5 +1,5 @@
 import type { ClusterSituation } from '../teaching/explain/situations/situation-types.js';
-import type { LostElection } from '../teaching/episodes/lost-election.js';
+import type { CurrentLoss } from '../teaching/episodes/lost-election.js';
 import type { Outcome } from '../teaching/episodes/outcome.js';
 import type { RequestOutcome } from '../teaching/episodes/request-outcome.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
@@ -137,10 +137,10 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 
 /** Returns the headline phrases for an outcome: the title, then its reasons. */
 export function outcomeHeadlinePhrases(
-  outcome: Outcome | RequestOutcome | LostElection,
+  outcome: Outcome | RequestOutcome | CurrentLoss,
 ): readonly Phrase[] {
   const choose = byOutcomeKind[outcome.kind] as (
-    outcome: Outcome | RequestOutcome | LostElection,
+    outcome: Outcome | RequestOutcome | CurrentLoss,
   ) => readonly Phrase[];
   return choose(outcome);
 }

@@ -126,7 +126,6 @@ export const actionClaims: readonly Claim[] = [
         (log) => log.last()?.command === lastRequest(scene),
       ),
   ),
-  claim('cannot-win-now', (scene, { candidate }) => !reachesMajority(scene, candidate)),
   claim('no-leader-took', (scene, { count }) =>
     lastCommands(scene, count).every(({ before }) => !leaderIn(before)),
   ),

@@ -60,6 +60,8 @@ const RESULT_KEYS = {
     'deleted-entries',
     'deleted-uncommitted-entry',
     'deleted-uncommitted-entries',
+    'deleted-various',
+    'deleted-uncommitted-various',
   ],
   catchUp: ['has-caught-up', 'have-stored-missing'],
 } as const;

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import type { LostElection } from '../../src/core/history/outcomes/outcome-types.js';
+import type { Fact } from '../../src/core/simulation/facts.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
@@ -19,7 +21,7 @@ import { scenesOf, type Scene } from './scene.js';
 
 const claim = createPhraseClaimer<OutcomePhrase>();
 
-/** `since` holds the events since the last timeout by the user. */
+/** `since` holds the events since the candidate started the election. */
 function claimsAbout(since: readonly Scene[]) {
   const hasNotWon = (_: Scene, { candidate }: { readonly candidate: string }) =>
     since.every((scene) => !leads(scene, candidate));
@@ -62,9 +64,17 @@ function claimsAbout(since: readonly Scene[]) {
         .filter((id) => isConnected(scene, candidate, id));
       return !isQuorum(configurationIn(scene.is(candidate)), reached);
     }),
+    claim('lost-without', (scene, { candidate, absent }) =>
+      absent.every((id) => !isConnected(scene, candidate, id)),
+    ),
     claim('lost-too-few-votes', hasNotWon),
   ];
 }
+
+const isStartOf = ({ candidate, term, isPreVote }: LostElection, fact: Fact) =>
+  fact.kind === (isPreVote ? 'pre-vote-started' : 'election-started') &&
+  fact.node === candidate &&
+  fact.term === term;
 
 const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
 const crash = { do: 'kill', node: 'S2' } as const;
@@ -95,10 +105,11 @@ const LOSSES = [
   [
     'lost-already-voted',
     () =>
-      timeOutAfter([{ do: 'cut', from: 'S3', to: 'S2' }, timeOut('S3'), 20, { do: 'heal-all' }]),
+      timeOutAfter([{ do: 'cut', from: 'S3', to: 'S2' }, timeOut('S3'), 60, { do: 'heal-all' }]),
   ],
   ['lost-stale-term', () => timeOutAfter([crash, timeOut('S3'), 100, timeOut('S1'), 100, restart])],
   ['lost-no-majority', () => timeOutAfter([{ do: 'partition', groups: [['S2']] }])],
+  ['lost-without', () => timeOutAfter([crash, write, 100, restart, { do: 'kill', node: 'S1' }])],
   ['lost-too-few-votes', () => timeOutAfter([slowLink('S1'), slowLink('S3')])],
 ] as const;
 
@@ -115,7 +126,7 @@ function worldsOf(raftarium: Raftarium): readonly World[] {
   return Array.from({ length: tip.world.events }, (_, i) => raftarium.run().at(id, i).world);
 }
 
-describe('The headline after the user has made a server time out', () => {
+describe('The headline about a lost election', () => {
   it.each(LOSSES)(
     'keeps saying %s until the next action or a later win',
     { tags: 'slow' },
@@ -155,12 +166,17 @@ describe('The headline after the user has made a server time out', () => {
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
     const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
     for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 20)]) {
+      const scenes: Scene[] = [];
       for (const scene of scenesOf(worlds)) {
-        if (scene.after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
-          since.length = 0;
-        since.push(scene);
+        scenes.push(scene);
         const lost = findLostElection(scene.moment!);
-        if (lost !== null) checker.check(outcomeHeadlinePhrases(lost), scene, name);
+        if (lost === null) continue;
+        const start = scenes.findLastIndex(
+          ({ after }) =>
+            after.events <= lost.event && after.event.facts.some((fact) => isStartOf(lost, fact)),
+        );
+        since.splice(0, Infinity, ...scenes.slice(start));
+        checker.check(outcomeHeadlinePhrases(lost), scene, name);
       }
     }
     expect(checker.unmatched).toEqual([]);

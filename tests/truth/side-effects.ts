@@ -9,18 +9,37 @@ import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<SideEffectPhrase>();
 
-type Deletion = Extract<SideEffectPhrase, { text: 'deleted-entry' }>['values'];
+type Deletions = Extract<SideEffectPhrase, { text: 'deleted-entry' }>['values'];
 
 /** One of the server's logs had the entries, and the next one did not. */
-function hasDeleted({ history, is }: Scene, { node, index, fromTerm, count }: Deletion): boolean {
+function hasDeleted(
+  { history, is }: Scene,
+  node: string,
+  index: number,
+  term: number,
+  count: number,
+) {
   const logs = [...history.logsOf(node), is(node).log];
   return logs.some((log, i) => {
     const next = logs[i + 1];
-    const had =
-      log.has(index) && log.at(index).term === fromTerm && log.length >= index + count - 1;
+    const had = log.has(index) && log.at(index).term === term && log.length >= index + count - 1;
     return had && next !== undefined && next !== log;
   });
 }
+
+const haveDeletedSame = (scene: Scene, { nodes, index, fromTerm, count }: Deletions) =>
+  nodes.every((node) => hasDeleted(scene, node, index, fromTerm, count));
+
+const haveEachDeleted = (scene: Scene, { nodes, deletions }: Deletions) =>
+  nodes.every((id) =>
+    deletions.some(
+      ({ node, first, count }) =>
+        node === id && hasDeleted(scene, id, first.index, first.term, count),
+    ),
+  );
+
+const areUncommitted = (scene: Scene, { deletions }: Deletions) =>
+  deletions.every(({ first }) => !scene.isCommitted(first.index, first.term));
 
 /** Claims about the second line of a playing headline. */
 export const sideEffectClaims: readonly Claim[] = [
@@ -65,14 +84,24 @@ export const sideEffectClaims: readonly Claim[] = [
     'has-stepped-down',
     (scene, { node }) => !leads(scene, node) && scene.history.changes.has('stepped down', node),
   ),
-  ...(['entry', 'entries'] as const).flatMap((entries) => [
-    claim(`deleted-${entries}`, hasDeleted),
-    claim(
-      `deleted-uncommitted-${entries}`,
-      (scene, values) =>
-        hasDeleted(scene, values) && !scene.isCommitted(values.index, values.fromTerm),
+  ...(['entry', 'entries', 'various'] as const).flatMap((entries) => {
+    const haveDeleted = entries === 'various' ? haveEachDeleted : haveDeletedSame;
+    return [
+      claim(`deleted-${entries}`, haveDeleted),
+      claim(
+        `deleted-uncommitted-${entries}`,
+        (scene, values) => haveDeleted(scene, values) && areUncommitted(scene, values),
+      ),
+    ];
+  }),
+  // The server then stored an entry from another term at that index.
+  claim('conflicted-with-leader', ({ history, is }, { deletions }) =>
+    deletions.every(({ node, first: { index, term } }) =>
+      [...history.logsOf(node), is(node).log].some(
+        (log) => index <= log.start || (log.has(index) && log.at(index).term !== term),
+      ),
     ),
-  ]),
+  ),
   ...(['write', 'writes'] as const).flatMap((writes) => [
     claim(`older-${writes}-committed`, (scene, { entries }) =>
       entries.every(({ index, term }) => scene.isMarked(index, term)),
@@ -100,7 +129,9 @@ export const sideEffectClaims: readonly Claim[] = [
         isDeepStrictEqual(end.answer, { failure: 'timed-out' }),
     ),
   ),
-  claim('has-caught-up', (scene, { node }) =>
-    idsIn(scene).some((id) => leads(scene, id) && hasWholeLog(scene, node, id)),
+  claim('has-caught-up', (scene, { nodes }) =>
+    idsIn(scene).some(
+      (id) => leads(scene, id) && nodes.every((node) => hasWholeLog(scene, node, id)),
+    ),
   ),
 ];

@@ -15,11 +15,20 @@ export type MajorityOutlook = 'possible' | 'refused' | 'out-of-reach';
 /** What a leader needs a majority for: the entry at an index, or the heartbeats that confirm a read. */
 type LeaderGoal = { readonly index: number } | { readonly round: number };
 
+/** The servers that have refused a candidate, including those whose replies have not reached it. */
+type KnownRefusals = { readonly refusedBy: readonly NodeId[] };
+
 /**
  * Returns the outlook of a candidate's election, or of a leader's goal. Without a goal, it is the best outlook among
  * everything that the leader is waiting for.
  */
-export function majorityOutlookOf(world: World, id: NodeId, goal?: LeaderGoal): MajorityOutlook {
+export function majorityOutlookOf(
+  world: World,
+  id: NodeId,
+  about?: LeaderGoal | KnownRefusals,
+): MajorityOutlook {
+  const [goal, refusedBy] =
+    about && 'refusedBy' in about ? [undefined, about.refusedBy] : [about, []];
   const server = findServer(world, id);
   if (server === undefined || !mayBeUp(server)) return 'out-of-reach';
   const { node } = server;
@@ -33,7 +42,7 @@ export function majorityOutlookOf(world: World, id: NodeId, goal?: LeaderGoal): 
           confirmersOf(node, one, replies),
         );
   const reachable = world.servers.filter((other) => canReplyTo(world, other, id));
-  const refused = node.candidacy?.refused ?? [];
+  const refused = [...(node.candidacy?.refused ?? []), ...refusedBy];
   const willing = reachable.filter(
     (other) => other.node.currentTerm <= node.currentTerm && !refused.includes(other.id),
   );

@@ -30,6 +30,7 @@ import {
   type ClientCalls,
 } from './client-calls.js';
 import { changesAnyServer } from './news.js';
+import { NO_OUTCOMES, updateOutcomes, type RunOutcomes } from './outcomes/run-outcomes.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -67,6 +68,7 @@ export interface Moment {
   readonly duplicated: readonly number[];
   readonly deviations: Deviations;
   readonly activity: Activity;
+  readonly outcomes: RunOutcomes;
 }
 
 export function createFirstMoment(origin: Origin): Moment {
@@ -90,6 +92,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     duplicated: [],
     deviations: NO_DEVIATIONS,
     activity: NO_ACTIVITY,
+    outcomes: NO_OUTCOMES,
   };
 }
 
@@ -117,10 +120,11 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, calls, deliveries } = moment;
+  let { votes, timeline, feed, calls, deliveries, outcomes } = moment;
   if (startsNewCluster(world)) {
     votes = PersistentList.empty;
     calls = { ...NO_CLIENT_CALLS, count: calls.count };
+    outcomes = { ...NO_OUTCOMES, list: outcomes.list };
   }
   const { event } = world;
   const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
@@ -160,6 +164,17 @@ export function momentFromWorldAndSafety(
     (moment.isObserved && changesAnyServer(moment.world, world)) ||
     deviations.current?.isRepeat === false ||
     safety.violations.length > moment.safety.violations.length;
+  const activity = updateActivity(moment.activity, world, votes, isNotable);
+  // A routine event can end only an election, by being the last of its requests.
+  if (!isRoutine || outcomes.elections.length > 0)
+    outcomes = updateOutcomes(outcomes, {
+      before: moment.world,
+      world,
+      safety,
+      votes,
+      calls,
+      activity,
+    });
   return {
     world,
     isObserved: moment.isObserved,
@@ -172,7 +187,8 @@ export function momentFromWorldAndSafety(
     deliveries,
     duplicated,
     deviations,
-    activity: updateActivity(moment.activity, world, votes, isNotable),
+    activity,
+    outcomes,
   };
 }
 

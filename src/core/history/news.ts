@@ -50,6 +50,11 @@ export const startsElection = (
 ): fact is FactOfKind<'election-started' | 'pre-vote-started'> =>
   fact.kind === 'election-started' || fact.kind === 'pre-vote-started';
 
+export const isRefusedVote = (
+  fact: Fact,
+): fact is FactOfKind<'vote-refused' | 'pre-vote-refused'> =>
+  fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused';
+
 /** Returns what to remember after one more fact. It is the same object if nothing has changed. */
 export function rememberFact(known: Repetitions, fact: Fact): Repetitions {
   switch (fact.kind) {

@@ -1,4 +1,5 @@
-import type { LostElection } from '../../teaching/episodes/lost-election.js';
+import type { LostElection } from '../../core/history/outcomes/outcome-types.js';
+import type { CurrentLoss } from '../../teaching/episodes/lost-election.js';
 import type { Outcome } from '../../teaching/episodes/outcome.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
@@ -62,6 +63,12 @@ function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
   return phrase(count === 0 ? 'new-leader' : 'committed-kept', { who, leader, term });
 }
 
+/** Says why an election was lost. Every view gives this reason. */
+export function lossReasonPhrase({ candidate, term, reason, refusals }: LostElection) {
+  const values = { candidate, term, voters: refusals.map(({ voter }) => voter).toSorted() };
+  return phrase(`lost-${reason}`, values);
+}
+
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
 export const outcomePhrases = {
   'took-over': (outcome: OutcomeOf<'took-over'>) => {
@@ -82,12 +89,16 @@ export const outcomePhrases = {
         : []),
     ];
   },
-  'lost-election': ({ candidate, term, leader, reason, voters, isPreVote }: LostElection) => [
-    leader === null || isPreVote
-      ? phrase(isPreVote ? 'pre-vote-failed' : 'not-elected', { candidate, term })
-      : phrase('another-leads', { candidate, term, leader }),
-    phrase(`lost-${reason}`, { candidate, term, voters }),
-  ],
+  'lost-election': (loss: CurrentLoss) => {
+    const { candidate, term, leader, isPreVote } = loss;
+    return [
+      leader === null || isPreVote
+        ? phrase(isPreVote ? 'pre-vote-failed' : 'not-elected', { candidate, term })
+        : phrase('another-leads', { candidate, term, leader }),
+      lossReasonPhrase(loss),
+      ...(loss.absent.length > 0 ? [phrase('lost-without', loss)] : []),
+    ];
+  },
   repairing: (outcome: OutcomeOf<'repairing'>) => [
     phrase('leads-differing-logs', outcome),
     phrase('brings-up-to-date', outcome),

@@ -1,5 +1,5 @@
 import type { IndexedEntry } from '../../teaching/episodes/missing-writes.js';
-import type { SideEffect } from '../../teaching/episodes/side-effects.js';
+import type { Deletion, SideEffect } from '../../teaching/episodes/side-effects.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { withShortCommand } from './phrase-parts.js';
@@ -22,6 +22,29 @@ function olderWritePhrases(result: 'committed' | 'lost', entries: readonly Index
   return [phrase(`older-${writes}-${result}`, firstEntryPlaceholderValues(entries))];
 }
 
+/** Names every server that deleted entries. It also names the entries, if all those servers deleted the same ones. */
+function deletionPhrases(deletions: readonly Deletion[]) {
+  const [one] = deletions;
+  if (one === undefined) return [];
+  const { first, count } = one;
+  const nodes = [...new Set(deletions.map(({ node }) => node))].toSorted();
+  const areSame = deletions.every(
+    (other) =>
+      other.first.index === first.index && other.first.term === first.term && other.count === count,
+  );
+  const state = deletions.every(({ isUncommitted }) => isUncommitted)
+    ? 'deleted-uncommitted'
+    : 'deleted';
+  const entries = count === 1 ? 'entry' : 'entries';
+  const values = { ...firstEntryPlaceholderValues([first]), nodes, count, deletions };
+  return [
+    phrase(`${state}-${areSame ? entries : 'various'}`, values),
+    ...(deletions.every(({ hadConflict }) => hadConflict)
+      ? [phrase('conflicted-with-leader', { deletions, count: areSame ? count : deletions.length })]
+      : []),
+  ];
+}
+
 /** Describes a consequence of the latest action, for the headline's second line during playback. */
 export function sideEffectPhrases(effect: SideEffect) {
   switch (effect.kind) {
@@ -34,14 +57,8 @@ export function sideEffectPhrases(effect: SideEffect) {
     case 'stepped-down':
       if (effect.cause === null) return [phrase('has-stepped-down', effect)];
       return [phrase(effect.cause === 'higher-term' ? 'gave-way' : 'heard-too-few', effect)];
-    case 'deleted': {
-      const { node, first, count, isUncommitted } = effect;
-      const values = { ...firstEntryPlaceholderValues([first]), node, count };
-      const entries = count === 1 ? 'entry' : 'entries';
-      return [
-        phrase(isUncommitted ? `deleted-uncommitted-${entries}` : `deleted-${entries}`, values),
-      ];
-    }
+    case 'deleted':
+      return deletionPhrases(effect.deletions);
     case 'older-writes':
       return [
         ...olderWritePhrases('committed', effect.committed),
@@ -52,6 +69,6 @@ export function sideEffectPhrases(effect: SideEffect) {
     case 'searching':
       return [phrase('searches-backwards', effect)];
     case 'caught-up':
-      return [phrase('has-caught-up', effect)];
+      return [phrase('has-caught-up', { ...effect, count: effect.nodes.length })];
   }
 }

@@ -20,10 +20,6 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
         : [phrase('still-leads', conclusion)];
     case 'blocked':
       return [phrase('is-stuck', { ...conclusion, count: repeats.length })];
-    case 'lost-election':
-      return conclusion.reason === 'no-majority' && fact.kind === 'timed-out-by-hand'
-        ? [phrase('cannot-win-now', conclusion)]
-        : [];
     case 'disconnected':
     case 'campaign':
     case 'asking':

@@ -21,8 +21,8 @@ import {
   type ElectionCause,
   type SettingCausingElections,
 } from './election-cause.js';
-import { findLatestAction, isRefusedVote, type LatestAction } from './latest-action.js';
-import { findLostElection, type LostElection } from './lost-election.js';
+import { findLatestAction, type LatestAction } from './latest-action.js';
+import { findLostElection, type CurrentLoss } from './lost-election.js';
 import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
 import { findOutcome, type Outcome } from './outcome.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
@@ -31,13 +31,13 @@ import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { startsElection } from '../../core/history/news.js';
+import { isRefusedVote, startsElection } from '../../core/history/news.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
 
 export type ClosedEpisode =
-  | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | LostElection }
+  | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | CurrentLoss }
   /** Nothing has happened yet, or nothing can progress. */
   | {
       readonly phase: 'waiting';
@@ -176,7 +176,7 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
 
 export const conclusionOf = (
   episode: ClosedEpisode,
-): Outcome | RequestOutcome | LostElection | ClusterSituation =>
+): Outcome | RequestOutcome | CurrentLoss | ClusterSituation =>
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**

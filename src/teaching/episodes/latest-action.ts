@@ -2,6 +2,7 @@ import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
+import { isRefusedVote } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
@@ -62,11 +63,6 @@ export const isViableElectionStart = (
   (fact.kind === 'pre-vote-started' ||
     (fact.kind === 'election-started' && fact.rule !== 'pre-vote' && fact.rule !== 'transfer')) &&
   isConnectedToMajority(world, fact.node);
-
-export const isRefusedVote = (
-  fact: Fact,
-): fact is FactOfKind<'vote-refused' | 'pre-vote-refused'> =>
-  fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused';
 
 /**
  * Returns the election timeout that began the latest round of voting. Returns null if it began the first round soon

@@ -1,3 +1,4 @@
+import { isRefusedVote } from '../../core/history/news.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { keyReadBy } from '../../core/history/read-results.js';
@@ -14,7 +15,7 @@ import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
-import { isViableElectionStart, isRefusedVote } from './latest-action.js';
+import { isViableElectionStart } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
 import { findLastFact, recentFacts, type WorldWithFacts } from '../explain/recent-facts.js';
 

@@ -1,4 +1,4 @@
-import { restoresContactWith } from '../../core/history/fault-facts.js';
+import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
@@ -9,7 +9,6 @@ import {
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import {
   couldWinElection,
@@ -98,7 +97,7 @@ export type Outcome = WorkingCluster &
         readonly longer: readonly NodeId[];
         /** The servers that have applied more entries than the leader. */
         readonly ahead: readonly NodeId[];
-        /** The servers that have stored entries since the action that brought them back. */
+        /** The servers whose logs have been repaired since the action. */
         readonly caughtUp: readonly NodeId[];
         /** Some servers are not members, so their logs may differ. */
         readonly hasNonMembers: boolean;
@@ -136,7 +135,7 @@ export function findOutcome(moment: Moment): Outcome | null {
     return previousLeaderOf(moment, node) === null && seen.pending === null
       ? null
       : takeover(moment, node, seen);
-  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster, cause.fact) : null;
+  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster) : null;
 }
 
 /** Describes a leader that has logs to repair, although nothing has happened to the cluster. */
@@ -291,7 +290,6 @@ function continuedLeadership(
   moment: Moment,
   leader: RaftNode,
   cluster: WorkingCluster,
-  action: Fact,
 ): Outcome | null {
   const { log, commitIndex, currentTerm } = leader;
   const presentWhere = (holds: (node: RaftNode) => boolean) =>
@@ -299,11 +297,9 @@ function continuedLeadership(
       .filter(({ id, node }) => cluster.present.includes(id) && holds(node))
       .map(({ id }) => id);
   if (presentWhere((node) => node.currentTerm > currentTerm).length > 0) return null;
-  const storing = new Set<NodeId>();
-  for (const { fact } of recentFacts(moment, cluster.event)) {
-    const isStoring = fact.kind === 'append-accepted' && fact.stored > 0;
-    if (isStoring || fact.kind === 'snapshot-installed') storing.add(fact.node);
-  }
+  const repaired = repairsSince(moment.outcomes, cluster.event).flatMap(
+    ({ followers }) => followers,
+  );
   const committed = countCommittedEntries(moment);
   return {
     ...cluster,
@@ -311,13 +307,7 @@ function continuedLeadership(
     behind: presentWhere((node) => !hasWholeLog(node.log, leader)),
     longer: presentWhere((node) => hasWholeLog(node.log, leader) && node.log.length > log.length),
     ahead: presentWhere((node) => node.commitIndex > commitIndex),
-    caughtUp: presentWhere(
-      ({ id, log: own }) =>
-        id !== leader.id &&
-        hasWholeLog(own, leader) &&
-        storing.has(id) &&
-        restoresContactWith(action, id),
-    ),
+    caughtUp: presentWhere((node) => repaired.includes(node.id) && hasWholeLog(node.log, leader)),
     hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
     unmarked: committed > commitIndex ? { ...log.at(committed), index: committed } : null,
   };

@@ -1,7 +1,8 @@
 import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
-import { crashedNodeOf, restoresContactWith } from '../../core/history/fault-facts.js';
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
@@ -22,13 +23,8 @@ export type SideEffect = { readonly node: NodeId } & (
       readonly command: string;
     }
   | { readonly kind: 'stepped-down'; readonly cause: 'higher-term' | 'no-contact' | null }
-  /** `first` is the first of `count` entries. */
-  | {
-      readonly kind: 'deleted';
-      readonly first: IndexedEntry;
-      readonly count: number;
-      readonly isUncommitted: boolean;
-    }
+  /** One or more servers have deleted entries in the same repair. */
+  | { readonly kind: 'deleted'; readonly deletions: readonly Deletion[] }
   /** A leader's first commit determines which writes from earlier terms are committed or lost. */
   | {
       readonly kind: 'older-writes';
@@ -37,8 +33,18 @@ export type SideEffect = { readonly node: NodeId } & (
     }
   | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
-  | { readonly kind: 'caught-up' }
+  | { readonly kind: 'caught-up'; readonly nodes: readonly NodeId[] }
 );
+
+export interface Deletion {
+  readonly node: NodeId;
+  /** The first of `count` entries. */
+  readonly first: IndexedEntry;
+  readonly count: number;
+  readonly isUncommitted: boolean;
+  /** False if a bug deleted entries that did not conflict with the leader's. */
+  readonly hadConflict: boolean;
+}
 
 /** The number of recent facts searched. Older side effects are not worth reporting. */
 const MAX_FACTS = 200;
@@ -75,8 +81,14 @@ function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readon
   if (node.leadership !== null) return effectsAtLeader(moment, timed, node);
   if (factTrait(fact, 'story') === 'step-down' && node.candidacy === null)
     return [{ kind: 'stepped-down', node: node.id, cause: stepDownCauseOf(fact) }];
-  if (fact.kind === 'entries-deleted') return deletionOf(moment, fact);
-  return hasCaughtUp(moment, timed, node) ? [{ kind: 'caught-up', node: node.id }] : [];
+  if (fact.kind === 'entries-deleted') {
+    const deletions = findDeletionsOfRepair(moment, fact, timed.event).flatMap((one) =>
+      deletionOf(moment, one),
+    );
+    return deletions.length === 0 ? [] : [{ kind: 'deleted', node: node.id, deletions }];
+  }
+  const nodes = storesEntries(fact) ? findFollowersRepairedIn(moment, timed.event) : [];
+  return nodes.length === 0 ? [] : [{ kind: 'caught-up', node: node.id, nodes }];
 }
 
 function stepDownCauseOf(fact: Fact): 'higher-term' | 'no-contact' | null {
@@ -150,7 +162,20 @@ function olderWritesOf(
     : [];
 }
 
-function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readonly SideEffect[] {
+/** Returns a deletion together with the others of the same repair, which may still be under way. */
+function findDeletionsOfRepair(
+  { outcomes }: Moment,
+  deletion: FactOfKind<'entries-deleted'>,
+  event: number,
+): readonly FactOfKind<'entries-deleted'>[] {
+  const repairs = [
+    outcomes.repairs.flatMap(({ deletions }) => deletions),
+    ...repairsSince(outcomes, event - 1).map(({ deletions }) => deletions),
+  ];
+  return repairs.find((deletions) => deletions.includes(deletion)) ?? [deletion];
+}
+
+function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readonly Deletion[] {
   const { node, from: index, to, ownTerm } = fact;
   const { stored } = moment.safety;
   const seen = index <= stored.length ? stored.at(index) : [];
@@ -158,7 +183,13 @@ function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readon
   if (entry === undefined) return [];
   const isUncommitted = isEntryCommitted(moment, index, entry) === false;
   return [
-    { kind: 'deleted', node, first: { ...entry, index }, count: to - index + 1, isUncommitted },
+    {
+      node,
+      first: { ...entry, index },
+      count: to - index + 1,
+      isUncommitted,
+      hadConflict: fact.despite === undefined,
+    },
   ];
 }
 
@@ -179,24 +210,19 @@ function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number
 }
 
 /**
- * Returns true if a follower stores entries that it had missed, and now has the leader's whole log. Returns false if
- * the same event deleted entries, which is more important to report.
+ * Returns the followers whose repair ended in an event, and that still have the leader's whole log. Returns none if the
+ * repair deleted entries, which is more important to report.
  */
-function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: RaftNode): boolean {
-  const leader = findLeader(moment.world)?.node;
-  if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
-  if (!hasWholeLog(log, leader) || moment.safety.violations.length > 0) return false;
+function findFollowersRepairedIn(moment: Moment, event: number): readonly NodeId[] {
+  const { world, outcomes, safety } = moment;
+  const leader = findLeader(world)?.node;
+  if (leader === undefined || world.stream !== null || safety.violations.length > 0) return [];
   // Report nothing during a membership change, because the leader appends the next entry before the user could read
   // that the follower caught up.
-  if (leader.log.last()?.configuration !== undefined) return false;
-  // A recent entry does not count as missed, because it may just have waited for the reply to the previous entry.
-  // By hand, every entry is recent, so the search also ends where the follower came back.
-  const onTimeFrom = at - 3 * moment.world.settings.latency[1];
-  for (const { fact: other, ...when } of recentFacts(moment)) {
-    if (when.at < onTimeFrom || fact.kind !== 'append-accepted') break;
-    if (when.event < event && restoresContactWith(other, fact.node)) break;
-    if (other.kind === 'entry-stored' && other.index === fact.from) return false;
-    if (other.kind === 'entries-deleted' && when.event === event) return false;
-  }
-  return true;
+  if (leader.log.last()?.configuration !== undefined) return [];
+  const repair = repairsSince(outcomes, event - 1).at(-1);
+  if (repair?.event !== event || repair.deletions.length > 0) return [];
+  return world.servers
+    .filter(({ id, node }) => repair.followers.includes(id) && hasWholeLog(node.log, leader))
+    .map(({ id }) => id);
 }

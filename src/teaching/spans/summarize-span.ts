@@ -3,6 +3,7 @@
  * decides what matters in a span. The headline, the highlight with its verdicts, the announcement and the captions of
  * pictures all show its result, so they cannot disagree.
  */
+import { isRefusedVote } from '../../core/history/news.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
@@ -10,7 +11,6 @@ import { findObstacle, type Obstacle } from './obstacle.js';
 import { listSpanChanges, type SpanChange } from './span-changes.js';
 import { findServer } from '../../core/simulation/world.js';
 import type { Log } from '../../core/raft/log.js';
-import { isRefusedVote } from '../episodes/latest-action.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */

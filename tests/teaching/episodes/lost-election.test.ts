@@ -20,14 +20,14 @@ import {
 const BEHIND = [crash('S3'), write(1), 30, restart('S3')];
 const PRE_VOTE = { capabilities: ['pre-vote'] } as const;
 
-describe('A forced election', () => {
+describe('An election', () => {
   it('is lost once both voters have refused for the candidate’s log', () => {
     expect(findLostElection(playWithLeader([...BEHIND, timeOut('S3'), 9]))).toBeNull();
     expect(findLostElection(playWithLeader([...BEHIND, timeOut('S3'), 10]))).toMatchObject({
       candidate: 'S3',
       term: 2,
       reason: 'log-behind',
-      voters: ['S1', 'S2'],
+      refusals: [{ voter: 'S1' }, { voter: 'S2' }],
       leader: null,
       isPreVote: false,
     });
@@ -40,8 +40,8 @@ describe('A forced election', () => {
     });
   });
 
-  it('is lost as a pre-vote, and stays so after a commit', () => {
-    const moves = [...BEHIND, write(2), 1, timeOut('S3'), 30];
+  it('is lost as a pre-vote, while the leader goes on', () => {
+    const moves = [...BEHIND, 1, timeOut('S3'), 30];
     expect(findLostElection(playWithLeader(moves, PRE_VOTE))).toMatchObject({
       isPreVote: true,
       leader: 'S1',
@@ -50,10 +50,6 @@ describe('A forced election', () => {
 
   it.each<[string, Move[]]>([
     ['if it is won', [timeOut('S2'), 30]],
-    [
-      'if two servers were forced together',
-      [...BEHIND, isolate('S2'), 1, timeOut('S2'), timeOut('S3'), 15],
-    ],
     ['after another action', [isolate('S3'), 1, timeOut('S3'), 15, heal]],
     ['after a commit', [isolate('S3'), write(1), 1, timeOut('S3'), 30]],
   ])('is not reported %s', (_, moves) => {

@@ -65,9 +65,15 @@ describe('The side effects of an action', () => {
     expect(effects).toContainEqual({
       kind: 'deleted',
       node: 'S1',
-      first: { index: 1, term: 1, command: 'SET x = 1' },
-      count: 2,
-      isUncommitted: true,
+      deletions: [
+        {
+          node: 'S1',
+          first: { index: 1, term: 1, command: 'SET x = 1' },
+          count: 2,
+          isUncommitted: true,
+          hadConflict: true,
+        },
+      ],
     });
     expect(effects.map(({ kind }) => kind)).not.toContain('caught-up');
   });

@@ -69,7 +69,6 @@ export const CANNOT_CHECKS = {
       : leavesLastRequestOpen(sentence),
   'in-minority': getsNoMajority,
   'too-few-reached': getsNoMajority,
-  'cannot-win-now': getsNoMajority,
   unheard: getsNoMajority,
   'write-blocked': leavesLastRequestOpen,
   'read-blocked': leavesLastRequestOpen,

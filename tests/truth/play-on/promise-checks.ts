@@ -268,6 +268,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'older-writes-lost': ofSeveral(inEveryOrder(isLost)),
   'deleted-uncommitted-entry': ofEntry(canBeLost),
   'deleted-uncommitted-entries': ofSeveral(canBeLost),
+  'deleted-uncommitted-various': ofSeveral(canBeLost),
   'entry-left-behind': ofEntry(canBeLost),
   'entries-left-behind': ofSeveral(canBeLost),
   'can-still-commit': (sentence) =>

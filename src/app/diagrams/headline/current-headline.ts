@@ -3,7 +3,7 @@
  * of these sources that applies is used:
  * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
  *    For a real server's log file, its latest line.
- * 2. While paused, the summary of the span of events or of the fold that led there.
+ * 2. While paused, the summary of the span of events or of the fold that led there, unless a conclusion is kept.
  * 3. An event that an edited rule changed, while it is animated.
  * 4. A line that says what to watch for (`nextStopHint`).
  * 5. The current episode, such as a write or an election.
@@ -54,11 +54,12 @@ function chooseHeadline(state: AppState, words: Words): HeadlineContent {
     counterexampleHeadline(state, words) ??
     makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
-  if (!state.playing) return withClusterNotes(latestMoveHeadline(state, words), state, words);
+  if (!state.playing && !state.keepsConclusion)
+    return withClusterNotes(latestMoveHeadline(state, words), state, words);
   const { moment, cellsShowCommands } = state;
   if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
     return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
-  const title = nextStopHint(state, words);
+  const title = state.playing ? nextStopHint(state, words) : null;
   return title === null
     ? withClusterNotes(
         episodeHeadline(

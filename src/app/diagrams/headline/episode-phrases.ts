@@ -1,3 +1,4 @@
+import { isRefusedVote } from '../../../core/history/news.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Fact } from '../../../core/simulation/facts.js';
@@ -15,7 +16,6 @@ import {
 } from '../../../teaching/episodes/episode.js';
 import {
   isViableElectionStart,
-  isRefusedVote,
   type LatestAction,
 } from '../../../teaching/episodes/latest-action.js';
 import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
@@ -73,6 +73,8 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
     action !== null && (isRandom || !isAnswered(action, episode))
       ? phrasesAfterAction(action, episode, isFast)
       : statePhrases(episode);
+  // The reason for a lost election always stays. Any news, such as the leader that it deposed, follows it.
+  if (isLoss(episode)) return { title, why: [...why, ...secondLinePhrases(report, [])] };
   if (noOpCommitter === null) return { title, why: secondLinePhrases(report, why.slice(0, 1)) };
   const reason = why.slice(0, 1).filter(isLastingReason);
   return {
@@ -99,7 +101,7 @@ const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
 const isLastingReason = ({ text }: Phrase): boolean => LASTING_REASONS.has(text);
 
 function secondLinePhrases(
-  { episode, sideEffects, reads, settingsCause, electionCause, disagreement }: EpisodeReport,
+  { sideEffects, reads, settingsCause, electionCause, disagreement }: EpisodeReport,
   reason: readonly Phrase[],
 ): readonly Phrase[] {
   const phrasesOf = (...kinds: readonly SideEffect['kind'][]): readonly Phrase[] =>
@@ -115,14 +117,12 @@ function secondLinePhrases(
   const news = sideEffects.flatMap<Phrase>(sideEffectPhrases);
   if (electionCause !== null) return [electionCausePhrase(electionCause), ...news];
   const kind = sideEffects[0]?.kind;
-  // Keep the reason for a lost election even if a leader stepped down. Most lost elections depose the leader, so that
-  // news would usually hide the reason.
-  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
-  const keepsReason =
-    reads.length === 0 &&
-    (kind === undefined || kind === 'client-gave-up' || (isLost && kind === 'stepped-down'));
+  const keepsReason = reads.length === 0 && (kind === undefined || kind === 'client-gave-up');
   return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
 }
+
+const isLoss = (episode: Episode): boolean =>
+  episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
 
 const hasRandomFaults = (episode: Episode): boolean =>
   episode.phase === 'open' && episode.opening.kind === 'random-faults';
@@ -137,6 +137,9 @@ const statePhrases = (episode: Episode): HeadlinePhrases =>
 
 /** Returns true once the action has a result, which then replaces the action in the title. */
 function isAnswered(action: LatestAction, episode: Episode): boolean {
+  // A lost election replaces the action, unless the action itself decided it.
+  if (episode.phase === 'decided' && episode.outcome.kind === 'lost-election')
+    return episode.outcome.event > action.event;
   if (action.isSettled) return true;
   // A timeout that the user did not force stays in the title only while its election is undecided.
   if (factTrait(action.fact, 'episode') === null)
@@ -144,12 +147,9 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   if (episode.phase === 'open') return false;
   const conclusion = conclusionOf(episode);
   if (conclusion.kind === 'still-leads') return conclusion.caughtUp.length > 0;
-  if (conclusion.kind === 'lost-election' && action.fact.kind === 'timed-out-by-hand')
-    return conclusion.reason !== 'no-majority';
   // A failed election is never the result of a client's request.
   if (action.request !== null) return false;
-  const isFailedElection = conclusion.kind === 'split' || conclusion.kind === 'lost-election';
-  return isFailedElection && action.since.some(({ fact }) => isRefusedVote(fact));
+  return conclusion.kind === 'split' && action.since.some(({ fact }) => isRefusedVote(fact));
 }
 
 function phrasesAfterAction(
@@ -178,7 +178,7 @@ function phrasesAfterAction(
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
   return status === undefined
-    ? { title: named, why: state.title }
+    ? { title: named, why: isLoss(episode) ? state.why : state.title }
     : { title: [...named, status], why: [...reasons, ...state.why] };
 }
 

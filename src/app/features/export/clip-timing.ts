@@ -99,7 +99,13 @@ function* playFrames(
     peek,
   };
   const highlightFinder = new HighlightFinder(past);
-  const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop, () => folds);
+  const pacer = new PlaybackPacer(
+    { ...past, nextAt },
+    highlightFinder,
+    nextStop,
+    () => folds,
+    () => true,
+  );
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),

@@ -6,7 +6,7 @@ import './black-screen.css';
 export function blackOutScreen(raftarium: Raftarium): void {
   const { playing, preferences, presenterWindow } = raftarium.store.getState();
   const windows = presenterWindow === null ? [window] : [window, presenterWindow];
-  raftarium.pause();
+  if (playing) raftarium.togglePlayback();
   const overlay = document.createElement('dialog');
   overlay.className = 'black';
   overlay.ariaLabel = presenterWords[preferences.language].black;

@@ -58,7 +58,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     stops.pausesAtElectionResult = false;
     stops.isPlayedByProgram = false;
     if (controller.isLingering) controller.advanceWait(Infinity);
-    set({ playing: true, span: null, pausedWhileHidden: false });
+    set({ playing: true, span: null, keepsConclusion: false, pausedWhileHidden: false });
   }
 
   const isLastMomentBefore = (stop: StoryStop | null, moment: Moment): boolean =>
@@ -225,14 +225,14 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
     pause: () => controller.pause(),
 
     togglePlayback(): void {
-      if (get().playing) controller.pause();
+      if (get().playing) controller.pause(true);
       else play();
     },
 
     pauseWhileHidden(): void {
       const { playing, liveSource } = get();
       if (!playing || liveSource !== null) return;
-      controller.pause();
+      controller.pause(true);
       set({ pausedWhileHidden: true });
     },
 

@@ -1,6 +1,8 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { lastEventAgedByHand } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
+import type { VoteRefusal } from '../../../core/history/outcomes/outcome-types.js';
+import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
@@ -88,6 +90,7 @@ export class HighlightFinder {
   readonly #past: BranchHistory;
   readonly #cache = new WeakMap<Moment, RecentEvents>();
   readonly #spanCache = new WeakMap<Playhead, RecentEvents>();
+  readonly #refusalCache = new WeakMap<VoteRefusal, RecentEvents>();
   /** Caches each moment's animation duration, which is needed on every frame. */
   readonly #highlightMsCache = new WeakMap<Moment, number>();
 
@@ -146,7 +149,10 @@ export class HighlightFinder {
     const chooseHighlight = (): Highlight | null => {
       if (about) return named;
       if (shown.isAtStop) return highlightAt(recent, moment.world, time);
-      if (shown.playing) return lastPausingHighlightAt(recent, moment.world, time);
+      if (shown.playing) {
+        const refusals = playhead.highlightProgress === undefined ? this.#refusalsAt(moment) : null;
+        return refusals ?? lastPausingHighlightAt(recent, moment.world, time);
+      }
       return span && highlightOfSpan(span, struckOutEntries);
     };
     const highlight = chooseHighlight();
@@ -186,6 +192,20 @@ export class HighlightFinder {
   #replayMove({ moment, spanLength }: Playhead): RecentEvents {
     if (spanLength === undefined) return findLatestRound(this.#past, moment);
     return spanLength > 1 ? replaySpan(this.#past, moment.world.events - spanLength, moment) : [];
+  }
+
+  /** Highlights the refusals of a lost election for as long as the headline tells it. */
+  #refusalsAt(moment: Moment): Highlight | null {
+    const refusals = findLostElection(moment)?.refusals ?? [];
+    const events = refusals.flatMap((refusal) => {
+      const { event } = refusal;
+      const annotated =
+        this.#refusalCache.get(refusal) ?? replaySpan(this.#past, event - 1, this.#past.at(event));
+      this.#refusalCache.set(refusal, annotated);
+      return annotated;
+    });
+    const latest = events.at(-1);
+    return latest === undefined ? null : highlightOfEvents(latest, events);
   }
 
   #highlightAbout(about: HighlightTarget, moment: Moment): Highlight | null {

@@ -25,6 +25,7 @@ import {
   type PlaybackSpeeds,
   type Playhead,
 } from '../state/playhead.js';
+import { outcomeReadingMs } from './conclusion.js';
 import { readingTimeMs } from './stop-reading-time.js';
 import { momentAtStop } from './scenario-stops.js';
 import { hintBeforeStop } from './stop-hint.js';
@@ -58,6 +59,7 @@ export class PlaybackPacer {
   readonly #highlightFinder: HighlightFinder;
   readonly #comingStop: (state: AppState) => StoryStop | null;
   readonly #foldsOf: (state: AppState) => readonly Fold[];
+  readonly #waitsForOutcomes: () => boolean;
   readonly #stretches = new WeakMap<StoryStop, Stretch>();
 
   constructor(
@@ -65,11 +67,13 @@ export class PlaybackPacer {
     highlightFinder: HighlightFinder,
     comingStop: (state: AppState) => StoryStop | null,
     foldsOf: (state: AppState) => readonly Fold[],
+    waitsForOutcomes: () => boolean,
   ) {
     this.#branch = branch;
     this.#highlightFinder = highlightFinder;
     this.#comingStop = comingStop;
     this.#foldsOf = foldsOf;
+    this.#waitsForOutcomes = waitsForOutcomes;
   }
 
   /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
@@ -84,9 +88,20 @@ export class PlaybackPacer {
     }
     // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
     // highlight would disappear before it has been read.
-    const skipsGaps = preferences.skipQuiet && (highlight === null || !pausesForAnimations(state));
+    const isHighlightFresh =
+      highlight !== null && time - highlight.latest.after.time < ANNOTATION_LIFETIME_MS.annotation;
+    const skipsGaps = preferences.skipQuiet && (!isHighlightFresh || !pausesForAnimations(state));
     const gapSpeed = skipsGaps ? gapSpeedFor(speed) : speed;
-    return { speed, gapSpeed, highlightMs, axis, crossing: this.#nextCrossing(state, time) };
+    const outcomeMs = (moment: Moment) =>
+      this.#waitsForOutcomes() ? outcomeReadingMs(state, moment) : 0;
+    return {
+      speed,
+      gapSpeed,
+      highlightMs,
+      outcomeMs,
+      axis,
+      crossing: this.#nextCrossing(state, time),
+    };
   }
 
   /** Plans the way through the next fold. It ends with the recorded run, because the present plays normally. */

@@ -21,6 +21,7 @@ import {
 import { playheadPositionAmongStops } from './scenario-stops.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
+import { showsConclusion } from './conclusion.js';
 import { foldsOf } from './folds.js';
 import { isAtRest } from '../../../core/history/quiet-future.js';
 import { isAtNews } from '../../../core/history/activity.js';
@@ -72,6 +73,7 @@ export class PlayheadController {
     this.#highlightFinder,
     (state) => this.stopPolicy.comingStop(state),
     (state) => (this.stopPolicy.isPlayedByProgram || state.followsLive ? [] : foldsOf(state)),
+    () => !this.stopPolicy.isPlayedByProgram,
   );
   readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];
@@ -206,10 +208,12 @@ export class PlayheadController {
     const about = position.isAtStop
       ? position.lastStop?.about
       : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
+    const keepsConclusion =
+      !playing && this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment);
     const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
-      playing,
+      playing: playing || keepsConclusion,
     });
     const state = {
       ...this.store.getState(),
@@ -221,6 +225,7 @@ export class PlayheadController {
     return {
       ...position,
       ...highlightState,
+      keepsConclusion,
       skipped: this.playhead.skipped ?? null,
       isAtRest: !playing && this.#hasSteppedToRest(),
       isAnimatingStep: false,
@@ -281,8 +286,10 @@ export class PlayheadController {
     this.moveTo({ moment, time: moment.world.time, spanLength: 1 });
   }
 
-  pause(): void {
-    this.playhead = pausedPlayhead(this.playhead);
+  /** Pauses playback. If the user pauses it, the headline keeps its conclusion. */
+  pause(isByUser = false): void {
+    const playhead = pausedPlayhead(this.playhead);
+    this.playhead = isByUser ? { ...playhead, isPausedByUser: true } : playhead;
     this.store.setState({ playing: false, followsLive: false, pausedWhileHidden: false });
     this.publish();
   }

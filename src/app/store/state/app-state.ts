@@ -352,6 +352,8 @@ export interface AppState extends RunState {
   readonly moment: Moment;
   /** What matters in the events that led to a paused playhead. It is null while playing, or if nothing is recent. */
   readonly span: SpanSummary | null;
+  /** True if the user paused at a conclusion, and has neither stepped nor acted since. */
+  readonly keepsConclusion: boolean;
   /** What the latest step skipped, if it crossed a fold. */
   readonly skipped: QuietSummary | null;
   /** True after a step to the end of the run, if nothing will change there until the user acts. */

@@ -10,6 +10,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     ...createRunState(),
     moment: branch.tip,
     span: null,
+    keepsConclusion: false,
     skipped: null,
     isAtRest: false,
     highlight: null,

@@ -16,7 +16,7 @@ export interface Playhead {
    * The field is absent once the animation ends.
    */
   readonly highlightProgress?: number;
-  /** The remaining real ms for which playback waits after leaving a stop, so that the headline can be read. */
+  /** The remaining real ms for which playback waits after a stop or an outcome, so that the headline can be read. */
   readonly readingMs?: number;
   /** If the next event was chosen by hand, how far the playhead has moved through that event's slot, from 0 to 1. */
   readonly slotProgress?: number;
@@ -24,6 +24,8 @@ export interface Playhead {
   readonly spanLength?: number;
   /** What the step to this playhead skipped, if it crossed a fold. */
   readonly skipped?: QuietSummary;
+  /** Set if the user paused playback here, and has not moved since. */
+  readonly isPausedByUser?: true;
 }
 
 export const playheadPositionOn = (
@@ -57,6 +59,8 @@ export interface PlaybackSpeeds {
   readonly gapSpeed: number;
   /** The real time in ms for which the clock stands still at a moment's event. */
   readonly highlightMs: (moment: Moment) => number;
+  /** The real time in ms for which it then waits, so that the headline about the event's outcome can be read. */
+  readonly outcomeMs?: (moment: Moment) => number;
   /** Playback moves through the slots of this axis at `speed`. */
   readonly axis: RunAxis;
   /** The recorded fold that playback is crossing or will reach next. */
@@ -109,7 +113,7 @@ export function advancePlayhead(
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
   stopsAfter: (moment: Moment) => boolean = () => false,
 ): Playhead & PlayedEvent {
-  const { speed, highlightMs, axis } = speeds;
+  const { speed, highlightMs, outcomeMs, axis } = speeds;
   let { moment, time, highlightProgress, slotProgress = 0 } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
   if (from.readingMs !== undefined && remainingMs <= 0)
@@ -120,7 +124,8 @@ export function advancePlayhead(
       const leftMs = (1 - highlightProgress) * durationMs;
       if (remainingMs < leftMs)
         return { moment, time, highlightProgress: highlightProgress + remainingMs / durationMs };
-      remainingMs -= leftMs;
+      remainingMs -= leftMs + (outcomeMs?.(moment) ?? 0);
+      if (remainingMs < 0) return { moment, time, readingMs: -remainingMs };
       highlightProgress = undefined;
     }
     if (remainingMs <= 0) return { moment, time, ...(slotProgress > 0 && { slotProgress }) };

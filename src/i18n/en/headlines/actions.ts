@@ -32,7 +32,6 @@ export const enActionHeadlines = {
   'is-stuck': '{count|It is|They are} stuck at {leader}.',
   'stored-without-majority':
     '{leader} stored {count|it|them}, but cannot commit without a majority.',
-  'cannot-win-now': 'It cannot win for now.',
   'no-leader-took': 'No leader was there to take {count|it|them}.',
   'was-forwarded': '{node} forwarded {count|it|them} to {leader}.',
   'waits-at': '{count|It is|They are} waiting at {node}.',

@@ -32,6 +32,7 @@ export const zhOutcomeHeadlines = {
   'lost-has-leader': '{voters} 认为领导者仍在工作，所以拒绝投票。',
   'lost-already-voted': '{voters} 在任期 {term} 已经投过票。',
   'lost-stale-term': '{candidate} 当时的任期已过期，所以 {voters} 拒绝投票。',
+  'lost-without': '当时联系不上 {absent}，剩下的选票不够。',
   'lost-no-majority': '{candidate} 联系不上多数派。',
   'lost-too-few-votes': '{candidate} 没有及时收到足够的选票。',
 

@@ -1,0 +1,79 @@
+import type { NodeId } from '../../raft/node.js';
+import type { SafetyCheckerState } from '../../safety/check-safety.js';
+import type { Fact } from '../../simulation/facts.js';
+import { findServer, type World } from '../../simulation/world.js';
+import type { ClientCalls } from '../client-calls.js';
+import type { EventTime } from '../event-age.js';
+import { isFaultOrRepair } from '../fault-facts.js';
+import { isMajorityOutOfReach } from '../majority-outlook.js';
+import { keyReadBy } from '../read-results.js';
+import type { EventContext, StoryUpdate } from './event-context.js';
+import type { StoredWrite, WriteOutcome } from './outcome-types.js';
+
+/** A write that is neither committed nor lost. A stuck write stays open, because it can still become either. */
+export interface OpenWrite extends StoredWrite {
+  readonly leader: NodeId;
+  readonly wasStuck: boolean;
+}
+
+/** Follows the clients' writes through an event. */
+export function updateWrites(
+  known: readonly OpenWrite[],
+  { world, safety, calls }: EventContext,
+  now: EventTime,
+): StoryUpdate<OpenWrite> {
+  const { facts } = world.event;
+  const stored = facts.flatMap((fact) => storedWriteOf(fact, calls) ?? []);
+  let open = stored.length === 0 ? known : [...known, ...stored];
+  const ended: WriteOutcome[] = [];
+  const end = (kind: WriteOutcome['kind'], leader: NodeId, writes: readonly OpenWrite[]): void => {
+    if (writes.length > 0) ended.push({ kind, ...now, leader, writes });
+  };
+  const commit = facts.find((fact) => fact.kind === 'committed');
+  if (commit !== undefined && open.length > 0) {
+    const withResult = (result: WriteResult) =>
+      open.filter((one) => resultOf(one, safety) === result);
+    end('committed-write', commit.node, withResult('committed'));
+    end('lost-write', commit.node, withResult('lost'));
+    open = withResult('open');
+  }
+  if (open.length > 0 && (stored.length > 0 || facts.some(isFaultOrRepair))) {
+    const stuck = open.filter((one) => !one.wasStuck && isStuck(one, world));
+    for (const leader of new Set(stuck.map((one) => one.leader)))
+      end(
+        'stuck-write',
+        leader,
+        stuck.filter((one) => one.leader === leader),
+      );
+    open = open.map((one) => (stuck.includes(one) ? { ...one, wasStuck: true } : one));
+  }
+  return { open, ended };
+}
+
+function storedWriteOf(fact: Fact, { open, ended }: ClientCalls): OpenWrite | null {
+  if (fact.kind !== 'entry-stored' || fact.rule !== 'leaders-2') return null;
+  const { node: leader, command, index, term } = fact;
+  // A single server answers in the same event, so its call has already ended.
+  const call = [ended.last(), ...open].findLast((one) => one?.request.command === command);
+  if (call === undefined || call.isAutomatic || keyReadBy(command) !== null) return null;
+  return { call: call.request.call, command, index, term, leader, wasStuck: false };
+}
+
+type WriteResult = 'committed' | 'lost' | 'open';
+
+/** A write is lost if another entry is committed at its index, or an entry from a later term before its index. */
+function resultOf({ index, term }: StoredWrite, { committed }: SafetyCheckerState): WriteResult {
+  if (index <= committed.length)
+    return committed.at(index).entry.term === term ? 'committed' : 'lost';
+  return term < (committed.last()?.entry.term ?? 0) ? 'lost' : 'open';
+}
+
+function isStuck({ leader, index, term }: OpenWrite, world: World): boolean {
+  const server = findServer(world, leader);
+  return (
+    server?.status === 'up' &&
+    server.node.leadership !== null &&
+    server.node.currentTerm === term &&
+    isMajorityOutOfReach(world, leader, { index })
+  );
+}

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
+import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
+import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
+import { en } from '../../../../src/i18n/en/words.js';
+import { returningVisitorPreferences } from '../../../support/preferences.js';
+import {
+  crash,
+  isolate,
+  heal,
+  restart,
+  timeOut,
+  write,
+  type Move,
+} from '../../../support/short-runs.js';
+import { outcomePattern, sideEffectPattern } from '../../../support/words.js';
+
+const FRAME_MS = 100;
+
+function pageAfter(...moves: Move[]): Raftarium {
+  const settings = { latency: [10, 10], electionTimeout: [5000, 9000] } as const;
+  const page = createRaftarium({ seed: 1, nodes: 5, settings }, returningVisitorPreferences);
+  for (const move of [timeOut('S1'), 50, ...moves]) {
+    if (typeof move === 'number') page.seekBy(move);
+    else page.dispatch(move);
+  }
+  return page;
+}
+
+function textOn({ store }: Raftarium): string {
+  const { title, why = '' } = currentHeadline(store.getState(), en);
+  return `${title} ${why}`;
+}
+
+let clock = 0;
+
+/** Plays until a condition holds, and returns the real time that this took. */
+function playUntil(page: Raftarium, isDone: () => boolean): number {
+  const start = clock;
+  page.play();
+  while (!isDone()) {
+    if (clock - start > 60_000) throw new Error(`Still showing: ${textOn(page)}`);
+    page.tick(FRAME_MS, (clock += FRAME_MS));
+  }
+  return clock - start;
+}
+
+describe('The conclusion about a stale candidate', () => {
+  const REFUSED = outcomePattern('lost-log-behind', { candidate: 'S2', voters: 'S1 and S4' });
+
+  /** S1 and S4 refuse S2, S3 votes for it, and S5 is down. */
+  function pageAtLoss(): Raftarium {
+    const behind = [crash('S2'), crash('S3'), write(1), 30, crash('S5')];
+    const page = pageAfter(...behind, restart('S2'), restart('S3'), timeOut('S2'));
+    playUntil(page, () => REFUSED.test(textOn(page)));
+    return page;
+  }
+
+  it('makes playback wait, so that it can be read', () => {
+    const page = pageAtLoss();
+    playUntil(page, () => !page.store.getState().isAnimatingHighlight);
+    const { time } = page.playhead();
+    expect(playUntil(page, () => page.playhead().time > time)).toBeGreaterThan(3000);
+  });
+
+  it('keeps the refusals marked on the logs', () => {
+    const page = pageAtLoss();
+    playUntil(page, () => page.playhead().time > 300);
+    expect(textOn(page)).toMatch(REFUSED);
+    expect(visibleVerdicts(page.store.getState()).map(({ node }) => node)).toEqual(['S1', 'S4']);
+  });
+});
+
+describe('The conclusion about two servers that delete entries', () => {
+  const DELETED = sideEffectPattern('deleted-uncommitted-entry', { nodes: 'S1 and S2' });
+
+  it('names both, and stays during a pause until the next step', () => {
+    const diverged = [isolate('S1', 'S2'), write(1), 30, timeOut('S3'), 50, write(2, 'S3'), 30];
+    const page = pageAfter(...diverged, heal);
+    playUntil(
+      page,
+      () => DELETED.test(textOn(page)) && !page.store.getState().isAnimatingHighlight,
+    );
+    const conclusion = textOn(page);
+    expect(conclusion).toMatch(
+      outcomePattern('have-stored-missing', { caughtUp: 'S1 and S2', count: 2 }),
+    );
+    page.togglePlayback();
+    expect(page.store.getState().playing).toBe(false);
+    expect(textOn(page)).toBe(conclusion);
+    page.stepOver(-1);
+    expect(textOn(page)).not.toMatch(DELETED);
+  });
+});
