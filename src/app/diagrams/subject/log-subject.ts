@@ -16,8 +16,6 @@ import { annotatedIndexesOf } from '../log/annotation-geometry.js';
 export interface LogSubject {
   /** The indexes that the highlight marks, and those of the highlighted causes. */
   readonly indexes: readonly number[];
-  /** The commands that the text names. */
-  readonly commands: readonly string[];
   /** The indexes of the entries under discussion, which keep their commands. The most important is first. */
   readonly discussed: readonly number[];
   /** The followers for which the leader's nextIndex and matchIndex are the subject. */
@@ -50,7 +48,6 @@ export function logSubjectOf(
   const markedBy = (name: RegExp) => (name.test(text) ? followersNamedIn(text, world) : []);
   return {
     indexes: [...(highlight ? annotatedIndexesOf(highlight) : []), ...indexesOfCauses(state)],
-    commands,
     discussed: [...new Set([...named, ...indexOfEvent(highlight)])],
     marked: {
       nextIndex: [...followersBeingRepaired(highlight), ...markedBy(NAMES.nextIndex)],

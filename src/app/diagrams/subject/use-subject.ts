@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { Words } from '../../../i18n/en/words.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
@@ -14,13 +15,14 @@ const hasSameSubject = (before: AppState, now: AppState): boolean =>
 /** Returns the subject. It keeps its identity while its content stays the same. */
 export function useSubject(): Subject {
   const words = useWords();
-  const selectSubject = useMemo(() => {
-    let last: { readonly state: AppState; readonly subject: Subject } | undefined;
-    return (state: AppState): Subject => {
-      if (last === undefined || !hasSameSubject(last.state, state))
-        last = { state, subject: subjectOf(state, words) };
-      return last.subject;
-    };
-  }, [words]);
-  return useDeepEqualSlice(selectSubject);
+  return useDeepEqualSlice(useMemo(() => createSubjectSelector(words), [words]));
+}
+
+function createSubjectSelector(words: Words): (state: AppState) => Subject {
+  let last: { readonly state: AppState; readonly subject: Subject } | undefined;
+  return (state) => {
+    if (last === undefined || !hasSameSubject(last.state, state))
+      last = { state, subject: subjectOf(state, words) };
+    return last.subject;
+  };
 }
