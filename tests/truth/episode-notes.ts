@@ -2,7 +2,7 @@ import type { EpisodeNotePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { idsIn } from './openings.js';
-import { allEntries, hasWholeLog, leads } from './outcomes.js';
+import { allEntries, leads } from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
@@ -76,11 +76,6 @@ export const episodeNoteClaims: readonly Claim[] = [
       leads(scene, leader) &&
       scene.is(node).candidacy !== null &&
       scene.is(node).leaderId !== leader,
-  ),
-  claim(
-    'refused-for-log',
-    (scene, { node }) =>
-      scene.is(node).candidacy !== null && idsIn(scene).some((id) => !hasWholeLog(scene, node, id)),
   ),
   claim(
     'term-not-won',

@@ -11,7 +11,7 @@ import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/forma
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { SEED } from '../support/seed.js';
-import { outcomePattern } from '../support/words.js';
+import { outcomePattern, sideEffectPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { isConnected, leads } from './outcomes.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js';
@@ -99,6 +99,10 @@ function timeOutAfter(
   return raftarium;
 }
 
+/** The second line tells the loss of a candidate that has no majority. */
+const patternOf = (text: (typeof LOSSES)[number][0]) =>
+  text === 'lost-no-majority' ? sideEffectPattern('campaigns-in-vain') : outcomePattern(text);
+
 const LOSSES = [
   ['lost-log-behind', () => timeOutAfter([crash, write, 100, restart])],
   ['lost-has-leader', () => timeOutAfter([], ['pre-vote'])],
@@ -133,9 +137,9 @@ describe('The headline about a lost election', () => {
     (text, start) => {
       const raftarium = start();
       const headlines = Array.from({ length: 40 }, () => headlineAfter(raftarium, 10));
-      expect(headlines.filter((one) => outcomePattern(text).test(one)).length).toBeGreaterThan(5);
+      expect(headlines.filter((one) => patternOf(text).test(one)).length).toBeGreaterThan(5);
       raftarium.dispatch(write);
-      expect(headlineAfter(raftarium, 1)).not.toMatch(outcomePattern(text));
+      expect(headlineAfter(raftarium, 1)).not.toMatch(patternOf(text));
     },
   );
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SideEffectPhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { canCatchUp, idsIn } from './openings.js';
+import { canCatchUp, idsIn, reachesMajority } from './openings.js';
 import { allEntries, entriesOf, hasEntry, hasWholeLog, leads } from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
@@ -122,6 +122,7 @@ export const sideEffectClaims: readonly Claim[] = [
       scene.history.changes.has('was rejected', node) &&
       idsIn(scene).some((id) => canCatchUp(scene, id)),
   ),
+  claim('campaigns-in-vain', (scene, { node }) => !reachesMajority(scene, node)),
   claim('has-given-up', ({ history }, { command }) =>
     history.changes.answers.some(
       (end) =>

@@ -20,8 +20,6 @@ export function electionCausePhrase(cause: ElectionCause | SettingCausingElectio
       return phrase(cause.kind, cause);
     case 'timed-out-first':
       return phrase(cause.kind, cause);
-    case 'refused-for-log':
-      return phrase(cause.kind, cause);
     case 'random-timeouts':
       return phrase(cause.kind, cause);
     case 'term-not-won':

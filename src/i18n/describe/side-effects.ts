@@ -66,6 +66,8 @@ export function sideEffectPhrases(effect: SideEffect) {
       ];
     case 'client-gave-up':
       return [phrase('has-given-up', withShortCommand(effect))];
+    case 'no-majority':
+      return [phrase('campaigns-in-vain', effect)];
     case 'searching':
       return [phrase('searches-backwards', effect)];
     case 'caught-up':

@@ -2,9 +2,7 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { isSplitVote } from '../../core/history/split-vote.js';
-import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { isOutvoted } from '../../core/raft/quorum.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { NodeId } from '../../core/raft/node.js';
 import {
   findLeader,
   findServer,
@@ -30,7 +28,6 @@ export type SettingCausingElections = { readonly min: number; readonly max: numb
 /** The reason why one election has begun, or is still undecided. */
 export type ElectionCause =
   | { readonly kind: 'timed-out-first'; readonly node: NodeId; readonly leader: NodeId }
-  | { readonly kind: 'refused-for-log'; readonly node: NodeId }
   | { readonly kind: 'term-not-won'; readonly term: number }
   /** `node` was the first server to time out after a split vote in `term`. */
   | { readonly kind: 'random-timeouts'; readonly node: NodeId; readonly term: number };
@@ -101,8 +98,6 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
   const candidate = start && findServer(world, start.node)?.node;
   if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
   const { node, before: term } = start;
-  if (followsCorrectRules(moment) && isRefusedForLog(candidate, facts))
-    return { kind: 'refused-for-log', node };
   const leader = connectedLeaderOf(world, node);
   if (leader !== null)
     return restoresContactWith(action.fact, node)
@@ -167,13 +162,4 @@ function hasRivalAboutToTimeOut(world: World, candidate: NodeId): boolean {
 function connectedLeaderOf(world: World, node: NodeId): NodeId | null {
   const leader = findLeader(world)?.id;
   return leader !== undefined && nodesConnectedTo(world, leader).includes(node) ? leader : null;
-}
-
-/** Returns true if a candidate cannot win, because too many voters have rejected its log as out of date. */
-function isRefusedForLog(candidate: RaftNode, facts: readonly Fact[]): boolean {
-  const voters = facts
-    .filter((fact) => fact.kind === 'vote-refused')
-    .filter((fact) => fact.candidate === candidate.id && fact.term === candidate.currentTerm)
-    .flatMap((fact) => (fact.reason === 'log-behind' ? [fact.node] : []));
-  return isOutvoted(candidate, voters);
 }

@@ -5,6 +5,7 @@
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
 import type { Moment } from '../../core/history/moment.js';
+import { isRefusedCandidate } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
@@ -131,6 +132,7 @@ export function findLatestClientDisagreement(moment: Moment): ClientDisagreement
 const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
   searching: ['deleted', 'caught-up', 'older-writes'],
   'client-gave-up': ['older-writes'],
+  'no-majority': ['deleted', 'caught-up', 'older-writes'],
   'caught-up': ['deleted', 'older-writes'],
 };
 
@@ -147,7 +149,7 @@ function findUnstatedEffects(
   for (const effect of effects) {
     if (effect.kind === 'older-writes' && !areCommitsSafe(moment)) continue;
     const isStated = statesEffect(episode, effect);
-    if (isStated && effect.kind === 'caught-up') continue;
+    if (isStated && (effect.kind === 'caught-up' || effect.kind === 'no-majority')) continue;
     if (isStated) break;
     if (found?.kind === 'older-writes' && effect.kind === 'committed') return [effect, found];
     if (found !== null && !(found.kind in YIELDS_TO)) break;
@@ -160,6 +162,7 @@ function findUnstatedEffects(
 }
 
 function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
+  if (kind === 'no-majority') return episode.phase === 'waiting' && !episode.canAnyLead;
   if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
   const conclusion = conclusionOf(episode);
   if (conclusion.kind === 'still-leads')
@@ -180,12 +183,22 @@ export const conclusionOf = (
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**
+ * Returns the lost election that takes the title. A candidate without a majority is only a side effect, and servers
+ * that are not members have their own explanation.
+ */
+function findRefusedCandidate(moment: Moment): CurrentLoss | null {
+  const loss = findLostElection(moment);
+  if (loss === null || !isRefusedCandidate(loss)) return null;
+  return isCausedByNonMembers(classifySituation(moment.world)) ? null : loss;
+}
+
+/**
  * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a blocked
  * request or a lost election, because that result must be shown at once.
  */
 function shownOpening(moment: Moment): OpenQuestion | null {
   const isAnswered =
-    findLostElection(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
+    findRefusedCandidate(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
   return isAnswered ? null : findOpenQuestion(moment);
 }
 
@@ -202,7 +215,7 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
   const waiting = { phase: 'waiting', situation, canAnyLead } as const;
   if (situation.kind === 'no-replies' || !canAnyLead) return waiting;
   const outcome =
-    findLostElection(moment) ??
+    findRefusedCandidate(moment) ??
     findRequestOutcome(moment) ??
     (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };

@@ -3,6 +3,7 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import { isRefusedVote } from '../../core/history/news.js';
+import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
@@ -27,7 +28,7 @@ export interface LatestAction extends TimedFact {
     readonly key: string | null;
     readonly takenBy: NodeId | null;
   } | null;
-  /** True once a won election, a commit or a read has concluded what the action started. */
+  /** True once an election's result, a commit or a read has concluded what the action started. */
   readonly isSettled: boolean;
 }
 
@@ -48,7 +49,9 @@ export function findLatestAction(moment: Moment): LatestAction | null {
     since,
     request: requestOf(action, since),
     leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
-    isSettled: since.some((timed) => endsEpisode(moment, timed)),
+    isSettled:
+      since.some((timed) => endsEpisode(moment, timed)) ||
+      [...outcomesSince(moment.outcomes, action.event)].some(isRefusedCandidate),
   };
 }
 

@@ -1,14 +1,15 @@
 import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
-import { crashedNodeOf } from '../../core/history/fault-facts.js';
+import { startsElection } from '../../core/history/news.js';
+import { crashedNodeOf, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
-import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
+import { outcomesSince, repairsSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
-import { nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isClientTimeout } from './client-disagreement.js';
 import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
 import { hasWholeLog, isClientEntry } from '../explain/leader-log.js';
@@ -33,6 +34,8 @@ export type SideEffect = { readonly node: NodeId } & (
     }
   | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
+  /** A candidate has lost its election, because it cannot reach a majority. */
+  | { readonly kind: 'no-majority' }
   | { readonly kind: 'caught-up'; readonly nodes: readonly NodeId[] }
 );
 
@@ -63,11 +66,29 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
     if (server?.status === 'up' && !crashedSince.has(server.id))
       yield* sideEffectsOf(moment, timed, server.node);
     const { fact } = timed;
+    if (startsElection(fact) || isFaultOrRepair(fact))
+      yield* candidatesWithoutMajority(moment, timed.event);
     if (fact.kind === 'client-answered' && isClientTimeout(fact) && moment.world.stream === null)
       yield { kind: 'client-gave-up', node: fact.node, command: fact.command };
     // Report a commit even if its leader has since crashed, because the entries stay committed.
     if (fact.kind === 'committed') yield* commitOf(moment, fact, timed.event);
   }
+}
+
+/** Lists the candidates that lost in an event for lack of a majority, and that still lack it. */
+function candidatesWithoutMajority(
+  { outcomes, world }: Moment,
+  event: number,
+): readonly SideEffect[] {
+  return [...outcomesSince(outcomes, event - 1)].flatMap((outcome) =>
+    outcome.event === event &&
+    outcome.kind === 'lost-election' &&
+    outcome.reason === 'no-majority' &&
+    findServer(world, outcome.candidate)?.status === 'up' &&
+    !isConnectedToMajority(world, outcome.candidate)
+      ? { kind: 'no-majority', node: outcome.candidate }
+      : [],
+  );
 }
 
 const isBefore = (moment: Moment, timed: TimedFact, action: TimedFact): boolean =>

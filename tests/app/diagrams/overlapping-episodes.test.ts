@@ -88,7 +88,7 @@ describe('When a user acts without waiting, the headline', () => {
       88110,
       'typed logs',
       '0 partition S3,S5, 167 kill S4, 235 time-out S3, 410 restart S4, 436 request SET x = 5, 492 time-out S2',
-      /older term.*caught up\.$/,
+      /older term.*caught up\.$/m,
     ],
     [
       'keeps the reason beside a deletion',
@@ -116,7 +116,7 @@ describe('When a user acts without waiting, the headline', () => {
       88128,
       'five servers',
       '1000 partition S4, 1173 request SET x = 2, 1209 heal-all',
-      /S4 timed out before it heard from S1.*\n.*S4 was refused/,
+      /S4 timed out before it heard from S1.*\n.*refused, because S4’s log/,
     ],
     [
       'keeps a failed pre-vote after a commit',

@@ -2,20 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { createFirstMoment } from '../../../src/core/history/moment.js';
 import type { SimulationSettings } from '../../../src/core/simulation/settings.js';
 import {
-  findElectionCause,
   findSettingCausingElections,
   findTieBreak,
 } from '../../../src/teaching/episodes/election-cause.js';
-import { findLatestAction } from '../../../src/teaching/episodes/latest-action.js';
 import { playFor, playUntil } from '../../support/moments.js';
-import {
-  crash,
-  playWithLeader,
-  restart,
-  timeOut,
-  write,
-  type Move,
-} from '../../support/short-runs.js';
+import { crash, playWithLeader, timeOut, type Move } from '../../support/short-runs.js';
 
 describe('Elections that fail because all servers time out together', () => {
   const together = playFor(
@@ -66,14 +57,3 @@ describe('The election after a split vote', () => {
     },
   );
 });
-
-it.each([
-  [9, null],
-  [10, { kind: 'refused-for-log', node: 'S3' }],
-])(
-  'The cause of an election, %i ms after a server with a short log timed out, is %j',
-  (ms, cause) => {
-    const moment = playWithLeader([crash('S3'), write(1), 30, restart('S3'), timeOut('S3'), ms]);
-    expect(findElectionCause(moment, findLatestAction(moment)!)).toEqual(cause);
-  },
-);

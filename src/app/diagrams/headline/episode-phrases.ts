@@ -74,7 +74,12 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
       ? phrasesAfterAction(action, episode, isFast)
       : statePhrases(episode);
   // The reason for a lost election always stays. Any news, such as the leader that it deposed, follows it.
-  if (isLoss(episode)) return { title, why: [...why, ...secondLinePhrases(report, [])] };
+  if (isLoss(episode)) {
+    const news = secondLinePhrases(report, []);
+    return noOpCommitter === null
+      ? { title, why: [...why, ...news] }
+      : { title: [noOpCommittedPhrase(noOpCommitter)], why: [...title, ...why, ...news] };
+  }
   if (noOpCommitter === null) return { title, why: secondLinePhrases(report, why.slice(0, 1)) };
   const reason = why.slice(0, 1).filter(isLastingReason);
   return {
@@ -117,7 +122,8 @@ function secondLinePhrases(
   const news = sideEffects.flatMap<Phrase>(sideEffectPhrases);
   if (electionCause !== null) return [electionCausePhrase(electionCause), ...news];
   const kind = sideEffects[0]?.kind;
-  const keepsReason = reads.length === 0 && (kind === undefined || kind === 'client-gave-up');
+  const keepsReason =
+    reads.length === 0 && [undefined, 'client-gave-up', 'no-majority'].includes(kind);
   return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
 }
 

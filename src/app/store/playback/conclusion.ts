@@ -1,7 +1,7 @@
 /* A conclusion is the headline about an outcome. Playback waits for it to be read, and pausing keeps it. */
 import type { Moment } from '../../../core/history/moment.js';
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
-import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate, outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
 import { reportEpisode } from '../../../teaching/episodes/episode.js';
 import { followsLessonStep } from '../modes/lesson-view.js';
 import type { AppState } from '../state/app-state.js';
@@ -14,8 +14,7 @@ const CONCLUSION_MS = 3500;
 
 /** True if the cluster may go on at once, and replace the conclusion. The other conclusions last until the next action. */
 const isShortLived = (outcome: RunOutcome): boolean =>
-  (outcome.kind === 'lost-election' && !outcome.isRepeat) ||
-  (outcome.kind === 'log-repair' && outcome.deletions.length > 0);
+  isRefusedCandidate(outcome) || (outcome.kind === 'log-repair' && outcome.deletions.length > 0);
 
 /** Returns how long playback waits at a moment's event, in real ms. A scenario or a lesson has its own text instead. */
 export function outcomeReadingMs(state: AppState, { outcomes, world }: Moment): number {

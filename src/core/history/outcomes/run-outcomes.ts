@@ -66,3 +66,7 @@ export function* outcomesSince({ list }: RunOutcomes, afterEvent: number): Gener
 /** Lists the log repairs that ended after an event, newest first. */
 export const repairsSince = (outcomes: RunOutcomes, afterEvent: number): readonly LogRepair[] =>
   [...outcomesSince(outcomes, afterEvent)].filter((outcome) => outcome.kind === 'log-repair');
+
+/** True if a candidate lost although it could reach a majority. A candidate without one cannot disturb the cluster. */
+export const isRefusedCandidate = (outcome: RunOutcome): boolean =>
+  outcome.kind === 'lost-election' && outcome.reason !== 'no-majority';

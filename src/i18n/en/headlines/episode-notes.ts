@@ -8,7 +8,6 @@ export const enEpisodeNoteHeadlines = {
     'Getting a vote takes up to {roundTrip} ms, but a candidate may wait only {min} ms.',
   'lossy-network': 'The network drops about {percent} % of the messages.',
   'timed-out-first': '{node} timed out before it heard from {leader}.',
-  'refused-for-log': '{node} was refused, because its log is behind.',
   'random-timeouts': 'New random timeouts end a split vote: {node} timed out first.',
   'term-not-won': 'Nobody has won term {term}.',
 

@@ -18,6 +18,7 @@ export const enSideEffectHeadlines = {
   'older-writes-committed': '{count} older entries survived, and are committed.',
   'older-write-lost': '{command} is lost: it was never committed.',
   'older-writes-lost': '{count} older entries are lost: they were never committed.',
+  'campaigns-in-vain': '{node} reaches no majority, so its election fails.',
   'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{nodes} {count|has|have} caught up.',
   'has-given-up': 'The client gave up on {command}.',

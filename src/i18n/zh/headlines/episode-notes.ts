@@ -7,7 +7,6 @@ export const zhEpisodeNoteHeadlines = {
   'slow-votes': '得到一票最多要 {roundTrip} ms，而候选人可能只等 {min} ms。',
   'lossy-network': '网络会丢弃约 {percent}% 的消息。',
   'timed-out-first': '{node} 还没收到 {leader} 的消息就超时了。',
-  'refused-for-log': '{node} 因日志落后被拒绝。',
   'random-timeouts': '随机超时打破选票分裂：{node} 先超时。',
   'term-not-won': '任期 {term} 无人当选。',
 

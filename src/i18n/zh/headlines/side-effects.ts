@@ -18,6 +18,7 @@ export const zhSideEffectHeadlines = {
   'older-writes-committed': '{count} 个旧条目保住了，已经提交。',
   'older-write-lost': '{command} 丢失了：它从未提交。',
   'older-writes-lost': '{count} 个旧条目丢失了：它们从未提交。',
+  'campaigns-in-vain': '{node} 联系不上多数派，所以选举失败。',
   'searches-backwards': '{node} 正在回退查找匹配。',
   'has-caught-up': '{nodes} 已跟上。',
   'has-given-up': '客户端已放弃等待 {command}。',
