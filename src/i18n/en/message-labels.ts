@@ -24,7 +24,7 @@ export const enMessageLabels = defineEnglishTemplates<MessageLabelPhrase>()({
   received: 'got the heartbeat',
   snapshot: 'take this snapshot',
   'snapshot-received': 'got the snapshot',
-  'take-over': 'take over as leader',
+  'take-over': 'time out now',
   'take-over-received': 'got the handover',
   forwarded: 'a client’s request',
   done: 'request done',

@@ -23,7 +23,7 @@ export const zhMessageLabels = defineChineseTemplates<MessageLabelPhrase>()({
   received: '收到心跳',
   snapshot: '请安装快照',
   'snapshot-received': '收到快照',
-  'take-over': '请接任领导者',
+  'take-over': '请立即超时',
   'take-over-received': '收到接任请求',
   forwarded: '客户端的请求',
   done: '请求已完成',
