@@ -35,7 +35,7 @@ export const clientPhrases = {
         ? [
             phrase('client-gives-up', fact),
             phrase('no-answer-in-time', fact),
-            phrase('may-still-happen', fact),
+            phrase('client-cannot-know', fact),
           ]
         : [phrase('client-connection-broke', fact), phrase('client-cannot-know', fact)];
     }

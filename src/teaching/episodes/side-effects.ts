@@ -128,8 +128,10 @@ function effectsAtLeader(
       const hasLaterTerm = moment.world.servers.some((server) => server.node.currentTerm > term);
       return fact.term === term ? [{ kind: 'won', node, term, hasLaterTerm }] : [];
     }
-    case 'committed':
-      return olderWritesOf(moment, fact, leader);
+    case 'committed': {
+      const atFirstCommit = olderWritesOf(moment, fact, leader);
+      return atFirstCommit.length > 0 ? atFirstCommit : writesLostIn(moment, event);
+    }
     case 'duplicate-skipped':
       return fact.first === null
         ? []
@@ -182,6 +184,14 @@ function olderWritesOf(
     ? [{ kind: 'older-writes', node, committed, lost }]
     : [];
 }
+
+/** A write that an outdated leader stores after a later leader's first commit is lost at the next commit. */
+const writesLostIn = ({ outcomes }: Moment, event: number): readonly SideEffect[] =>
+  [...outcomesSince(outcomes, event - 1)].flatMap((outcome) =>
+    outcome.kind === 'lost-write' && outcome.event === event
+      ? { kind: 'older-writes', node: outcome.leader, committed: [], lost: outcome.writes }
+      : [],
+  );
 
 /** Returns a deletion together with the others of the same repair, which may still be under way. */
 function findDeletionsOfRepair(

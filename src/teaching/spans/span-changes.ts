@@ -1,7 +1,10 @@
 import { factPriority, isTriggerFact } from '../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import { isRefusedVote } from '../../core/history/news.js';
+import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { findServer } from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 
 /** Something that one or more servers did in a span, such as voting for the same candidate. */
@@ -21,6 +24,9 @@ export interface SpanChange {
 
 /** A change below this rank, such as a leader's bookkeeping, is left out if the span has a more important one. */
 const MAJOR_RANK = 5;
+
+/** Refusals that decide an election matter more than the votes and the step-down that it also caused. */
+const DECIDING_REFUSAL_RANK = 12;
 
 /** A fact and its event. If the fact joins the ranges of several events, `since` is the first of them. */
 interface ReportedFact {
@@ -61,6 +67,21 @@ function rankOf(fact: Fact): number {
     default:
       return isTriggerFact(fact) || hasFactPurpose(fact, 'passes') ? 0 : factPriority(fact);
   }
+}
+
+/** True for a refusal in an election that was lost or split in these events, if nobody has won or moved on. */
+function decidesElection(fact: Fact, events: readonly RunEvent[]): boolean {
+  const [first, last] = [events[0], events.at(-1)];
+  if (!isRefusedVote(fact) || first === undefined || last === undefined) return false;
+  const { candidate, term } = fact;
+  if (findServer(last.after, candidate)?.node.candidacy?.term !== term) return false;
+  const outcomes = [...outcomesSince(last.moment.outcomes, first.before.events)];
+  if (outcomes.some(({ kind }) => kind === 'won-election')) return false;
+  return outcomes.some((outcome) =>
+    outcome.kind === 'lost-election'
+      ? outcome.candidate === candidate && outcome.term === term && outcome.refusals.length > 0
+      : outcome.kind === 'split-election' && outcome.term === term,
+  );
 }
 
 /** True if an event changes more than a server's bookkeeping. */
@@ -155,7 +176,7 @@ export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChang
       facts: [...facts, fact],
       nodes: [...new Set(nodes.concat(node))].toSorted(),
       events: [...new Set([...earlier, since, event])],
-      rank: rankOf(fact),
+      rank: decidesElection(fact, events) ? DECIDING_REFUSAL_RANK : rankOf(fact),
       namesTerm: voteTerms.size > 1,
     });
   }

@@ -93,7 +93,7 @@ describe('After Deliver all', () => {
     deliverAll(page);
     expect(headlineOf(page)).toMatchObject({
       title: 'S3, S4 and S5 reject S1’s message.',
-      why: `S3, S4 and S5 are already in a later term. ${en.headline.rivals('S3')}`,
+      why: 'S3, S4 and S5 are already in a later term.',
     });
     const before = page.store.getState();
     deliverAll(page);
@@ -261,4 +261,24 @@ describe('While the clock stands still', () => {
     settle(page, beat('S3'), beat('S3'), beat('S3'));
     expect(countShown()).toEqual([0, 0]);
   });
+});
+
+it('After Deliver all, the title names the refusals that decided an election, and not a vote for it', () => {
+  const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+  startManualMode(page);
+  const crash = (node: string) => ({ do: 'kill', node }) as const;
+  const restart = (node: string) => ({ do: 'restart', node }) as const;
+  settle(
+    page,
+    timeOut('S1'),
+    crash('S2'),
+    crash('S3'),
+    send('SET x = 1'),
+    restart('S2'),
+    restart('S3'),
+  );
+  page.dispatch(timeOut('S2'));
+  deliverAll(page);
+  expect(headlineOf(page).title).toMatch(/S4 and S5 refuse to vote for S2/);
+  expect(headlineOf(page).why).toMatch(/S3.* votes for S2/);
 });

@@ -82,6 +82,6 @@ describe('The headline for an error from a real server', () => {
 
   it('says that the command may still happen after a 503 for an unknown reason', () => {
     const { why } = formatFactHeadline(en.facts, replyFact(503, 'busy'));
-    expect(why).toMatch(factPattern('may-still-happen'));
+    expect(why).toMatch(factPattern('client-cannot-know'));
   });
 });

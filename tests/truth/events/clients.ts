@@ -70,7 +70,6 @@ export const clientClaims: readonly Claim[] = [
     const call = findEndedCall(scene, values);
     return call !== undefined && scene.now - call.sentAt === 1000;
   }),
-  claim('may-still-happen', (scene, values) => findEndedCall(scene, values) !== undefined),
   claim('client-connection-broke', (scene, { node }) => wasReceived(scene, node)),
   claim('client-cannot-know', (scene, { command }) =>
     endedCalls(scene).some((call) => call.command === command),

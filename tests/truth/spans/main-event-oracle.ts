@@ -10,6 +10,7 @@ import {
   changesIn,
   hasMajority,
   mostImportant,
+  reachedBy,
   type StateChange,
 } from './state-changes.js';
 
@@ -49,10 +50,33 @@ function latestChanges(
     ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
   );
   if (latest.every(({ name }) => name === 'rejects')) return [];
+  const nextIndexesIn = ({ servers }: World) =>
+    String(servers.map(({ node }) => Object.values(node.leadership?.nextIndex ?? {})));
+  // A leader that has tried an earlier entry since then is the later news.
+  if (shown.length === 0 && nextIndexesIn(latest[0]!.after) !== nextIndexesIn(worlds.at(-1)!))
+    return [];
   const recent = shown.filter(({ after }) => time - after.time < 4 * RECENT_MS);
   return mostImportant([...latest, ...recent]).some((one) => recent.includes(one))
     ? recent
     : latest;
+}
+
+/** True if a title is about refusing a candidate that, because of the refusals, can no longer get a majority. */
+function namesHopelessCandidate(title: string, world: World): boolean {
+  const candidate = /refuses? to vote for (S\d)/.exec(title)?.[1];
+  const candidacy = world.servers.find(({ id }) => id === candidate)?.node.candidacy;
+  if (candidate === undefined || candidacy == null) return false;
+  const refusing = world.exchanges
+    .filter(({ from, reply }) => from === candidate && Object(reply?.body).voteGranted === false)
+    .filter(({ request }) => 'term' in request && request.term === candidacy.term)
+    .map(({ to }) => to);
+  const willing = world.servers.filter(
+    ({ id, node }) =>
+      reachedBy(world, candidate).includes(id) &&
+      node.currentTerm <= candidacy.term &&
+      ![...refusing, ...candidacy.refused].includes(id),
+  );
+  return 2 * willing.length <= world.servers.length;
 }
 
 /** Lists the ways in which the page fails to explain a move. A true sentence about something unimportant is a failure. */
@@ -72,7 +96,9 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const isTie =
     /does not mark/.test(title) && changes.every(({ name }) => CHANGES[name].tier === 5);
   if (changes.length > 0 && !isTie) {
-    const main = mostImportant(changes);
+    const main = namesHopelessCandidate(title, last)
+      ? changes.filter(({ name }) => name === 'rejects')
+      : mostImportant(changes);
     const named = main.filter((change) => names(title, change));
     expect(named.length > 0, `The title does not say that ${main[0]!.server} ${main[0]!.name}`);
     expect(

@@ -80,18 +80,25 @@ function withClusterNotes(
   state: AppState,
   words: Words,
 ): HeadlineContent {
-  const { moment, playing, isAtRest, isAnimatingHighlight, highlight } = state;
-  // The diagram reveals a winner before the text does.
-  const rivals =
-    isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader'
-      ? null
-      : findRivalLeaders(moment);
+  const { playing, isAtRest } = state;
+  const rivals = findRivalsToMention(state);
   const notes = [
     rivals === null ? [] : words.headline.rivals(rivals.able),
     isAtRest && !playing ? words.headline.quiet.atRest : [],
   ].flat();
   if (notes.length === 0) return headline;
   return { ...headline, why: joinSentences(words.facts, [headline.why || [], ...notes].flat()) };
+}
+
+/** Returns which of several leaders can commit. A step mentions that only if the step has changed it. */
+function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeaders> {
+  const { moment, span, skipped, isAnimatingHighlight, highlight } = state;
+  // The diagram reveals a winner before the text does.
+  if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
+  const rivals = skipped === null ? findRivalLeaders(moment) : null;
+  const before = span?.events[0]?.before;
+  const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
+  return isKnown ? null : rivals;
 }
 
 function latestMoveHeadline(

@@ -212,7 +212,6 @@ export const zhFactHeadlines = {
   'nobody-took': '该服务器已宕机，所以没有收到 {command}。',
   'client-gives-up': '客户端放弃等待 {command}',
   'no-answer-in-time': '客户端等待应答超时。',
-  'may-still-happen': '这个请求之后仍可能被执行。',
   'client-connection-broke': '客户端与 {node} 的连接中断',
   'client-cannot-know': '客户端无法得知 {command} 是否会被执行。',
   'answers-no-leader': '{node} 应答客户端：503，没有找到领导者',

@@ -71,6 +71,33 @@ describe('The conclusion about a stale candidate', () => {
   });
 });
 
+describe('With two leaders', () => {
+  const TWO_LEADERS = [isolate('S1', 'S2'), timeOut('S3'), 50];
+
+  it('only the step that brings the second leader says which of them can commit', () => {
+    const page = pageAfter(isolate('S1', 'S2'), timeOut('S3'));
+    const texts = Array.from({ length: 15 }, () => {
+      page.stepOver(1);
+      return textOn(page);
+    });
+    expect(texts.filter((text) => text.includes(en.headline.rivals('S3')))).toHaveLength(1);
+  });
+
+  it('a write to the old leader is called lost, also after the new leader’s first commit', () => {
+    const page = pageAfter(
+      ...TWO_LEADERS,
+      write(1, 'S3'),
+      50,
+      write(2, 'S1'),
+      50,
+      write(3, 'S3'),
+      25,
+    );
+    page.play();
+    expect(textOn(page)).toMatch(sideEffectPattern('older-write-lost', { command: 'x = 2' }));
+  });
+});
+
 describe('The conclusion about two servers that delete entries', () => {
   const DELETED = sideEffectPattern('deleted-uncommitted-entry', { nodes: 'S1 and S2' });
 
