@@ -27,11 +27,11 @@ function hasDeleted(
   });
 }
 
-const haveDeletedSame = (scene: Scene, { nodes, index, fromTerm, count }: Deletions) =>
-  nodes.every((node) => hasDeleted(scene, node, index, fromTerm, count));
+const haveDeletedSame = (scene: Scene, { servers, index, fromTerm, count }: Deletions) =>
+  servers.every((node) => hasDeleted(scene, node, index, fromTerm, count));
 
-const haveEachDeleted = (scene: Scene, { nodes, deletions }: Deletions) =>
-  nodes.every((id) =>
+const haveEachDeleted = (scene: Scene, { servers, deletions }: Deletions) =>
+  servers.every((id) =>
     deletions.some(
       ({ node, first, count }) =>
         node === id && hasDeleted(scene, id, first.index, first.term, count),

@@ -27,7 +27,7 @@ function deletionPhrases(deletions: readonly Deletion[]) {
   const [one] = deletions;
   if (one === undefined) return [];
   const { first, count } = one;
-  const nodes = [...new Set(deletions.map(({ node }) => node))].toSorted();
+  const servers = [...new Set(deletions.map(({ node }) => node))].toSorted();
   const areSame = deletions.every(
     (other) =>
       other.first.index === first.index && other.first.term === first.term && other.count === count,
@@ -36,7 +36,7 @@ function deletionPhrases(deletions: readonly Deletion[]) {
     ? 'deleted-uncommitted'
     : 'deleted';
   const entries = count === 1 ? 'entry' : 'entries';
-  const values = { ...firstEntryPlaceholderValues([first]), nodes, count, deletions };
+  const values = { ...firstEntryPlaceholderValues([first]), servers, count, deletions };
   return [
     phrase(`${state}-${areSame ? entries : 'various'}`, values),
     ...(deletions.every(({ hadConflict }) => hadConflict)

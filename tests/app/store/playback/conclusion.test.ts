@@ -99,7 +99,7 @@ describe('With two leaders', () => {
 });
 
 describe('The conclusion about two servers that delete entries', () => {
-  const DELETED = sideEffectPattern('deleted-uncommitted-entry', { nodes: 'S1 and S2' });
+  const DELETED = sideEffectPattern('deleted-uncommitted-entry', { servers: 'S1 and S2' });
 
   it('names both, and stays during a pause until the next step', () => {
     const diverged = [isolate('S1', 'S2'), write(1), 30, timeOut('S3'), 50, write(2, 'S3'), 30];
