@@ -187,6 +187,7 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   await click(plan.start);
   await expect(className).toContainText('1/2 Who leads?');
   await expect(hiddenAnswers).toHaveCount(3);
+  await expect(page.locator('.log-editor').getByRole('button')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   for (const detour of ['Show how', 'Continue from here']) {
     await page.getByRole('button', { name: detour }).first().click();

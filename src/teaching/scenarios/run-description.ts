@@ -18,6 +18,8 @@ export interface RunDescription extends ScenarioStopFields {
   readonly expect: readonly Expectation[] | null;
   /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
   readonly outline?: ScenarioOutline;
+  /** Set if a planned class has made up this description: the run's own description, which is saved instead. */
+  readonly savedAs?: RunDescription | null;
   /** Stops that have only a letter. */
   readonly marks?: LetteredStopTimes;
   /** The lesson that uses this run. */
@@ -27,6 +29,10 @@ export interface RunDescription extends ScenarioStopFields {
   /** The author's version label, which submitted results contain. */
   readonly version?: string;
 }
+
+/** Returns the description that belongs in a run's link or file. */
+export const descriptionToSave = (description: RunDescription | null): RunDescription | null =>
+  description?.savedAs === undefined ? description : description.savedAs;
 
 /** A challenge from a file. */
 export interface CustomChallenge {

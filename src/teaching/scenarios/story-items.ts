@@ -57,6 +57,8 @@ export interface StoryStop extends RunPoint {
   readonly about?: HighlightTarget;
   /** The event that was chosen as this stop. It is set only if the scenario's author wrote no stops. */
   readonly event?: StoryEvent;
+  /** True if the headline at this stop, and on the way to it, is that of a playing run without stops. */
+  readonly tellsEpisode?: boolean;
 }
 
 export interface ScenarioOutline {

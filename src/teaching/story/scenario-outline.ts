@@ -141,7 +141,7 @@ function chooseStops(
 }
 
 /** At most `count` items at equal distances. The last item is among them. */
-function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
+export function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
   const pickedAmong = (first: number) => Math.floor((first * count) / items.length);
   return items.filter((_, i) => pickedAmong(i + 1) > pickedAmong(i));
 }

@@ -320,6 +320,20 @@ describe('A lecture', () => {
     },
   );
 
+  it('needs only one press for the answers about logs that cannot occur', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(
+      raftarium,
+      '#class=logs/T/1~2c2~2f2~2c2~2f1~26hide~3doccur~2celect~2csafe',
+    );
+    vi.stubGlobal('document', { querySelector: () => ({}) });
+    const hiddenAfter = (direction: 1 | -1) => {
+      raftarium.store.getState().lecture?.stepToItem(direction);
+      return raftarium.store.getState().logSheet?.hidden.length;
+    };
+    expect([hiddenAfter(1), hiddenAfter(-1)]).toEqual([0, 3]);
+  });
+
   it('keeps any characters in the title and link of a pasted item', () => {
     const items = [
       { kind: 'logs', title: '谁, a/b & 100% ~2c', text: '1,2/1&names=a%2Cb' },
@@ -342,7 +356,7 @@ describe('A lecture', () => {
         `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`,
       );
       const state = raftarium.store.getState();
-      expect(state.lecture?.slideAt(state)).toBe('own-title');
+      expect([currentStop(state)?.place, state.runDescription?.title]).toEqual(['start', 'Mine']);
       while (!state.lecture?.stepToItem(1)) raftarium.stepEvent();
       const { world } = raftarium.playhead().moment;
       expect(world.events).toBeGreaterThan(events);

@@ -35,7 +35,6 @@ export function chooseHeadlineKind(state: AppState) {
   if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
   if (followsLessonStep(state) && !isInvestigating)
     return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
-  if (slide === 'own-title' && tool === null) return 'lecture-slide';
   if (slide === 'title') return 'description';
   if (stop !== null && stop.place !== 'start') return 'stop';
   const isAtDescription = state.describedMoment === moment && state.lastStop === null;

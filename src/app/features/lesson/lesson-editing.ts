@@ -44,7 +44,7 @@ export type EditRejectionReason = 'other-branch' | 'no-start' | 'too-many-parts'
 export function editableRunDescription(runDescription: RunDescription | null): RunDescription {
   if (runDescription?.name !== null)
     return { ...EMPTY_DESCRIPTION, ...(runDescription?.marks && { marks: runDescription.marks }) };
-  const { outline: _, ...description } = runDescription;
+  const { outline: _, savedAs: __, ...description } = runDescription;
   return description;
 }
 

@@ -14,21 +14,33 @@ function viewOf(sheet: Element): { readonly top: number; readonly bottom: number
   return { top, bottom: Math.min(bottom, footer?.top ?? bottom) };
 }
 
-/** Returns how far to scroll down to show a section's heading, and as much of the rest as fits. */
-function distanceTo(section: Element, sheet: Element): number {
+/** Returns how far to scroll down to show a section's heading, and as much as fits down to the end of `last`. */
+function distanceTo(section: Element, sheet: Element, last = section): number {
   const [box, view] = [section.getBoundingClientRect(), viewOf(sheet)];
-  return Math.min(box.top - view.top, Math.max(0, box.bottom - view.bottom));
+  return Math.min(
+    box.top - view.top,
+    Math.max(0, last.getBoundingClientRect().bottom - view.bottom),
+  );
 }
 
-/** Scrolls to the start of an answer that has just been revealed. */
+/** Scrolls to the start of an answer that has just been revealed. A class also sees the next question, if it fits. */
 export function scrollToAnswer(section: Element): void {
   const sheet = section.closest('.sheet');
-  sheet?.scrollBy({ top: distanceTo(section, sheet), behavior: 'instant' });
+  const isPlanned = section.matches('[data-planned] > *');
+  if (sheet === null || (isPlanned && showsImpossibleLogs() && !section.matches('.answer-occur')))
+    return;
+  const next = isPlanned ? sheet.querySelector('[data-answer="hidden"]') : null;
+  sheet.scrollBy({ top: distanceTo(section, sheet, next ?? section), behavior: 'instant' });
 }
+
+/** Returns whether the sheet has found that its logs cannot occur. */
+export const showsImpossibleLogs = (): boolean =>
+  document.querySelector('.log-sheet[data-impossible]') !== null;
 
 /**
  * Scrolls by a page through the revealed answers, and then to the next question. Returns false if there is nothing
- * more to show in that direction, so that the press can reveal or hide an answer.
+ * more to show in that direction, so that the press can reveal or hide an answer. In a planned class, a press never
+ * scrolls just to reach a question, or a question without an answer.
  */
 export function pageThroughAnswers(direction: 1 | -1): boolean {
   const sheet = document.querySelector('.sheet:has(.log-sheet)');
@@ -47,8 +59,11 @@ export function pageThroughAnswers(direction: 1 | -1): boolean {
     const last = [...sheet.querySelectorAll('[data-answer="shown"]')].at(-1);
     return scroll(Math.min(page, last ? view.top - last.getBoundingClientRect().top : page));
   }
-  for (const section of sheet.querySelectorAll('[data-answer]')) {
-    if (section.matches('[data-answer="hidden"]')) return scroll(distanceTo(section, sheet));
+  const isPlanned = sheet.querySelector('.log-sheet[data-planned]') !== null;
+  const sections = isPlanned && showsImpossibleLogs() ? '.answer-occur' : '[data-answer]';
+  for (const section of sheet.querySelectorAll(sections)) {
+    if (section.matches('[data-answer="hidden"]'))
+      return !isPlanned && scroll(distanceTo(section, sheet));
     if (scroll(Math.min(page, section.getBoundingClientRect().bottom - view.bottom))) return true;
   }
   return false;

@@ -13,6 +13,7 @@ import {
   type LogAnswerName,
   type LogSheet,
 } from '../../store/state/log-sheet.js';
+import { showsPlannedLogs } from '../../store/modes/lecture-item.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
@@ -43,6 +44,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
   const { raftarium } = useApp();
+  const isPlanned = useAppState(showsPlannedLogs);
   const [input, setInput] = useLogEditorState(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
@@ -62,6 +64,8 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
     <div
       className="log-sheet"
       style={{ '--servers': question.logs.length }}
+      data-planned={isPlanned || undefined}
+      data-impossible={answered?.answer.possible === false || undefined}
       aria-busy={latest?.question !== question}
     >
       <SheetHeadline sheet={sheet} answered={answered} problem={problem} />

@@ -6,7 +6,7 @@ import { currentStop } from '../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../store/playback/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
-import { openPlaylistItem } from './open-playlist-item.js';
+import { addStopsToOwnRun, openPlaylistItem } from './open-playlist-item.js';
 import {
   formatPlaylistHash,
   ALL_PLAYLIST_ITEMS,
@@ -16,7 +16,7 @@ import {
 } from './playlist.js';
 import { replaceHash } from '../../store/util/browser-address.js';
 import { isLectureItem, showsPlannedLogs } from '../../store/modes/lecture-item.js';
-import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
+import { showsImpossibleLogs } from '../log-questions/answer-paging.js';
 
 /** A lecture's items, and the index and content of the current one. */
 interface LecturePosition extends LinkedContent {
@@ -48,7 +48,9 @@ export async function resumeLectureFromHash(raftarium: Raftarium, hash: string):
   const { items, at } = parsePlaylistHash(hash);
   const item = items[at];
   if (item === undefined) return;
-  enterItem(raftarium, { items, at, ...('kind' in item && (await readLinkedItem(item))) });
+  const content = 'kind' in item ? await readLinkedItem(item) : {};
+  await addStopsToOwnRun(raftarium, item, content);
+  enterItem(raftarium, { items, at, ...content });
 }
 
 /** Makes the open run the current item, and shows the item's logs or comparison over it. */
@@ -84,8 +86,8 @@ function setLecturePosition(
       if (isClosed(state) && state.sheet === null && state.comparison === null) {
         if (direction === -1) showSummary(raftarium, position);
       } else if (logSheet !== null && !showsPlannedLogs(state)) raftarium.returnToLectureItem();
-      else if (hasAnswerToStep(state, direction)) raftarium.stepLogAnswers(direction);
-      else if (!isAtItemBoundary(raftarium, position, direction)) return false;
+      else if (hasAnswerToStep(state, direction)) stepAnswers(raftarium, direction);
+      else if (!isAtItemBoundary(raftarium, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
         showSummary(raftarium, position);
       else if (at + direction === items.length) {
@@ -98,8 +100,6 @@ function setLecturePosition(
       if (!state.presenting || state.playing || isOnDetour(state) || !isLectureItem(state))
         return null;
       if (isClosed(state)) return 'end';
-      const isAsLinked = state.moment.world.events === position.document?.view.events;
-      if (isAsLinked && state.runDescription?.outline === undefined) return 'own-title';
       if (state.runDescription?.name == null) return null;
       const stop = currentStop(state);
       if (stop !== null) return stop.place === 'start' ? 'title' : null;
@@ -115,16 +115,19 @@ function hasAnswerToStep({ lecture, logSheet }: AppState, direction: 1 | -1): bo
   return direction === 1 ? length > 0 : length < lecture.logSheet.hidden.length;
 }
 
+/** Reveals or hides one answer. If the logs cannot occur, the other questions have no answers and need no press. */
+function stepAnswers(raftarium: Raftarium, direction: 1 | -1): void {
+  do raftarium.stepLogAnswers(direction);
+  while (showsImpossibleLogs() && hasAnswerToStep(raftarium.store.getState(), direction));
+}
+
 /**
- * Goes to a scenario's last stop or a pasted run's outcome, or reveals all answers about logs. A lesson stays where
+ * Goes to a run's last stop, or reveals all answers about logs. A lesson stays where
  * it is, because it has its own conclusion.
  */
 function showSummary(raftarium: Raftarium, position: LecturePosition): void {
-  const { outline, lesson } = raftarium.store.getState().runDescription ?? {};
-  const end = outline?.stops.at(-1);
+  const end = raftarium.store.getState().runDescription?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
-  else if (position.document !== undefined && lesson === undefined)
-    raftarium.seekBy(pastedRunEnd(raftarium, position.document).at - raftarium.playhead().time);
   enterItem(raftarium, position);
   if (position.logSheet !== undefined) raftarium.showLogSheet({ ...position.logSheet, hidden: [] });
 }
@@ -153,32 +156,19 @@ async function openItem(
  * Returns whether a step would leave the current item's run, either backwards from the first event or forwards past the
  * last significant event. It is always true for a lesson, because a lesson checks its own boundaries.
  */
-function isAtItemBoundary(
-  raftarium: Raftarium,
-  { document }: LecturePosition,
-  direction: 1 | -1,
-): boolean {
+function isAtItemBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { runDescription } = raftarium.store.getState();
   if (runDescription?.lesson !== undefined) return true;
   const [run, { id }] = [raftarium.run(), raftarium.branch()];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
-  const end = runDescription?.outline ? scenarioEnd(raftarium) : pastedRunEnd(raftarium, document);
+  const end = scenarioEnd(raftarium);
   while (!isNextEventPast(end, moment.world, run.nextAt(id, moment))) {
     const before = moment.world;
     moment = run.peek(id, moment);
     if (isSignificantEvent(before, moment)) return false;
   }
   return true;
-}
-
-/** A run without stops plays past the end of its link until the cluster settles, so that it shows an outcome. */
-function pastedRunEnd(raftarium: Raftarium, document: LinkedContent['document']): RunPoint {
-  const events = document?.run.branches[document.view.branch]?.events;
-  if (events === undefined) return { at: 0 };
-  const [run, { id, tip }] = [raftarium.run(), raftarium.branch()];
-  const saved = run.at(id, Math.min(events, tip.world.events));
-  return { at: findClusterSettleTime(run, id, saved, saved.world.time) };
 }
 
 /** The point by which the current scenario has shown everything. */

@@ -2,6 +2,9 @@ import { Run } from '../../../core/history/run.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { departureFromScript } from '../../store/playback/scenario-stops.js';
+import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import { DEFAULT_RUN_ORIGIN } from '../../store/runs/default-run.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
@@ -10,6 +13,7 @@ import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';
 import { openScenario } from '../scenarios/open-scenario.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
+import { outlineOwnRun } from './own-run-stops.js';
 import type { PlaylistItem } from './playlist.js';
 
 /**
@@ -43,8 +47,33 @@ export async function openPlaylistItem(
     const { runDescription } = raftarium.store.getState();
     if (runDescription?.lesson === undefined) raftarium.offerToWatchFromStart();
     else openLesson(raftarium, runDescription, direction);
+    if (!(await addStopsToOwnRun(raftarium, item, content))) return;
   }
   onOpen(content);
+}
+
+/**
+ * Makes the open run a scenario with the item's title, unless it is a lesson or already follows a scenario's stops.
+ * Returns false if the user has cancelled the loading.
+ */
+export async function addStopsToOwnRun(
+  raftarium: Raftarium,
+  item: PlaylistItem,
+  { document }: LinkedContent,
+): Promise<boolean> {
+  const own = raftarium.store.getState().runDescription;
+  if (document === undefined || !('kind' in item) || own?.lesson !== undefined) return true;
+  const run = raftarium.run();
+  const branch = run.branches[document.view.branch] ?? run.branch(0);
+  if (own?.outline && departureFromScript(own.outline, branch) === undefined) return true;
+  const outline = await loadWithProgress(raftarium, outlineOwnRun(run, document));
+  if (outline === null) return false;
+  const titled = { name: null, title: item.title, watch: null, expect: null };
+  const shown = own !== null && hasChallengeGoal(own) ? own : titled;
+  raftarium.setRunDescription({ ...shown, outline, savedAs: own });
+  // Publish the playhead again, so that the store finds its place among the stops.
+  if (!raftarium.store.getState().playing) raftarium.pause();
+  return true;
 }
 
 function openLesson(raftarium: Raftarium, description: RunDescription, direction: 1 | -1): void {

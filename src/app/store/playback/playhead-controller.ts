@@ -18,7 +18,7 @@ import {
   STEP_ANIMATION_MS,
   type StepAnimation,
 } from '../state/step-animation.js';
-import { playheadPositionAmongStops } from './scenario-stops.js';
+import { currentStop, playheadPositionAmongStops } from './scenario-stops.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
@@ -208,11 +208,16 @@ export class PlayheadController {
     const about = position.isAtStop
       ? position.lastStop?.about
       : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
+    const tellsEpisode =
+      currentStop({ ...this.store.getState(), ...position })?.tellsEpisode === true;
     const keepsConclusion =
-      !playing && this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment);
+      !playing &&
+      (tellsEpisode ||
+        (this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment)));
     const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
+      isAtStop: position.isAtStop && !tellsEpisode,
       playing: playing || keepsConclusion,
     });
     const state = {

@@ -16,8 +16,8 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
   return name === undefined ? words.unnamed : words.next(localizeText(name, language));
 }
 
-/** The headline while the run plays to the next stop; null if no stop follows. */
+/** The headline while the run plays to the next stop; null if no stop follows, or if it needs no hint. */
 export function nextStopHint(state: AppState, { language }: Words): string | null {
   const stop = nextStop(state);
-  return stop && hintBeforeStop(stop, language);
+  return stop === null || stop.tellsEpisode ? null : hintBeforeStop(stop, language);
 }

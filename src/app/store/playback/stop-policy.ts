@@ -35,7 +35,9 @@ export class ScenarioStopPausePolicy {
    */
   comingStop(state: AppState): StoryStop | null {
     const waits = this.endsAtStop || (this.#options.lingersAtStops && pausesForAnimations(state));
-    return waits ? nextStop(state) : null;
+    const stop = waits ? nextStop(state) : null;
+    // A program plays the lecturer's own run as it would outside the class.
+    return this.isPlayedByProgram && stop?.tellsEpisode ? null : stop;
   }
 
   pausesAt({ place }: StoryStop): boolean {

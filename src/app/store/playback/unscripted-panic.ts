@@ -1,4 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
+import { descriptionToSave } from '../../../teaching/scenarios/run-description.js';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import { isOnDetour } from '../modes/detour.js';
 import type { AppState } from '../state/app-state.js';
@@ -9,7 +10,7 @@ import type { AppState } from '../state/app-state.js';
  */
 export function isUnscriptedPanic(state: AppState, { world }: Moment): boolean {
   if (!world.event.facts.some(({ kind }) => kind === 'panicked')) return false;
-  const { runDescription: description } = state;
+  const description = descriptionToSave(state.runDescription);
   if (description === null) return true;
   if (hasChallengeGoal(description)) return false;
   return (description.outline ?? description.lesson) === undefined || isOnDetour(state);

@@ -11,7 +11,10 @@ import {
 import { Run } from '../../../core/history/run.js';
 import { runGeneratorToEnd } from '../../../core/util/progress-generators.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import {
+  descriptionToSave,
+  type RunDescription,
+} from '../../../teaching/scenarios/run-description.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from '../actions/view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
@@ -26,10 +29,10 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const { selection, tool } = state;
   const says = visibleSenderNote(state);
   const position = raftarium.simulatedPosition();
-  const { branch: branchId, runDescription } = position;
+  const runDescription = descriptionToSave(position.runDescription);
   // Omit the lesson if the learner has left its branch, so that the learner's experiment is saved as a plain run.
   const progress = lessonProgressOf(tool);
-  const isOffLessonPath = progress !== undefined && progress.path !== branchId;
+  const isOffLessonPath = progress !== undefined && progress.path !== position.branch;
   return {
     ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
     ...(runDescription !== null && !isOffLessonPath && { runDescription }),
@@ -45,7 +48,8 @@ export function suspendedRunDocument({
   position,
   branches,
 }: SuspendedRun): ScenarioDocument | null {
-  const { run, runDescription } = position;
+  const { run } = position;
+  const runDescription = descriptionToSave(position.runDescription);
   if (run.isRecorded) return null;
   return {
     ...serializePosition({ ...position, run: run.copy(branches) }, null),

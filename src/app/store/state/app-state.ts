@@ -192,8 +192,8 @@ export interface Lecture {
   readonly stepToItem: (direction: 1 | -1) => boolean;
   /** Opens the item at a position, if there is one. */
   readonly openItem: (at: number) => void;
-  /** The slide that replaces the headline: a scenario's description, a pasted run's title, or the lecture's end. */
-  readonly slideAt: (state: AppState) => 'title' | 'own-title' | 'end' | null;
+  /** The slide that replaces the headline: a scenario's description, or the lecture's end. */
+  readonly slideAt: (state: AppState) => 'title' | 'end' | null;
 }
 
 /** A range of positions on the run's axis. Without events chosen by hand, these are simulated ms. */
