@@ -122,6 +122,7 @@ export function ClusterDiagram({
                 <layers.ClickableNetworkLinks
                   world={nodeView?.world ?? world}
                   geometry={geometry}
+                  earlierCuts={highlight?.events[0]?.before.cuts}
                 />
               </RenderWhenIdle>
               <Suspense>

@@ -23,6 +23,8 @@ import {
 export interface NetworkLinksProps {
   readonly world: World;
   readonly geometry: StageGeometry;
+  /** The cuts before the highlighted event. The links that it healed are the subject. */
+  readonly earlierCuts?: readonly string[] | undefined;
 }
 
 interface LinkAppearance {
@@ -37,10 +39,15 @@ interface LinkAppearance {
   readonly isIdle: boolean;
   /** True if the link runs between the sides of a partition, whose outlines already show the cut. */
   readonly isBetweenSides: boolean;
+  readonly isJustHealed: boolean;
 }
 
 /** The link between each two servers of the run. */
-export function networkLinksOf({ world, geometry }: NetworkLinksProps): readonly LinkAppearance[] {
+export function networkLinksOf({
+  world,
+  geometry,
+  earlierCuts = [],
+}: NetworkLinksProps): readonly LinkAppearance[] {
   // If only one link is cut, always draw that link, to show what happened. `cuts` lists each direction separately,
   // hence the 2.
   const isSingleLink = world.cuts.length <= 2;
@@ -58,6 +65,9 @@ export function networkLinksOf({ world, geometry }: NetworkLinksProps): readonly
       faultBack: linkFaultOf(world, b.id, a.id),
       isIdle: !ends.every(isServerRunning),
       isBetweenSides: crossesPartition === true,
+      isJustHealed: [linkName(a.id, b.id), linkName(b.id, a.id)].some(
+        (name) => earlierCuts.includes(name) && !world.cuts.includes(name),
+      ),
     };
   });
 }
@@ -92,7 +102,7 @@ interface ShapeProps extends LinkAppearance {
  * beside the link.
  */
 export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) {
-  const { geometry, a, b, isIdle, isBetweenSides, selected = false } = props;
+  const { geometry, a, b, isIdle, isBetweenSides, isJustHealed, selected = false } = props;
   const { em } = geometry;
   const axis = linkCurveBetween(geometry, a, b);
   const path = lanePathData(axis, 1);
@@ -102,7 +112,10 @@ export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) 
   const both = there === back && fitsOnLink ? there : null;
   return (
     <g className={isBetweenSides && !selected ? 'between-sides' : undefined}>
-      <path className={`halo ${selected ? 'selected' : ''}`} d={path} />
+      <path
+        className={`halo ${selected ? 'selected' : ''} ${isJustHealed ? 'healed' : ''}`}
+        d={path}
+      />
       {both ? (
         <FaultyLinkLine lane={axis} fault={both} em={em} />
       ) : (

@@ -6,7 +6,10 @@ import { applyUserCommand } from '../../../../src/core/simulation/apply-command.
 import type { SimulationCommand } from '../../../../src/core/simulation/command.js';
 import { createWorld } from '../../../../src/core/simulation/world.js';
 import { layOutStage } from '../../../../src/app/diagrams/stage/stage-layout.js';
-import { StaticNetworkLinks } from '../../../../src/app/diagrams/stage/network-links.js';
+import {
+  networkLinksOf,
+  StaticNetworkLinks,
+} from '../../../../src/app/diagrams/stage/network-links.js';
 
 function drawAfter(
   nodes: number,
@@ -54,6 +57,21 @@ it('Only a cut link inside a side of a partition has slashes', () => {
   expect(
     visibleAfter(4, { do: 'partition', groups: [['S1']] }, { do: 'cut', from: 'S2', to: 'S4' }),
   ).toEqual({ links: 3, slashes: 1 });
+});
+
+it('Only the links that the highlighted event healed are highlighted', () => {
+  const cut = applyUserCommand(createWorld({ seed: 1, nodes: 3 }), {
+    at: 0,
+    command: { do: 'partition', groups: [['S1']] },
+  });
+  const healed = applyUserCommand(cut, { at: 0, command: { do: 'heal-all' } });
+  const geometry = layOutStage(['S1', 'S2', 'S3'], { width: 900, height: 700 }, 16);
+  const highlightedIn = (world: typeof cut) =>
+    networkLinksOf({ world, geometry, earlierCuts: cut.cuts }).flatMap(({ a, b, isJustHealed }) =>
+      isJustHealed ? `${a.id}-${b.id}` : [],
+    );
+  expect(highlightedIn(healed)).toEqual(['S1-S2', 'S1-S3']);
+  expect(highlightedIn(cut)).toEqual([]);
 });
 
 it('A single cut link has slashes even if it splits the cluster', () => {

@@ -54,7 +54,10 @@ export function useStageLabels(
   const words = useWords();
   const allClients = useDrawnClients(scene.subject);
   const omitted = useDeepEqualSlice(omittedCountdowns);
-  const nextToTimeOut = useAppState((state) => findEmphasizedTimer(state, omitted));
+  // A small stage has no room for the number, and the role alone would say nothing.
+  const nextToTimeOut = useAppState((state) =>
+    geometry.captionSize === 'role' ? null : findEmphasizedTimer(state, omitted),
+  );
   const { world, highlight, subject, selected, pointed, decorationOf } = scene;
   const { tabs, em, captionSize } = geometry;
   const clients = nodeView === null ? allClients : [];
