@@ -1,8 +1,8 @@
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
-import type { StoryItem } from '../../../teaching/scenarios/story-items.js';
+import { withOutcomeRows } from '../../../teaching/story/outcome-rows.js';
 import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import {
   hidesFutureStoryItems,
@@ -10,7 +10,7 @@ import {
   useScenarioStops,
 } from '../../ui/use-story-items.js';
 import { FactRow, StoryItemRow, rowPlayheadPosition } from './story-row.js';
-import { useReachedItemCount } from './use-reached-item-count.js';
+import { useReachedItemCount, type RowItem } from './use-reached-item-count.js';
 import './story.css';
 
 const ROWS_PER_PAGE = 60;
@@ -35,10 +35,15 @@ function Stops({ follows }: Props) {
 }
 
 function MainEvents({ follows }: Props) {
-  return <Items items={useMainEvents()} follows={follows} />;
+  const events = useMainEvents();
+  const outcomes = useAppState(
+    (state) => (hidesFutureStoryItems(state) ? state.moment : state.branch.tip).outcomes.list,
+  );
+  const rows = useMemo(() => withOutcomeRows(events, outcomes), [events, outcomes]);
+  return <Items items={rows} follows={follows} />;
 }
 
-function Items({ items, follows }: Props & { readonly items: readonly StoryItem[] }) {
+function Items({ items, follows }: Props & { readonly items: readonly RowItem[] }) {
   const words = useLocalizedCatalog(storyWords);
   const [pages, setPages] = useState(1);
   const reached = useReachedItemCount(items);

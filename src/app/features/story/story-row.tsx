@@ -5,7 +5,8 @@ import type { TimedFact } from '../../../core/history/moment.js';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../i18n/format-story-event.js';
-import { storyEventOf, type StoryItem } from '../../../teaching/scenarios/story-items.js';
+import { formatStoryOutcome } from '../../../i18n/format-story-outcome.js';
+import { storyEventOf } from '../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
@@ -13,6 +14,7 @@ import { stopMarkerLabel } from '../playback/timeline-marker-labels.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { goToStoryItem } from '../../ui/use-story-items.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { isOutcome, type RowItem } from './use-reached-item-count.js';
 
 /** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
 const MAX_REPEAT_COUNT = 99;
@@ -31,11 +33,11 @@ interface RowPlace {
   readonly previousTime: number | undefined;
 }
 
-/** A row of the Story tab for a scenario stop or a main event. */
+/** A row of the Story tab for a scenario stop, a main event or an outcome. */
 export const StoryItemRow = memo(function StoryItemRow({
   item,
   ...place
-}: RowPlace & { readonly item: StoryItem }) {
+}: RowPlace & { readonly item: RowItem }) {
   return (
     <StoryRow item={item} {...place}>
       <StoryItemText item={item} />
@@ -43,7 +45,7 @@ export const StoryItemRow = memo(function StoryItemRow({
   );
 });
 
-export function StoryItemText({ item }: { readonly item: StoryItem }) {
+export function StoryItemText({ item }: { readonly item: RowItem }) {
   const words = useLocalizedCatalog(storyWords);
   const { facts, playback } = useWords();
   const language = useAppState((state) => state.preferences.language);
@@ -52,7 +54,9 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
     return <>{withNonBreakingPhrases(stopMarkerLabel(item, playback.markers, language))}</>;
   }
-  const { text, detail } = formatStoryEvent(item, words, facts, editedLines);
+  const { text, detail } = isOutcome(item)
+    ? formatStoryOutcome(item, words, facts)
+    : formatStoryEvent(item, words, facts, editedLines);
   return (
     <>
       {withNonBreakingPhrases(text)}{' '}
@@ -93,7 +97,7 @@ function StoryRow({
   previousTime,
   children,
 }: RowPlace & {
-  readonly item: StoryItem;
+  readonly item: RowItem;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
@@ -103,7 +107,9 @@ function StoryRow({
         type="button"
         className={`story-row list-button is-${position}`}
         aria-current={position === 'current' ? 'step' : undefined}
-        onClick={() => goToStoryItem(raftarium, item)}
+        onClick={() =>
+          isOutcome(item) ? raftarium.seekEvent(item.event) : goToStoryItem(raftarium, item)
+        }
       >
         <StoryMarker item={item} />
         <span className="story-text">{children}</span>{' '}
@@ -113,7 +119,7 @@ function StoryRow({
   );
 }
 
-function StoryMarker({ item }: { readonly item: StoryItem }) {
+function StoryMarker({ item }: { readonly item: RowItem }) {
   if (item.kind === 'stop')
     return (
       <b className="story-stop counter">

@@ -1,0 +1,80 @@
+import type {
+  LogRepair,
+  LostElection,
+  WriteOutcome,
+} from '../core/history/outcomes/outcome-types.js';
+import type { StoryOutcome } from '../teaching/story/outcome-rows.js';
+import { lossReasonPhrase } from './describe/outcomes.js';
+import type { StoryWords } from './en/story.js';
+import { withoutFullStop, type StoryLine } from './format-story-event.js';
+import { formatPhrases, phrase, type PhraseTemplates } from './phrases.js';
+import { commandInSentence } from './short-command-formats.js';
+
+/** More writes than this are counted instead of named. */
+const MAX_NAMED_WRITES = 3;
+
+/** Says why an election was lost, in the headline's words. */
+export const formatLossReason = (loss: LostElection, facts: PhraseTemplates): string =>
+  formatPhrases(facts, [
+    lossReasonPhrase(loss),
+    ...(loss.absent.length > 0 ? [phrase('lost-without', loss)] : []),
+  ]);
+
+/** Formats the row of the Story tab for an outcome. The detail is its reason. */
+export function formatStoryOutcome(
+  outcome: StoryOutcome,
+  { lines, outcomes: words }: StoryWords,
+  facts: PhraseTemplates,
+): StoryLine {
+  switch (outcome.kind) {
+    case 'lost-election': {
+      const { candidate, term, isPreVote } = outcome;
+      return {
+        text: isPreVote ? words.preVoteFailed(candidate) : words.notElected(candidate, term),
+        detail: withoutFullStop(formatLossReason(outcome, facts)),
+      };
+    }
+    case 'split-election':
+      return { text: words.split(outcome.term), detail: words.splitBetween(outcome.candidates) };
+    case 'log-repair': {
+      const text = words.caughtUp(outcome.followers, outcome.leader);
+      const detail = describeDeletions(outcome, lines, words);
+      return detail === null ? { text } : { text, detail };
+    }
+    case 'stuck-write':
+      return {
+        text: words.stuck(outcome.leader, nameWrites(outcome, words, facts)),
+        detail: words.noMajority,
+      };
+    default:
+      return {
+        text: words.lost(nameWrites(outcome, words, facts), outcome.writes.length),
+        detail: words.overruled(outcome.leader),
+      };
+  }
+}
+
+const nameWrites = (
+  { writes }: WriteOutcome,
+  words: StoryWords['outcomes'],
+  { grammar }: PhraseTemplates,
+): string =>
+  writes.length > MAX_NAMED_WRITES
+    ? words.writes(writes.length)
+    : grammar.list(writes.map(({ command }) => commandInSentence(command)));
+
+/** Names every server that deleted entries, and the entries too if they all deleted the same range. */
+function describeDeletions(
+  { deletions }: LogRepair,
+  lines: StoryWords['lines'],
+  words: StoryWords['outcomes'],
+): string | null {
+  const [first] = deletions;
+  if (first === undefined) return null;
+  const areSame = deletions.every(({ from, to }) => from === first.from && to === first.to);
+  const text = words.deleted(
+    [...new Set(deletions.map(({ node }) => node))].toSorted(),
+    areSame ? lines.entries(first.from, first.to, []) : words.someEntries,
+  );
+  return deletions.some(({ despite }) => despite === 'no-conflict') ? text : words.conflicted(text);
+}

@@ -1,0 +1,73 @@
+import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import type { StoryEvent } from '../scenarios/story-items.js';
+import { OUTLINE_LIMITS } from './merge-events.js';
+
+/** An outcome with a row of its own. A win, a commit and a step-down are main events already. */
+export type StoryOutcome = Exclude<RunOutcome, { kind: 'won-election' | 'step-down' }>;
+
+export type MainRow = StoryEvent | StoryOutcome;
+
+const hasOwnRow = (outcome: RunOutcome): outcome is StoryOutcome =>
+  outcome.kind === 'lost-election'
+    ? !outcome.isRepeat
+    : !['won-election', 'step-down', 'committed-write'].includes(outcome.kind);
+
+/**
+ * Inserts the run's outcomes among its main events, oldest first. Only the Story tab has these rows, because the main
+ * events also choose the stops of saved scenarios.
+ */
+export function withOutcomeRows(
+  events: readonly StoryEvent[],
+  outcomes: Iterable<RunOutcome>,
+): readonly MainRow[] {
+  const mergedElections = events.filter(({ kind, count }) => kind === 'election' && count > 1);
+  const told = new Set<string>();
+  /** Elections that share a row get one more row for each way in which they failed. */
+  function isRepetition(outcome: StoryOutcome): boolean {
+    if (outcome.kind !== 'lost-election' && outcome.kind !== 'split-election') return false;
+    const merged = mergedElections.findLast(({ first }) => first.event <= outcome.event);
+    if (merged === undefined || merged.event < outcome.event) return false;
+    const key = `${merged.event} ${'reason' in outcome ? outcome.reason : outcome.kind}`;
+    return told.size === told.add(key).size;
+  }
+  const rows: MainRow[] = [];
+  const added = [...outcomes].filter(hasOwnRow).filter((outcome) => !isRepetition(outcome));
+  for (const row of [...events, ...added].toSorted((a, b) => a.event - b.event))
+    if ('fact' in row) rows.push(row);
+    else addOutcome(rows, row);
+  return rows;
+}
+
+/** A repair replaces the rows of its followers, and writes that are stuck at one leader share a row. */
+function addOutcome(rows: MainRow[], outcome: StoryOutcome): void {
+  if (outcome.kind !== 'log-repair' && outcome.kind !== 'stuck-write') {
+    rows.push(outcome);
+    return;
+  }
+  const start = rows.findLastIndex(startsNewSituation) + 1;
+  const recent = rows.splice(start);
+  if (outcome.kind === 'log-repair') {
+    const isReplaced = (row: MainRow) =>
+      'fact' in row && isRepairStep(row) && outcome.followers.includes(row.nodes[0] ?? '');
+    rows.push(...recent.filter((row) => !isReplaced(row)), outcome);
+    return;
+  }
+  const earlier = recent.find((row) => row.kind === 'stuck-write' && row.leader === outcome.leader);
+  rows.push(
+    ...recent.filter((row) => row !== earlier),
+    earlier?.kind === 'stuck-write'
+      ? { ...outcome, writes: [...earlier.writes, ...outcome.writes] }
+      : outcome,
+  );
+}
+
+const isRepairStep = ({ kind, fact }: StoryEvent): boolean =>
+  kind === 'catch-up' || fact.kind === 'entries-deleted';
+
+/** True for a fault, a change of leader or a finished repair. No row is merged across one. */
+const startsNewSituation = (row: MainRow): boolean =>
+  'fact' in row
+    ? OUTLINE_LIMITS[row.kind] === undefined &&
+      !isRepairStep(row) &&
+      row.fact.kind !== 'client-answered'
+    : row.kind === 'log-repair';
