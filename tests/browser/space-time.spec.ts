@@ -28,6 +28,8 @@ const messages = (diagram: Locator) => diagram.getByRole('button', { name: / to 
 test.describe('The space-time diagram', () => {
   test('shows the messages, events and partitions of a run', async ({ app, page }) => {
     const diagram = await openDiagram(app);
+    // During a fold, the diagram shows the election as well as the write.
+    await app.advance(600);
 
     await test.step('replaces the cluster when V is pressed, and its shapes have accessible names', async () => {
       await expect(app.cluster).toHaveCount(0);

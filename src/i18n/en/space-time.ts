@@ -40,6 +40,23 @@ export const enSpaceTime = {
     delete: (from: number, to: number) =>
       from === to ? `deletes entry ${to}` : `deletes entries ${from}–${to}`,
     commit: (index: number) => `commits entry ${index}`,
+    refusal: {
+      'log-behind': (id: string) => `refuses: ${id}’s log is behind`,
+      'stale-term': (id: string) => `refuses: ${id}’s term is old`,
+      'already-voted': () => 'refuses: already voted',
+      'has-leader': () => 'refuses: a leader was active',
+      'not-a-voter': () => 'refuses to vote',
+    },
+    rejection: { 'stale-term': 'rejects: old term', mismatch: 'rejects: logs differ' },
+    defeat: {
+      split: 'splits the vote',
+      'no-majority': 'cannot reach a majority',
+      'too-few-votes': 'gets too few votes',
+    },
+    'stuck-write': (first: string, count: number) =>
+      `has no majority for ${count === 1 ? first : `${count} writes`}`,
+    'lost-write': (first: string, count: number) =>
+      count === 1 ? `rules out ${first}: it is lost` : `rules out ${count} writes: they are lost`,
     crash: 'crashes',
     restart: 'restarts',
     'pre-vote': (term: number) => `pre-vote for term ${term}`,

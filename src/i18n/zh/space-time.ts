@@ -40,6 +40,18 @@ export const zhSpaceTime: SpaceTimeWords = {
     store: (index, command) => `存储条目 ${index}（${command}）`,
     delete: (from, to) => (from === to ? `删除条目 ${to}` : `删除条目 ${from}–${to}`),
     commit: (index) => `提交条目 ${index}`,
+    refusal: {
+      'log-behind': (id) => `拒绝：${id} 的日志不够新`,
+      'stale-term': (id) => `拒绝：${id} 的任期已过期`,
+      'already-voted': () => '拒绝：已经投过票',
+      'has-leader': () => '拒绝：认为领导者仍在工作',
+      'not-a-voter': () => '拒绝投票',
+    },
+    rejection: { 'stale-term': '拒绝：任期已过期', mismatch: '拒绝：日志不匹配' },
+    defeat: { split: '选票分裂', 'no-majority': '联系不上多数派', 'too-few-votes': '选票不够' },
+    'stuck-write': (first, count) =>
+      `缺少多数派，无法提交 ${count === 1 ? first : `${count} 个写请求`}`,
+    'lost-write': (first, count) => (count === 1 ? `使 ${first} 丢失` : `使 ${count} 个写请求丢失`),
     crash: '宕机',
     restart: '重启',
     'pre-vote': (term) => `为任期 ${term} 发起预投票`,

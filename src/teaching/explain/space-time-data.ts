@@ -1,7 +1,7 @@
 import type { NodeId, Timer } from '../../core/raft/node.js';
 import { isSameEntry } from '../../core/raft/log.js';
 import { isInFlight } from '../../core/simulation/exchange.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
@@ -16,6 +16,8 @@ import {
 } from './message-flights.js';
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
+import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { shownCommandOf } from '../../core/history/placeholder-command.js';
 
 /** The reason why an election timer was set. */
@@ -51,6 +53,14 @@ export type SpaceTimeNodeEvent = {
     }
   | { readonly kind: 'delete'; readonly from: number; readonly to: number }
   | { readonly kind: 'transfer'; readonly to: NodeId }
+  | {
+      readonly kind: 'refusal';
+      readonly reason: FactOfKind<'vote-refused' | 'pre-vote-refused'>['reason'];
+      readonly candidate: NodeId;
+    }
+  | { readonly kind: 'rejection'; readonly reason: 'stale-term' | 'mismatch' }
+  | { readonly kind: 'defeat'; readonly reason: 'split' | 'no-majority' | 'too-few-votes' }
+  | { readonly kind: 'stuck-write' | 'lost-write'; readonly commands: readonly string[] }
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
 
@@ -118,7 +128,7 @@ export function collectSpaceTimeData(
       if (later === undefined || world.events > later.lastEvent) break;
     } else if (world.events > first.world.events) {
       lanes.recordState(lastInWindow, world);
-      if (range === undefined) lanes.recordEvents(lastInWindow, world);
+      if (range === undefined) lanes.recordEvents(lastInWindow, moment);
       lastInWindow = world;
     }
     messages.record(world);
@@ -172,11 +182,12 @@ class LaneRecorder {
     this.#recordTimers(world, position);
   }
 
-  recordEvents(before: World, world: World): void {
+  recordEvents(before: World, { world, outcomes }: Moment): void {
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
+    this.#events.push(...[...outcomesSince(outcomes, world.events - 1)].flatMap(toFailureEvents));
     if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, world));
     else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, world).slice(-1));
   }
@@ -284,6 +295,20 @@ function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCaus
   }
 }
 
+/** Marks an outcome that is a failure. The others have markers from their facts. */
+function toFailureEvents(outcome: RunOutcome): readonly SpaceTimeNodeEvent[] {
+  const { at, event, kind } = outcome;
+  if (kind === 'split-election')
+    return outcome.candidates.map((node) => ({ at, event, node, kind: 'defeat', reason: 'split' }));
+  if (kind === 'lost-election' && !outcome.isRepeat) {
+    const reason = outcome.reason === 'no-majority' ? 'no-majority' : 'too-few-votes';
+    return [{ at, event, node: outcome.candidate, kind: 'defeat', reason }];
+  }
+  if (kind !== 'stuck-write' && kind !== 'lost-write') return [];
+  const commands = outcome.writes.map(({ command }) => command);
+  return [{ at, event, node: outcome.leader, kind, commands }];
+}
+
 function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {
   const kind = factTrait(fact, 'story');
   if (
@@ -297,6 +322,15 @@ function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeN
       return { at, event, node: fact.node, kind: 'election', term: fact.term };
     case 'became-leader':
       return { at, event, node: fact.node, kind: 'leader', term: fact.term };
+    case 'vote-refused':
+    case 'pre-vote-refused': {
+      const { node, reason, candidate } = fact;
+      return { at, event, node, kind: 'refusal', reason, candidate };
+    }
+    case 'append-refused': {
+      const reason = fact.reason === 'stale-term' ? 'stale-term' : 'mismatch';
+      return { at, event, node: fact.node, kind: 'rejection', reason };
+    }
     case 'client-asked':
       return { at, event, node: fact.node, kind: 'request', command: fact.command };
     case 'committed':

@@ -19,6 +19,7 @@ import { sortLanesByPartitionSide } from '../../../src/app/diagrams/space-time/p
 import { boxesCollide, distanceToBox } from '../../../src/app/diagrams/stage/geometry.js';
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import {
+  FAILURES,
   placeSpaceTimeElements,
   withoutConnectionErrors,
   type SpaceTimePlacement,
@@ -185,10 +186,11 @@ describe('Labels in the space-time diagram', () => {
     },
   );
 
-  it('are never crossed by a message', { tags: 'slow' }, () => {
+  it('are never crossed by a message, unless they explain a failure', { tags: 'slow' }, () => {
     for (const { picture, what } of pictures()) {
       const lines = picture.flights.map(({ line }) => line);
-      const crossed = labelsOf(picture).filter((label) =>
+      const events = picture.events.filter(({ event }) => !FAILURES.includes(event.kind));
+      const crossed = labelsOf({ ...picture, events }).filter((label) =>
         lines.some((line) => lineIntersectsBox(line, label)),
       );
       expect({ what, crossed }).toEqual({ what, crossed: [] });

@@ -58,6 +58,15 @@ export function laneEventLabel(
       return events[event.kind](event.index);
     case 'delete':
       return events.delete(event.from, event.to);
+    case 'refusal':
+      return events.refusal[event.reason](event.candidate);
+    case 'rejection':
+      return events.rejection[event.reason];
+    case 'defeat':
+      return events.defeat[event.reason];
+    case 'stuck-write':
+    case 'lost-write':
+      return events[event.kind](commandInSentence(event.commands[0] ?? ''), event.commands.length);
     case 'transfer':
       return events.transfer(event.to);
     case 'step-down':

@@ -96,7 +96,17 @@ const EDGE_MARGIN_EM = 1.5;
 /** The events that tell a run's story, in the order in which their labels are placed. */
 const MAIN_EVENTS: readonly (readonly SpaceTimeNodeEvent['kind'][])[] = [
   ['crash', 'restart', 'step-down'],
-  ['leader', 'store', 'delete', 'commit'],
+  ['leader', 'store', 'commit'],
+];
+
+/** The events that say what went wrong. Their labels are placed first, in this order, and may cover lines. */
+export const FAILURES: readonly SpaceTimeNodeEvent['kind'][] = [
+  'delete',
+  'lost-write',
+  'stuck-write',
+  'defeat',
+  'refusal',
+  'rejection',
 ];
 
 /** Removes refused and reset connections from the traffic, because a crashed server sends no message. */
@@ -171,6 +181,23 @@ export function placeSpaceTimeElements(
       ? words.spaceTime.copy(event.index)
       : laneEventLabel(event, words);
   }
+  const failureLabels = new Map<SpaceTimeNodeEvent, PlacedLabel | null>();
+  const labelled = new Set<string>();
+  for (const kind of FAILURES) {
+    for (const [i, { event, box }] of markers.entries()) {
+      if (event.kind !== kind) continue;
+      const text = labelOf(event);
+      // A server that refuses several times for one reason needs only one label.
+      const key = `${event.node} ${text}`;
+      const label =
+        labelled.has(key) || box.x + box.width < labelsLeft
+          ? null
+          : (placeEventLabel(markers, i, text, layout, collisions, reachedX) ??
+            placeMainLabel(event, box, text, layout, collisions, reachedX));
+      if (label !== null) labelled.add(key);
+      failureLabels.set(event, label);
+    }
+  }
   // A long picture and a run by hand are read as a whole, so their main events get labels before any message does.
   const mainMarkers = MAIN_EVENTS.flatMap((kinds) =>
     markers.filter(
@@ -205,7 +232,7 @@ export function placeSpaceTimeElements(
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
   const uncoveredLabels = markers
-    .map(({ event }) => mainLabels.get(event))
+    .map(({ event }) => failureLabels.get(event) ?? mainLabels.get(event))
     .map((label) =>
       label && placedCauseLabel && boxesCollide(label, placedCauseLabel) ? null : label,
     );
@@ -218,7 +245,8 @@ export function placeSpaceTimeElements(
     event,
     label:
       // A request's own interval names it.
-      event.kind === 'request' && layout.clientMiddles.length > 0
+      (event.kind === 'request' && layout.clientMiddles.length > 0) ||
+      failureLabels.get(event) === null
         ? null
         : (uncoveredLabels[i] ??
           placeEventLabel(markers, i, labelOf(event), layout, collisions, edgeOf(event))),

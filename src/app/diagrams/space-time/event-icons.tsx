@@ -9,6 +9,20 @@ const SNAPSHOT_ICON = (
   </>
 );
 
+const REFUSAL_ICON = (
+  <>
+    <circle className="failure" r="10" />
+    <path className="failure" d="M-7,7L7,-7" />
+  </>
+);
+
+const FAILURE_ICON = (
+  <>
+    <path className="failure" d="M0,-12L12,0L0,12L-12,0Z" />
+    <path className="failure" d="M0,-6V1.5M0,3.5V6.5" />
+  </>
+);
+
 const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactElement>> = {
   election: <rect className="outline" x="-8" y="-8" width="16" height="16" rx="1" />,
   leader: (
@@ -26,6 +40,11 @@ const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactElement>> =
       <path className="tick" d="M-5.5,0.5L-1.5,4.5L6,-4.5" />
     </>
   ),
+  refusal: REFUSAL_ICON,
+  rejection: REFUSAL_ICON,
+  defeat: FAILURE_ICON,
+  'stuck-write': FAILURE_ICON,
+  'lost-write': FAILURE_ICON,
   crash: <path className="cross" d="M-9,-9L9,9M9,-9L-9,9" />,
   restart: <path className="outline" d="M-10,8H10L0,-10Z" />,
   'pre-vote': (

@@ -121,7 +121,9 @@ export function placeMainLabel(
   const sides = kind in MARKER_SIDES ? [side] : [-1, 1];
   const aligned = [0, 0.5, 1].map((alignment) => marker.x + alignment * (marker.width - width));
   // Messages leave a stored entry to the right, so its label stands to the left if it can.
-  const places = kind === 'store' ? [marker.x - width, ...aligned.toReversed()] : aligned;
+  const own = kind === 'store' ? [marker.x - width, ...aligned.toReversed()] : aligned;
+  // The refusals crowd around a defeat, so its label may begin after them.
+  const places = kind === 'defeat' ? [...own, marker.x + marker.width] : own;
   const inRows = cross(range(0, pitch / 3, height + 2), cross(sides, places)).map(
     ([offset, [towards, left]]) => ({
       x: Math.min(left, reachedX - width - 2),

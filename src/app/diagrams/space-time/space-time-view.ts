@@ -3,6 +3,7 @@ import { axisOf } from '../../../core/history/run-axis.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
 import { foldsOf, unfoldedRangesOf, type FoldingState } from '../../store/playback/folds.js';
 import type { AppState, TimeWindow } from '../../store/state/app-state.js';
+import { currentStoryStart } from './current-story.js';
 import { followedOffset, foldSpaceTime, type SpaceTimeFolding } from './space-time-folding.js';
 import { lengthOfPast, windowAroundPlayhead, type WindowLayout } from './visible-window.js';
 
@@ -23,7 +24,10 @@ const MAX_EVENTS = 110;
 /** Events chosen by hand do not overlap, and many of them have a label. */
 const EM_PER_EVENT_BY_HAND = 2;
 
-/** Chooses the view for a playhead at a position: the user's zoom, or else the latest events that can be read. */
+/**
+ * Chooses the view for a playhead at a position: the user's zoom, or else the current story. During a fold, and among
+ * events chosen by hand, the view holds all the latest events that can be read.
+ */
 export function spaceTimeViewOf(
   state: SpaceTimeViewState,
   layout: WindowLayout,
@@ -53,10 +57,15 @@ export function spaceTimeViewOf(
   const starts = readablePeriods(periods, begun, maxEvents).map((period) =>
     folding(startOf(period)),
   );
-  const pastMs = lengthOfPast(followedOffset(folded, position), starts, layout);
+  const { at: time } = axis.pointAt(position);
+  const isQuiet = parts.folds.some(({ from, causeAt }) => from <= time && time < causeAt);
+  const story = isByHand || isQuiet ? null : currentStoryStart(branch.tip.feed, axis, position);
+  const held = story === null ? starts : [Math.max(folding(story), starts.at(-1) ?? 0)];
+  const pastMs = lengthOfPast(followedOffset(folded, position), held, layout);
+  const fitsStory = story !== null && pastMs > 0;
   const shownAt = (at: number): TimeWindow =>
     timeWindow === null
-      ? windowAroundPlayhead(followedOffset(folded, at), { ...layout, pastMs })
+      ? windowAroundPlayhead(followedOffset(folded, at), { ...layout, pastMs }, fitsStory)
       : [folding(timeWindow[0]), folding(timeWindow[1])];
   return { ...folded, shown: shownAt(position), shownAt };
 }

@@ -34,16 +34,21 @@ export type WindowLayout = Pick<
   'width' | 'em' | 'latencyMs' | 'pastMs' | 'pastFraction'
 >;
 
-/** The part of the run around the playhead, in ms, unless the user zoomed in. */
+/**
+ * The part of the run around the playhead, in ms, unless the user zoomed in. With `fitsStory`, the part before the
+ * playhead can be shorter than usual, so that a short story fills a wide picture.
+ */
 export function windowAroundPlayhead(
   time: number,
   { width, em, latencyMs = 0, pastMs = 0, pastFraction = PAST_FRACTION }: WindowLayout,
+  fitsStory = false,
 ): TimeWindow {
   const [min, max] = WINDOW_LENGTH_LIMITS_MS;
-  const usual = Math.max(min, MIN_LATENCIES * latencyMs, Math.min(max, width / (EM_PER_MS * em)));
+  const shortest = Math.max(min, MIN_LATENCIES * latencyMs);
+  const usual = Math.max(shortest, Math.min(max, width / (EM_PER_MS * em)));
   // A longer picture needs no more room for messages after the playhead, but a text keeps its width.
   const futureRatio = pastFraction === PAST_FRACTION ? 0 : 1 / pastFraction - 1;
-  const past = Math.round(Math.max(usual * pastFraction, pastMs));
+  const past = Math.round(Math.max((fitsStory ? shortest : usual) * pastFraction, pastMs));
   const future = Math.max(usual * (1 - pastFraction), past * futureRatio);
   const from = Math.max(0, time - past);
   return [from, from + past + Math.round(future)];

@@ -1,6 +1,7 @@
 import {
   collectSpaceTimeData,
   type SpaceTimeData,
+  type SpaceTimeNodeEvent,
 } from '../../../teaching/explain/space-time-data.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
@@ -29,10 +30,25 @@ interface CutPeriod {
   readonly isolated: readonly NodeId[];
 }
 
+/** The chart is too small for these markers. It shows refusals and failed requests by their lines. */
+const OMITTED_KINDS = [
+  'store',
+  'refusal',
+  'rejection',
+  'defeat',
+  'stuck-write',
+  'lost-write',
+] as const;
+
+type ChartEvent = Exclude<SpaceTimeNodeEvent, { kind: (typeof OMITTED_KINDS)[number] }>;
+
+const isChartEvent = (event: SpaceTimeNodeEvent): event is ChartEvent =>
+  !OMITTED_KINDS.some((kind) => kind === event.kind);
+
 /** Everything that the comparison draws of one run. */
 export interface ComparisonChartData {
   readonly lastMoment: Moment;
-  readonly traffic: SpaceTimeData;
+  readonly traffic: Omit<SpaceTimeData, 'events'> & { readonly events: readonly ChartEvent[] };
   readonly calls: readonly ChartClientRequest[];
   readonly cuts: readonly CutPeriod[];
   readonly maxLogLength: number;
@@ -77,7 +93,7 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
     .filter((cut) => cut.from < cut.to);
   // One ms earlier, so that events at the very start are included.
   const all = collectSpaceTimeData(run, run.branch(0), from - 1, to);
-  const traffic = { ...all, events: all.events.filter(({ kind }) => kind !== 'store') };
+  const traffic = { ...all, events: all.events.filter(isChartEvent) };
   const visibleCalls = [...callsOf(lastMoment, to), ...refused]
     .toSorted((a, b) => a.from - b.from)
     .filter((call) => call.to >= from);

@@ -1,0 +1,33 @@
+import { factTrait } from '../../../core/history/fact-traits.js';
+import type { Moment, TimedFact } from '../../../core/history/moment.js';
+import { startsElection } from '../../../core/history/news.js';
+import { keyReadBy } from '../../../core/history/read-results.js';
+import type { RunAxis } from '../../../core/history/run-axis.js';
+import { binarySearch } from '../../../core/util/binary-search.js';
+
+/** A story with more facts than this does not fit into the picture anyway. */
+const MAX_FACTS_SEARCHED = 300;
+
+/** Returns the position at which the latest election, write or repair began, or null if none is near. */
+export function currentStoryStart(
+  feed: Moment['feed'],
+  axis: RunAxis,
+  position: number,
+): number | null {
+  const positionOf = ({ at, event }: TimedFact): number => axis.positionOf(at, event);
+  const reached = binarySearch(0, feed.length, (i) => positionOf(feed.at(i + 1)) > position);
+  const starts = feed.slice(Math.max(1, reached - MAX_FACTS_SEARCHED), reached).filter(startsStory);
+  const latest = starts.at(-1);
+  if (latest === undefined) return null;
+  // The rivals in a term, and their pre-votes, belong to one election.
+  const term = startsElection(latest.fact) ? latest.fact.term : null;
+  const other = starts.findLastIndex(({ fact }) => !startsElection(fact) || fact.term !== term);
+  return positionOf(starts[other + 1] ?? latest);
+}
+
+/** A repair begins when a server or a link comes back. A read belongs to the story of the write before it. */
+function startsStory({ fact, isAutomatic }: TimedFact): boolean {
+  if (fact.kind === 'client-asked') return !isAutomatic && keyReadBy(fact.command) === null;
+  const kind = factTrait(fact, 'story');
+  return startsElection(fact) || kind === 'restart' || kind === 'resume' || kind === 'heal';
+}
