@@ -230,6 +230,16 @@ test('Votes and Inspect describe a finished election', async ({ app, page }) => 
     await app.openTab('inspect');
     await expect(app.panel).toContainText('currentTerm');
   });
+
+  await test.step('Votes keeps its headings in view while it scrolls', async () => {
+    await page.evaluate(`for (let i = 0; i < 8; i++) {
+      raftarium.dispatch({ do: 'time-out', node: i % 2 ? '${leader}' : '${follower}' });
+      raftarium.seek(raftarium.world().time + 120);
+    }`);
+    await app.openTab('votes');
+    await expect(app.votes.getByRole('rowheader').first()).not.toBeInViewport();
+    await expect(app.votes.getByRole('columnheader', { name: leader })).toBeInViewport();
+  });
 });
 
 test.describe('The Story', () => {

@@ -181,7 +181,9 @@ it('A row of Votes for several terms names their candidates, and none of the ter
     const nodes = all
       .slice(start + 1)
       .flatMap(([, { servers }]) => servers.map(({ node }) => node));
-    const rows = voteRowsOf(page.branch().tip.votes, true).filter((row) => 'terms' in row);
+    const rows = voteRowsOf(page.branch().tip.votes, true, () => false).filter(
+      (row) => 'terms' in row,
+    );
     for (const { from, to, terms, candidates } of rows) {
       const standing = nodes.filter(
         (node) => node.votedFor === node.id && from <= node.currentTerm && node.currentTerm <= to,

@@ -5,23 +5,26 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
-import { findUnwonTermCause } from '../../src/core/history/split-vote.js';
+import { explainUnwonTerm, outcomesOfTerm } from '../../src/app/diagrams/log/vote-outcomes.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
 import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
-import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
+import { configurationIn, isQuorum } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 40);
 
 /** The label of each term without a leader. */
-function labelsAt({ votes, world: { servers } }: Moment): ReadonlyMap<number, string> {
-  const cluster = [servers.length, majorityOf(servers.length)] as const;
+function labelsAt({ votes, outcomes, world }: Moment): ReadonlyMap<number, string> {
+  const all = [...outcomes.list];
   const unwon = votes.slice(1).filter(({ leader }) => leader === null);
   return new Map(
-    unwon.map((one) => [one.term, words.votes[findUnwonTermCause(one, ...cluster) ?? 'over']]),
+    unwon.map((one) => [
+      one.term,
+      words.votes[explainUnwonTerm(one, outcomesOfTerm(all, one), world).label],
+    ]),
   );
 }
 

@@ -15,6 +15,8 @@ export const enVotesAndLogAnnotations = {
     outcome: 'Outcome',
     none: 'No election yet.',
     won: (id: string) => `${id} won`,
+    hadLeader: 'had a leader',
+    beforeRun: 'before the run began',
     count: (votes: number, of: number) => `${votes} of ${of}`,
     countedVoters: (voters: number, of: number) =>
       `counted ${voters} of ${of} ${of === 1 ? 'server' : 'servers'}`,

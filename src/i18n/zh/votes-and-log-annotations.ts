@@ -14,6 +14,8 @@ export const zhVotesAndLogAnnotations: VotesAndLogAnnotationsWords = {
     outcome: '结果',
     none: '还没有选举。',
     won: (id) => `${id} 当选`,
+    hadLeader: '有过领导者',
+    beforeRun: '在本次运行开始之前',
     count: (votes, of) => `${votes} / ${of}`,
     countedVoters: (voters, of) => `计入了 ${voters} / ${of} 台的票`,
     wonWith: (votes, of, late) =>

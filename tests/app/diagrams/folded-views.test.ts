@@ -9,13 +9,17 @@ import {
 } from '../../../src/app/diagrams/timeline/time-window.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
-import { isolate, write } from '../../support/short-runs.js';
+import { crash, isolate, restart, timeOut, write } from '../../support/short-runs.js';
 import { giveTalk, partitionTalk, README_TALK } from '../../support/talks.js';
 import {
   hasTooManyMessages,
+  placeSpaceTimeElements,
   withoutConnectionErrors,
 } from '../../../src/app/diagrams/space-time/element-placement.js';
 import { windowWithOverdraw } from '../../../src/app/diagrams/space-time/visible-window.js';
+import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
+import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
+import { en } from '../../../src/i18n/en/words.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 const foldingOf = (page: Raftarium) => timelineFoldingOf(page.store.getState());
@@ -94,17 +98,56 @@ describe('Space-time after a crash, a write and a restart', () => {
   });
 });
 
+function lostElection(): Raftarium {
+  const { origin } = partitionTalk();
+  const page = giveTalk({ origin, actions: [crash('S2'), write(2)] }, 300);
+  page.dispatch(crash('S1'));
+  page.dispatch(restart('S2'));
+  page.dispatch(timeOut('S2'));
+  page.seekBy(70);
+  return page;
+}
+
+describe('Space-time during an election that a stale candidate loses', () => {
+  it('gives the election most of the width', () => {
+    const page = lostElection();
+    const { shown, folding } = viewOf(page);
+    const start = folding(playheadPosition(page) - 70);
+    expect(start).toBeGreaterThan(shown[0]);
+    expect((shown[1] - start) / (shown[1] - shown[0])).toBeGreaterThan(0.6);
+  });
+
+  it('labels the refusals, although they are unrelated to the current step', () => {
+    const page = lostElection();
+    const now = Math.floor(playheadPosition(page));
+    const { events } = placeSpaceTimeElements(
+      collectSpaceTimeData(page.run(), page.branch(), now - 100, now),
+      layOutSpaceTime(['S1', 'S2', 'S3', 'S4', 'S5'], { width: 1280, height: 420 }, 22),
+      (position) => 8 * (position - now + 110),
+      { ...en, spaceTime: enSpaceTime },
+      0,
+      1100,
+      { partOf: () => 'unrelated', causeLabel: '' },
+    );
+    const refusals = events.filter(({ event }) => event.kind === 'refusal');
+    expect(refusals.map(({ label }) => label?.text)).toEqual(
+      Array.from({ length: 3 }, () => 'refuses: S2’s log is behind'),
+    );
+  });
+});
+
 it('Votes has rows for the first two failed elections and for the newest, and one for all others', () => {
   const { votes } = giveTalk({ ...README_TALK, actions: [isolate('S1')] }, 2000).branch().tip;
   const last = votes.length;
-  expect(voteRowsOf(votes, true)).toMatchObject([
+  expect(voteRowsOf(votes, true, () => false)).toMatchObject([
     { term: 1 },
     { term: 2 },
     { term: 3 },
     { from: 4, to: last - 1 },
     { term: last },
   ]);
-  expect(voteRowsOf(votes, false)).toHaveLength(last);
+  expect(voteRowsOf(votes, false, () => false)).toHaveLength(last);
+  expect(voteRowsOf(votes, true, (term) => term === 5)).toContainEqual(votes.at(5));
 });
 
 it.each([560, 900, 1300, 1700])(

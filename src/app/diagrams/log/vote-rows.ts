@@ -19,14 +19,18 @@ const MAX_ROWS = 30;
  * Groups the terms into the rows of the vote table, oldest first. If `folds` is true, a series of terms without a
  * winner shares one row, except for its first terms. The newest term always has its own row, because it may be open.
  */
-export function voteRowsOf(votes: VoteHistory, folds: boolean): readonly VoteRow[] {
+export function voteRowsOf(
+  votes: VoteHistory,
+  folds: boolean,
+  hasUnseenWin: (term: number) => boolean,
+): readonly VoteRow[] {
   const isRepetition = (position: number): boolean =>
     folds &&
     position > FAILED_ELECTIONS_SHOWN &&
     position < votes.length &&
     votes
       .slice(position - FAILED_ELECTIONS_SHOWN, position)
-      .every((one) => failedLike(one, votes.at(position)));
+      .every((one) => failedLike(one, votes.at(position)) && !hasUnseenWin(one.term));
   const rows: VoteRow[] = [];
   for (let last = votes.length; last > 0 && rows.length < MAX_ROWS;) {
     let first = last;

@@ -1,10 +1,13 @@
-import { Fragment, useEffect, useMemo, useRef } from 'react';
-import { countBallotsByCandidate, findUnwonTermCause } from '../../../core/history/split-vote.js';
+import { useEffect, useMemo, useRef } from 'react';
+import { countBallotsByCandidate } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
-import type { StoryEvent } from '../../../teaching/scenarios/story-items.js';
+import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
+import { formatLossReason } from '../../../i18n/format-story-outcome.js';
+import { formatPhrase, phrase } from '../../../i18n/phrases.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import {
+  useApp,
   useIsServerLog,
   useNodeIds,
   useWords,
@@ -14,28 +17,34 @@ import {
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
-import { rulesOf } from '../../../core/simulation/world.js';
+import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { MajorityTallies } from './majority-tallies.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import {
+  explainUnwonTerm,
+  findUnseenWin,
+  outcomesOfTerm,
+  type UnseenWin,
+  type UnwonTerm,
+} from './vote-outcomes.js';
 import { voteRowsOf, type FailedElections } from './vote-rows.js';
 import './vote-table.css';
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const { term: termName, stage } = useWords();
+  const { stage } = useWords();
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
-  const highestTerm = useAppState(({ moment }) =>
-    Math.max(...moment.world.servers.map(({ node }) => node.currentTerm)),
-  );
-  const needed = useAppState(({ moment }) =>
-    rulesOf(moment.world).majority(moment.world.servers.length),
-  );
-  const mainEvents = useMainEvents();
-  const events = useAppState(({ moment }) => moment.feed.last()?.event ?? 0);
+  const list = useAppState(({ moment }) => moment.outcomes.list);
+  const outcomes = useMemo(() => [...list], [list]);
+  const start = useWorldWithUnseenWins();
   const isServerLog = useIsServerLog();
   const folds = useAppState(({ preferences }) => preferences.skipQuiet) && !isServerLog;
-  const shown = useMemo(() => voteRowsOf(votes, folds), [folds, votes]);
+  const shown = useMemo(
+    () => voteRowsOf(votes, folds, (term) => findUnseenWin(start, term) !== null),
+    [folds, start, votes],
+  );
   const section = useRef<HTMLElement>(null);
   // Scroll to the bottom when a term is added, because the newest term is the last row.
   useEffect(() => {
@@ -68,37 +77,91 @@ export function VoteTable() {
               'terms' in term ? (
                 <FailedElectionsRow key={term.from} row={term} columns={ids.length + 1} />
               ) : (
-                <Fragment key={term.term}>
-                  <tr className={termColorClass(term.term)}>
-                    <th scope="row" className={term.term === highestTerm ? 'now' : ''}>
-                      {termName(term.term)}
-                    </th>
-                    {ids.map((id) => (
-                      <td key={id}>
-                        <VoteCell
-                          voter={id}
-                          ballots={term.ballots.filter(({ voter }) => voter === id)}
-                        />
-                      </td>
-                    ))}
-                    <td className="outcome caption">
-                      <ElectionOutcome
-                        votes={term}
-                        nodes={ids.length}
-                        needed={needed}
-                        winningVotes={winningVoteCount(mainEvents, events, term)}
-                        isOpen={term.term === highestTerm}
-                      />
-                    </td>
-                  </tr>
-                  <VoterSetTallyRows votes={term} columns={ids.length + 2} />
-                </Fragment>
+                <TermRows
+                  key={term.term}
+                  votes={term}
+                  outcomes={outcomesOfTerm(outcomes, term)}
+                  unseenWin={term.leader === null ? findUnseenWin(start, term.term) : null}
+                />
               ),
             )}
           </tbody>
         </table>
       )}
     </section>
+  );
+}
+
+/**
+ * Returns the world that shows the wins whose elections the run lacks. In a simulation, that is the cluster's first
+ * world. A record of real servers can miss an election at any time.
+ */
+function useWorldWithUnseenWins(): World {
+  const { raftarium } = useApp();
+  const mainEvents = useMainEvents();
+  const begun = useAppState(
+    ({ moment }) =>
+      mainEvents.findLast(
+        ({ fact, event }) => fact.kind === 'cluster-begun' && event <= moment.world.events,
+      )?.event ?? 0,
+  );
+  const branch = useAppState((state) => state.branch);
+  const observed = useAppState(({ moment }) => (moment.isObserved ? moment.world : null));
+  return useMemo(
+    () => observed ?? raftarium.runSource().at(branch.id, begun).world,
+    [begun, branch, observed, raftarium],
+  );
+}
+
+interface TermProps {
+  readonly votes: TermVotes;
+  readonly outcomes: readonly RunOutcome[];
+  readonly unseenWin: UnseenWin | null;
+}
+
+/** A term's ballots and result. If nobody won, the reason follows in a row of its own. */
+function TermRows({ votes, outcomes, unseenWin }: TermProps) {
+  const { term: termName, facts } = useWords();
+  const ids = useNodeIds();
+  const isServerLog = useIsServerLog();
+  const isLatest = useAppState(({ moment }) =>
+    moment.world.servers.every(({ node }) => node.currentTerm <= votes.term),
+  );
+  const { label, reasons } = useDeepEqualSlice(({ moment }) => {
+    const unwon = explainUnwonTerm(votes, outcomes, moment.world);
+    return { label: unwon.label, reasons: unwon.losses.map((one) => formatLossReason(one, facts)) };
+  });
+  // A candidate that crashed has no outcome.
+  const candidates = [...new Set(votes.ballots.map(({ candidate }) => candidate))].toSorted();
+  const fallback =
+    label === 'over' && unseenWin === null
+      ? formatPhrase(facts, phrase('lost-too-few-votes', { candidate: candidates }))
+      : '';
+  const reason = reasons.join(facts.grammar.gap) || fallback;
+  return (
+    <>
+      <tr className={termColorClass(votes.term)}>
+        <th scope="row" className={isLatest ? 'now' : ''}>
+          {termName(votes.term)}
+        </th>
+        {ids.map((id) => (
+          <td key={id}>
+            <VoteCell voter={id} ballots={votes.ballots.filter(({ voter }) => voter === id)} />
+          </td>
+        ))}
+        <td className="outcome caption">
+          <ElectionOutcome {...{ votes, outcomes, unseenWin, label }} nodes={ids.length} />
+        </td>
+      </tr>
+      {votes.leader === null && !isServerLog && reason !== '' && (
+        <tr className="loss-reason">
+          <td className="caption" colSpan={ids.length + 2}>
+            {reason}
+          </td>
+        </tr>
+      )}
+      <VoterSetTallyRows votes={votes} columns={ids.length + 2} />
+    </>
   );
 }
 
@@ -183,34 +246,12 @@ function VoteCell({
   return granted.length > 1 ? <span className="twice">{icons}</span> : icons;
 }
 
-/**
- * Returns how many votes a term's leader had when it won, or 0 if that is unknown. Later votes are ignored, so that the
- * number matches the headline.
- */
-function winningVoteCount(
-  mainEvents: readonly StoryEvent[],
-  events: number,
-  { term, leader }: TermVotes,
-): number {
-  const win = mainEvents.findLast(
-    ({ event, fact }) =>
-      event <= events &&
-      fact.kind === 'became-leader' &&
-      fact.term === term &&
-      fact.node === leader,
-  )?.fact;
-  return win?.kind === 'became-leader' ? win.votes : 0;
-}
-
-interface OutcomeProps {
-  readonly votes: TermVotes;
+interface OutcomeProps extends TermProps {
   readonly nodes: number;
-  readonly needed: number;
-  readonly winningVotes: number;
-  readonly isOpen: boolean;
+  readonly label: UnwonTerm['label'];
 }
 
-function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: OutcomeProps) {
+function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomeProps) {
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
@@ -222,6 +263,8 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
   );
   const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   const isServerLog = useIsServerLog();
+  const isObserved = useAppState(({ moment }) => moment.isObserved);
+  const needed = useAppState(({ moment }) => rulesOf(moment.world).majority(nodes));
   const { unloggedOutcome } = useWords().stage;
   if (hasTwoLeaders) {
     return (
@@ -232,14 +275,26 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
     );
   }
   if (isServerLog) return <b>{leader === null ? unloggedOutcome : words.votes.won(leader)}</b>;
+  if (unseenWin !== null) {
+    return (
+      <>
+        <b>
+          {unseenWin.leader === null ? words.votes.hadLeader : words.votes.won(unseenWin.leader)}
+        </b>
+        {!isObserved && <span>{words.votes.beforeRun}</span>}
+      </>
+    );
+  }
   if (leader !== null) {
+    // Votes that came after the win are counted separately, so that the number matches the headline.
+    const winningVotes = outcomes.find((one) => one.kind === 'won-election')?.voters.length ?? 0;
     const total = counted.get(leader) ?? 0;
     return (
       <>
         <b>{words.votes.won(leader)}</b>
         <span>
           {votes.voters?.[leader] === undefined &&
-            (winningVotes === 0 || isCountDoubtful
+            (winningVotes < needed || isCountDoubtful
               ? (isCountDoubtful ? words.votes.countedVoters : words.votes.count)(total, nodes)
               : words.votes.wonWith(winningVotes, nodes, total - winningVotes))}
         </span>
@@ -248,7 +303,7 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
   }
   return (
     <>
-      <b>{words.votes[findUnwonTermCause(votes, nodes, needed) ?? (isOpen ? 'open' : 'over')]}</b>
+      <b>{words.votes[label]}</b>
       <span>
         {votes.voters === undefined &&
           counted.size <= MAX_NAMED_CANDIDATES &&
