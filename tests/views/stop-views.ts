@@ -45,7 +45,7 @@ const has = async (page: Page, selector: string) => (await page.locator(selector
 const visitChallenge: Tour['visit'] = (_, camera) => camera.takePicture('start');
 
 /** Draws the start, each stop and the end. */
-const visitScenario: Tour['visit'] = async ({ page }, camera) => {
+export const visitScenario: Tour['visit'] = async ({ page }, camera) => {
   await page.locator('.scenario-buttons').waitFor({ state: 'attached' });
   await camera.takePicture('start');
   for (let stop = 1; stop < MAX_VIEWS; stop++) {
@@ -58,8 +58,8 @@ const visitScenario: Tour['visit'] = async ({ page }, camera) => {
 };
 
 /** Draws each step whenever it waits for the learner, who always chooses the first answer. */
-const visitLesson: Tour['visit'] = async ({ page }, camera) => {
-  const stepNumber = page.locator('.lesson-controls .step-number');
+export const visitLesson: Tour['visit'] = async ({ page }, camera) => {
+  const stepNumber = page.locator('.step-number');
   await stepNumber.waitFor({ state: 'attached' });
   await pressAndSkip(page, null, PLAYING_TO_STEP_END);
   const steps: number[] = [];

@@ -1,131 +1,98 @@
 import type { Page } from '@playwright/test';
+import { measureDiagrams, type DiagramPart, type Edges } from './diagram-parts.js';
+
+/** Parts may reach this many px into each other. */
+const TOLERANCE_PX = 1;
+
+/** Half the width of what counts as the middle of a message, in px. */
+const MESSAGE_MIDDLE_PX = 4;
+
+/** Finds text in the cluster and the logs that meets another text or its background, a message, its trail or a server. */
+export function findCoveredText(parts: readonly DiagramPart[]): readonly string[] {
+  const found = parts.flatMap((text, index) => {
+    if (text.kind !== 'text') return [];
+    const background = parts.findLastIndex((part, i) => i < index && isBackgroundOf(text, part));
+    function isObstacle(part: DiagramPart, i: number): boolean {
+      // Two texts are reported once. A text that is drawn twice in the same place looks like one.
+      if (part.kind === 'text')
+        return i > index && !(part.name === text.name && contains(part, text));
+      // A trail does no harm below a text, and an opaque background hides the shapes below it.
+      return part.kind !== 'figure' && i > (part.kind === 'trail' ? index : background);
+    }
+    return parts
+      .filter((part, i) => isObstacle(part, i) && overlap(text, part))
+      .map(({ name }) => `${text.name} in the ${text.place} meets ${name}`);
+  });
+  return [...new Set(found)];
+}
 
 /**
- * Finds elements on the stage that overlap or leave it: text, nodes, messages, their label, votes and clients. Uses the
- * browser's boxes, and text without the space above and below its letters.
+ * Finds text, servers, messages, votes and clients that overlap or leave the stage. It counts only the middle of a
+ * message, because the smallest windows and the largest clusters have no room for more.
  */
-export function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    interface NamedBox {
-      readonly name: string;
-      /** Elements that belong together may touch. */
-      readonly group: Element | null;
-      readonly left: number;
-      readonly right: number;
-      readonly top: number;
-      readonly bottom: number;
-      readonly isRound?: boolean;
-    }
-    const stage = document.querySelector('.stage-box')!;
-    const em = parseFloat(getComputedStyle(stage).fontSize);
-    const visibleElements = (selector: string) =>
-      [...stage.querySelectorAll<SVGGraphicsElement>(selector)].filter(
-        (one) =>
-          one.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-          // Content of a marker is drawn elsewhere.
-          one.closest('marker') === null &&
-          one.getBoundingClientRect().width > 0,
-      );
-    const groups = '.client, .countdown, .press, .stage-note, .message';
-    const groupOf = (one: Element) => one.closest(groups) ?? one;
-    const boxOf = (one: Element, name: string, top = 0, bottom = 0): NamedBox => {
-      const box = one.getBoundingClientRect();
-      const { left, right, height } = box;
-      const group = groupOf(one);
-      return {
-        name,
-        group,
-        left,
-        right,
-        top: box.top + top * height,
-        bottom: box.bottom - bottom * height,
-      };
-    };
-    /** A square with this half width in text sizes. */
-    const squareAt = (
-      name: string,
-      group: Element,
-      { x, y }: DOMPoint,
-      sizes: number,
-    ): NamedBox => {
-      const reach = sizes * em;
-      return { name, group, left: x - reach, right: x + reach, top: y - reach, bottom: y + reach };
-    };
+export async function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonly string[]> {
+  const { parts, stage } = await measureDiagrams(page);
+  if (stage === null) return [];
+  const solid = parts.filter(
+    ({ place, kind }) => place === 'stage' && kind !== 'plate' && kind !== 'trail',
+  );
+  const messages = [...new Set(parts.filter(isMessage).map(({ owner }) => owner))].map((owner) =>
+    middleOf(parts.filter((part) => isMessage(part) && part.owner === owner)),
+  );
+  // Among nine servers, a small window has no free place for a label. An opaque one may then hide faded messages.
+  const isCrowded = solid.filter(({ kind }) => kind === 'server').length >= 9;
+  const mayHide = (text: DiagramPart, message: DiagramPart) =>
+    isCrowded && message.opacity < 1 && parts.some((part) => isBackgroundOf(text, part));
+  const found = [
+    ...[...solid, ...messages]
+      .filter((part) => !contains(stage, part))
+      .map(({ name }) => `${name} beyond the edge`),
+    ...solid.flatMap((a, i) =>
+      [...solid.slice(i + 1), ...messages.filter((message) => !mayHide(a, message))]
+        .filter((b) => overlap(a, b))
+        .map((b) => `${b.name} on ${a.name}`),
+    ),
+  ];
+  return [...new Set(found)];
+}
 
-    const discs = visibleElements('circle.disc').map((one) => ({
-      ...boxOf(one, `node ${one.closest('[data-node]')?.getAttribute('data-node') ?? ''}`),
-      isRound: true,
-    }));
-    // A countdown can have two lines of different lengths.
-    const texts = visibleElements(
-      'text:not(.countdown > .narrow), .countdown > .narrow > tspan',
-    ).map((one) => boxOf(one, `“${one.textContent}”`, 0.28, 0.25));
-    const ballotsAndClients = visibleElements('.ballot-place, .person').map((one) =>
-      boxOf(one, one.matches('.person') ? 'a client' : 'a ballot'),
-    );
-    // A message's shape is the marker of its anchor.
-    const messages = [...stage.querySelectorAll('.message:not(.gone) > .anchor')].flatMap((one) => {
-      const anchor = one as SVGPolylineElement;
-      const { length } = anchor.points;
-      if (length === 0 || !one.checkVisibility()) return [];
-      const { x, y } = anchor.points.getItem(length - 1);
-      const end = new DOMPoint(x, y).matrixTransform(anchor.getScreenCTM()!);
-      return [squareAt('a message', groupOf(one), end, 0.3)];
-    });
-    const labels = [...stage.querySelectorAll('.message-label')].flatMap((one): NamedBox[] => {
-      const [text, anchor] = [one.querySelector('text')!, one.querySelector('polyline')!];
-      if (anchor.points.length === 0 || !one.checkVisibility()) return [];
-      const { x, y } = anchor.points.getItem(0);
-      const middle = new DOMPoint(x, y).matrixTransform(anchor.getScreenCTM()!);
-      const reach = text.getComputedTextLength() / 2;
-      const line = squareAt(`the label “${text.textContent}”`, one, middle, 0.35);
-      return [{ ...line, left: middle.x - reach, right: middle.x + reach }];
-    });
+const isMessage = ({ kind }: DiagramPart): boolean => kind === 'message';
 
-    const found = new Set<string>();
-    const edge = stage.getBoundingClientRect();
-    for (const { name, left, right, top, bottom } of [
-      ...texts,
-      ...discs,
-      ...ballotsAndClients,
-      ...messages,
-      ...labels,
-    ]) {
-      if (
-        left < edge.left - 1 ||
-        right > edge.right + 1 ||
-        top < edge.top - 1 ||
-        bottom > edge.bottom + 1
-      )
-        found.add(`${name} beyond the edge`);
-    }
-    const intersects = (a: NamedBox, b: NamedBox) => {
-      const overlapX = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-      const overlapY = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      if (overlapX <= 1 || overlapY <= 1) return false;
-      const round = a.isRound ? a : b.isRound ? b : null;
-      if (round === null) return true;
-      const other = round === a ? b : a;
-      const [x, y] = [(round.left + round.right) / 2, (round.top + round.bottom) / 2];
-      const distance = Math.hypot(
-        x - Math.max(other.left, Math.min(x, other.right)),
-        y - Math.max(other.top, Math.min(y, other.bottom)),
-      );
-      return distance < (round.right - round.left) / 2 - 1;
-    };
-    const solid = [...labels, ...texts, ...discs, ...ballotsAndClients];
-    const check = (a: NamedBox, b: NamedBox) => {
-      if (a.group !== b.group && intersects(a, b)) found.add(`${a.name} on ${b.name}`);
-    };
-    // Among nine servers, a small window has no free place for a label.
-    const isCrowded = discs.length >= 9;
-    solid.forEach((a, i) => {
-      for (const b of solid.slice(i + 1)) check(a, b);
-      // On a crowded stage, the opaque label of a step's cause may cover faded messages that have no part in the step.
-      const mayCover = isCrowded && a.group?.querySelector('.label-frame') != null;
-      for (const b of messages)
-        if (!mayCover || b.group?.getAttribute('data-part') !== 'unrelated') check(b, a);
-    });
-    return [...found];
-  });
+const middle = (edges: readonly number[]) => (Math.min(...edges) + Math.max(...edges)) / 2;
+
+function middleOf(shapes: readonly DiagramPart[]): DiagramPart {
+  const x = middle(shapes.flatMap(({ left, right }) => [left, right]));
+  const y = middle(shapes.flatMap(({ top, bottom }) => [top, bottom]));
+  return {
+    ...shapes[0]!,
+    left: x - MESSAGE_MIDDLE_PX,
+    right: x + MESSAGE_MIDDLE_PX,
+    top: y - MESSAGE_MIDDLE_PX,
+    bottom: y + MESSAGE_MIDDLE_PX,
+    cornerRadius: 0,
+  };
+}
+
+const isBackgroundOf = (text: DiagramPart, part: DiagramPart): boolean =>
+  part.kind !== 'text' &&
+  part.kind !== 'trail' &&
+  part.owner === text.owner &&
+  part.opacity === 1 &&
+  contains(part, text);
+
+const contains = (outer: Edges, inner: Edges): boolean =>
+  inner.left >= outer.left - TOLERANCE_PX &&
+  inner.right <= outer.right + TOLERANCE_PX &&
+  inner.top >= outer.top - TOLERANCE_PX &&
+  inner.bottom <= outer.bottom + TOLERANCE_PX;
+
+/** True if parts of two different things overlap. Each part is a rectangle with rounded corners. */
+function overlap(a: DiagramPart, b: DiagramPart): boolean {
+  if (a.owner === b.owner) return false;
+  const radii = a.cornerRadius + b.cornerRadius;
+  // The gaps between the two rectangles, after each has been shrunk by its radius.
+  const x = Math.max(a.left - b.right, b.left - a.right) + radii;
+  const y = Math.max(a.top - b.bottom, b.top - a.bottom) + radii;
+  const distance = x > 0 && y > 0 ? Math.hypot(x, y) : Math.max(x, y);
+  return distance < radii - TOLERANCE_PX;
 }
