@@ -24,7 +24,13 @@ import {
 } from './election-cause.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type CurrentLoss } from './lost-election.js';
-import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
+import {
+  canAnyServerLead,
+  findOpenQuestion,
+  findSplitVote,
+  showsSplitVote,
+  type OpenQuestion,
+} from './open-question.js';
 import { findOutcome, type Outcome } from './outcome.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
@@ -146,19 +152,24 @@ function findUnstatedEffects(
   episode: Episode,
 ): readonly SideEffect[] {
   let found: SideEffect | null = null;
+  let inVain: readonly SideEffect[] = [];
   for (const effect of effects) {
     if (effect.kind === 'older-writes' && !areCommitsSafe(moment)) continue;
     const isStated = statesEffect(episode, effect);
     if (isStated && (effect.kind === 'caught-up' || effect.kind === 'no-majority')) continue;
     if (isStated) break;
-    if (found?.kind === 'older-writes' && effect.kind === 'committed') return [effect, found];
+    if (found?.kind === 'older-writes' && effect.kind === 'committed')
+      return [effect, found, ...inVain];
     if (found !== null && !(found.kind in YIELDS_TO)) break;
-    if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
+    if (found !== null && !YIELDS_TO[found.kind]?.includes(effect.kind)) continue;
+    // A failed election is an outcome too, so it follows the effect to which it yields.
+    if (found?.kind === 'no-majority') inVain = [found];
+    found = effect;
   }
   // After a lost election, omit low-priority effects such as a log repair, so that the headline can say why it was
   // lost.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
-  return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found];
+  return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found, ...inVain];
 }
 
 function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
@@ -199,7 +210,11 @@ function findRefusedCandidate(moment: Moment): CurrentLoss | null {
 function shownOpening(moment: Moment): OpenQuestion | null {
   const isAnswered =
     findRefusedCandidate(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
-  return isAnswered ? null : findOpenQuestion(moment);
+  const opening = isAnswered ? null : findOpenQuestion(moment);
+  // If no setting explains a series of failed elections, each split vote is still told.
+  const isBadLuck =
+    opening?.kind === 'failing-elections' && findSettingCausingElections(moment) === null;
+  return isBadLuck && showsSplitVote(moment) ? null : opening;
 }
 
 /**
@@ -207,10 +222,12 @@ function shownOpening(moment: Moment): OpenQuestion | null {
  * cluster is waiting.
  */
 export function findClosedEpisode(moment: Moment): ClosedEpisode {
-  const situation = classifySituation(
-    moment.world,
-    (index, entry) => isEntryCommitted(moment, index, entry) === true,
-  );
+  const situation =
+    findSplitVote(moment.world) ??
+    classifySituation(
+      moment.world,
+      (index, entry) => isEntryCommitted(moment, index, entry) === true,
+    );
   const canAnyLead = canAnyServerLead(moment.world);
   const waiting = { phase: 'waiting', situation, canAnyLead } as const;
   if (situation.kind === 'no-replies' || !canAnyLead) return waiting;

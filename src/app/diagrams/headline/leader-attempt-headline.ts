@@ -1,3 +1,4 @@
+import { isRefusedCandidate } from '../../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -37,7 +38,7 @@ function lossHeadline(state: AppState, candidate: NodeId, words: Words): Headlin
     hasMajority && followsCorrectRules(moment) && !hasElectableLog(world, candidate);
   const logReason = words.headline.logTooOld(candidate);
   const lost = findLostElection(moment);
-  if (lost?.candidate === candidate) {
+  if (lost?.candidate === candidate && isRefusedCandidate(lost)) {
     const headline = betweenEventsHeadline(moment, words, state.cellsShowCommands);
     if (!isLogTooOld || lost.reason === 'log-behind') return playing ? null : headline;
     // Also say that the candidate's log is outdated, which is why another timeout would not help. The rejections may
