@@ -268,7 +268,9 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'older-writes-lost': ofSeveral(inEveryOrder(isLost)),
   'deleted-uncommitted-entry': ofEntry(canBeLost),
   'deleted-uncommitted-entries': ofSeveral(canBeLost),
-  'deleted-uncommitted-various': ofSeveral(canBeLost),
+  // The servers deleted different entries, so there are at least two.
+  'deleted-uncommitted-various': (sentence) =>
+    sentence.entries.filter((entry) => canBeLost(sentence, entry)).length >= 2,
   'entry-left-behind': ofEntry(canBeLost),
   'entries-left-behind': ofSeveral(canBeLost),
   'can-still-commit': (sentence) =>
