@@ -199,7 +199,9 @@ test.describe('A newcomer', () => {
     await expect(app.headlineRegion).toContainText(greetingPattern('watch-timers'));
     await page.clock.runFor(15_000);
     await expect(app.headline).toHaveText(greetingPattern('survived'));
-    await expect(page.getByRole('button', { name: words.page.greeting.startLesson })).toBeVisible();
+    await expect(page.getByRole('button', { name: words.page.greeting.startLesson })).toHaveClass(
+      /primary/,
+    );
   });
 
   test('is offered lesson 1 until it is opened, and continues it after a reload', async ({
@@ -208,7 +210,7 @@ test.describe('A newcomer', () => {
   }) => {
     await app.open('/');
     const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
-    await expect(offer).toBeVisible();
+    await expect(offer).not.toHaveClass(/primary/);
     await page.locator('.to-present').click();
     await expect(app.exitButton).toBeVisible();
     await expect(offer).toHaveCount(0);

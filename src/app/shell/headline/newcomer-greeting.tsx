@@ -1,7 +1,8 @@
 import { ArrowRight } from 'lucide-react';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
 import { loadLesson } from '../../features/lesson/lazy.js';
-import { useApp, useWords } from '../../ui/app-context.js';
+import { currentGreetingStep } from '../../store/state/current-episode.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 
@@ -19,6 +20,7 @@ export function NewcomerGreeting() {
 export function FirstLessonOffer() {
   const { newToRaft, startLesson } = useWords().greeting;
   const { raftarium } = useApp();
+  const isGreetingOver = useAppState((state) => currentGreetingStep(state)?.kind === 'answer');
   async function start(): Promise<void> {
     raftarium.updatePreferences({ newcomer: false });
     await (await loadLesson()).openLessonByName(raftarium, FIRST_LESSON);
@@ -26,7 +28,11 @@ export function FirstLessonOffer() {
   return (
     <div className="headline-actions">
       <span>{newToRaft}</span>
-      <button type="button" onClick={() => void start()}>
+      <button
+        type="button"
+        className={isGreetingOver ? 'primary' : undefined}
+        onClick={() => void start()}
+      >
         {startLesson} <ArrowRight size="1.1em" aria-hidden="true" />
       </button>
     </div>
