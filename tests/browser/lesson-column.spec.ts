@@ -30,17 +30,19 @@ for (const [width, height, query] of [
       Promise.all(selectors.map((selector) => boundingBoxOf(page.locator(selector))));
     await expect(page.locator('.answers')).toBeInViewport({ ratio: 0.99 });
     // On a phone, the text scrolls to the feedback.
-    const fixed = ['.stage', '.forward', ...(width > 1300 ? ['.answer-list'] : [])];
+    const fixed = ['.stage', '.forward', ...(width > 1300 ? ['.question'] : [])];
     const before = await boxesOf(fixed);
     await page.locator('.answers button').first().click();
     await button(page, words.lesson.skip).click();
+    await expect(page.locator('.question')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.answer-list')).toHaveCount(0);
     await expect(page.locator('.seen')).toBeInViewport();
     await expect(page.locator('.answer-feedback .wrong')).toBeInViewport({ ratio: 0.99 });
     expect(await boxesOf(fixed)).toEqual(before);
     const parts = await boxesOf([
       '.premise',
       '.question',
-      '.answer-list',
+      '.chosen-answer',
       '.answer-feedback',
       '.seen',
     ]);
@@ -66,14 +68,22 @@ test('A press on a server answers, and the step can then be paused and replayed'
   await expect(page.locator('.answer-feedback')).toContainText(words.lesson.verdicts.right);
 });
 
-test('Crashing a server in the picture performs the step', async ({ app, page }) => {
+test('Crashing a server or cutting a link in the picture performs the step', async ({
+  app,
+  page,
+}) => {
   await app.open('/lesson/one-two/');
   await server(page, 'S1').click({ force: true });
-  await page.locator('.selection-menu button').first().click();
+  await page.locator('.selection-menu .primary').click();
   await expect(page.locator('.seen')).toBeVisible();
   await button(page, words.lesson.next).click();
   await button(page, words.lesson.back).click();
   await expect(page.locator('.step-number')).toHaveText(words.lesson.step(1, 8));
+  await expect(page.locator('.pressable-link')).toHaveCount(0);
+  await advanceUntil(page, '.lesson-page[style*="2"]');
+  await page.locator('.pressable-link .reach').click({ force: true });
+  await expect(page.locator('.seen')).toBeVisible();
+  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(3, 8));
 });
 
 test('The tools appear on request, and leave the question in view', async ({ app, page }) => {
@@ -85,6 +95,9 @@ test('The tools appear on request, and leave the question in view', async ({ app
   await page.keyboard.press('i');
   await expect(tools).toHaveCount(3);
   await expect(page.locator('.answers')).toBeInViewport({ ratio: 1 });
+  await page.locator('.transport .play').click();
+  await button(page, words.lesson.resume).click();
+  await expect(page.locator('.answers')).toBeVisible();
   await advanceUntil(page, '.step-figure');
   await expect(tools).toHaveCount(0);
   await expect(page.locator('.stage')).toBeHidden();

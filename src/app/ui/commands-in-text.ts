@@ -13,12 +13,17 @@ const COMMAND_SIGN = /[=“]|\b(?:ADD|GET|DEL) /;
 /**
  * Finds the commands of the run that occur in a text, and maps each spelling to its command. It looks for the commands
  * that are in a log or that a client has sent, because no pattern can tell where a key or a value ends in a sentence.
+ * It also looks for the `planned` commands, which a script will send.
  */
-export function commandsBySpelling(text: string, moment: Moment): ReadonlyMap<string, string> {
+export function commandsBySpelling(
+  text: string,
+  moment: Moment,
+  planned: readonly string[] = [],
+): ReadonlyMap<string, string> {
   if (!COMMAND_SIGN.test(text)) return new Map();
   const logged = recentEntries(moment).map(({ entry }) => entry.command);
   return new Map(
-    [...new Set([...logged, ...recentRequests(moment)])]
+    [...new Set([...logged, ...recentRequests(moment), ...planned])]
       .filter((command) => text.includes(command.slice(command.lastIndexOf(' ') + 1)))
       .flatMap((command) =>
         [commandInSentence(command), command, shortCommand(command)]

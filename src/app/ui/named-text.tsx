@@ -29,7 +29,7 @@ export function TextWithStyledNames({ text }: { readonly text: string }): Markup
     return (
       <span key={key} className="name-box">
         <PlainText text={openingOf(i - 1)} />
-        <Name text={piece.text} object={piece.object} />
+        <StyledName text={piece.text} object={piece.object} />
         <PlainText text={closingOf(i + 1)} />
       </span>
     );
@@ -45,18 +45,21 @@ function PlainText({ text }: { readonly text: string }): Markup {
   return text !== '' && <span className={className}>{withNonBreakingPhrases(text)}</span>;
 }
 
-function Name({
+export function StyledName({
   text,
+  isInProse = false,
   object: { name, term, state },
 }: {
   readonly text: string;
   readonly object: NamedObject;
+  /** True if the name is neither a box nor focusable, so that screen readers read its sentence in one piece. */
+  readonly isInProse?: boolean;
 }): Markup {
   return (
     <span
-      className={`object-name ${CLASS_BY_KIND[name.kind]} ${term === null ? 'without-entry' : termColorClass(term)} ${state ?? ''}`}
+      className={`object-name ${CLASS_BY_KIND[name.kind]} ${term === null ? 'without-entry' : termColorClass(term)} ${state ?? 'without-state'} ${isInProse ? 'in-prose' : ''}`}
       translate={name.kind === 'term' ? undefined : 'no'}
-      tabIndex={-1}
+      tabIndex={isInProse ? undefined : -1}
       {...useHighlightOnHoverProps(name)}
     >
       {text}

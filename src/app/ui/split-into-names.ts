@@ -35,8 +35,12 @@ function commandPattern(spellings: readonly string[]): string {
  * Splits a text into plain pieces and the names of servers, commands and terms. Joined, the pieces are the text without
  * the quotation marks of commands, because a command's box already sets it apart.
  */
-export function splitTextAtObjectNames(text: string, moment: Moment): readonly TextPiece[] {
-  const commands = commandsBySpelling(text, moment);
+export function splitTextAtObjectNames(
+  text: string,
+  moment: Moment,
+  plannedCommands?: readonly string[],
+): readonly TextPiece[] {
+  const commands = commandsBySpelling(text, moment, plannedCommands);
   const patterns = commands.size === 0 ? [] : [commandPattern([...commands.keys()])];
   const possibleName = new RegExp([...patterns, TERM, SERVER].join('|'), 'gu');
   const pieces: TextPiece[] = [];

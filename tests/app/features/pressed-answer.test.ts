@@ -19,8 +19,21 @@ it.each([
   [['3', '5'], null],
   [['At index 3', 'At index 4'], null],
 ])('a press on x = 5 at index 3 of S2 chooses among %j: %s', (texts, expected) => {
-  const answers = texts.map((say) => ({ say, right: false, reply: '' }));
-  expect(findPressedAnswer(answers, { server: 'S2', index: 3, command: 'SET x = 5' })).toBe(
-    expected,
-  );
+  const answers = texts.map((say) => ({ say, right: true, reply: '' }));
+  const pressed = { server: 'S2', index: 3, command: 'SET x = 5' };
+  expect(findPressedAnswer(answers, pressed, [pressed])).toBe(expected);
 });
+
+it.each([
+  ['S3', 0],
+  ['Both sides', null],
+  ['S4', null],
+  ['Entry 2', null],
+])(
+  'a press on S1 among three servers, if the right answer is "%s", chooses %s',
+  (say, expected) => {
+    const answers = ['S1', 'S2', say].map((one) => ({ say: one, right: one === say, reply: '' }));
+    const servers = ['S1', 'S2', 'S3'].map((server) => ({ server }));
+    expect(findPressedAnswer(answers, { server: 'S1' }, servers)).toBe(expected);
+  },
+);

@@ -20,7 +20,7 @@ const PARTS = [
   ['.log-verdict.below p', '.log-view'],
   ['.lesson-controls > button', '.lesson-card'],
   // The text of a step scrolls in its column.
-  ['.answer-list button, .answer-feedback p, .seen', '.lesson-text > .stack'],
+  ['.answer-list button, .chosen-answer, .answer-feedback p, .seen', '.lesson-text > .stack'],
   ['.panel', '.page > main'],
   ['.acts > button', '.page'],
 ] as const;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { formatClockRate } from '../../../i18n/format-clock-rate.js';
-import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { awaitedLessonAction, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import {
   useApp,
   useAppState,
@@ -15,7 +15,7 @@ import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import { disableIfUnsupportedLive, type ActionName } from './action.js';
+import { disableIfUnsupportedLive, type Action, type ActionName } from './action.js';
 import {
   makeLeaderAction,
   whyServerCannotBeRemoved,
@@ -24,7 +24,7 @@ import {
   leadershipTransferAction,
 } from './selection-actions.js';
 
-/** A lesson that has not explained the actions yet offers only these. */
+/** A lesson offers only these until it has explained the actions, and beside an action that its step asks for. */
 const BEGINNER_ACTIONS: ReadonlySet<ActionName> = new Set(['crash', 'restart', 'cutOff', 'heal']);
 
 interface Props {
@@ -39,15 +39,21 @@ export function ServerActionButtons({ id, onDone }: Props) {
   const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
   const liveSource = useAppState((state) => state.liveSource);
-  const isBeginner = useAppState((state) => partsHiddenByLesson(state).includes('acts'));
+  const hidesActions = useAppState((state) => partsHiddenByLesson(state).includes('acts'));
+  const awaited = useAppState(awaitedLessonAction);
   const server = findServer(world, id);
   if (server === undefined) return null;
+  const isAwaited = ({ command, impossible }: Action): boolean =>
+    impossible === undefined && awaited?.hasSameEffectAs(command) === true;
+  const isBeginner =
+    hidesActions || world.servers.some((one) => serverFaultActions(world, one).some(isAwaited));
   const faults = serverFaultActions(world, server)
     .filter((action) => disableIfUnsupportedLive(action, liveSource).impossible !== 'onlySimulated')
-    .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
+    .filter((action) => !isBeginner || BEGINNER_ACTIONS.has(action.name) || isAwaited(action))
     .map((action, position) => (
       <CommandButton
         key={position}
+        className={isAwaited(action) ? 'primary' : undefined}
         action={action}
         note={notes[action.name]}
         shortcut={SHORTCUTS[action.name]}

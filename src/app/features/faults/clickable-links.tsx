@@ -1,4 +1,6 @@
 import { useState, type KeyboardEvent } from 'react';
+import { linkName } from '../../../core/simulation/world.js';
+import { awaitedLessonAction } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { linkCurveBetween, lanePathData } from '../../diagrams/stage/messages/message-lanes.js';
 import {
@@ -20,24 +22,33 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
   const { raftarium } = useApp();
   const selection = useAppState((state) => state.selection);
   const isIgnored = useAppState(({ tool }) => tool?.ignoresLinks === true);
+  const awaited = useAppState(awaitedLessonAction);
   const [focusIndex, setFocusIndex] = useState(0);
   const links = networkLinksOf(props);
 
-  const pressLink = (from: string, to: string) => raftarium.inspect({ kind: 'link', from, to });
+  const isToBeCut = (a: string, b: string): boolean =>
+    [linkName(a, b), linkName(b, a)].some((name) => awaited?.cutLinks.includes(name));
+  const pressable = links.filter(({ a, b }) => !isIgnored || isToBeCut(a.id, b.id));
+
+  /** Selects a link. If a lesson's step asks to cut it, performs that action instead. */
+  function pressLink(from: string, to: string): void {
+    if (awaited !== null && isToBeCut(from, to)) raftarium.dispatch(awaited.command);
+    else raftarium.inspect({ kind: 'link', from, to });
+  }
 
   function onKeyDown(event: KeyboardEvent<SVGGElement>, i: number): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    const next = (i + step + links.length) % links.length;
+    const next = (i + step + pressable.length) % pressable.length;
     setFocusIndex(next);
     const { parentElement } = event.currentTarget;
-    (parentElement?.children[next] as SVGElement | undefined)?.focus();
+    parentElement?.querySelectorAll<SVGElement>('.pressable-link')[next]?.focus();
   }
 
   return (
     <g className={linksClassName(geometry)} role="group" aria-label={words.link.links}>
-      {links.map((link, i) => {
+      {links.map((link) => {
         const { a, b, there, back } = link;
         const isSelected =
           selection?.kind === 'link' && selection.from === a.id && selection.to === b.id;
@@ -49,14 +60,15 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
             selected={isSelected}
           />
         );
-        if (isIgnored) return line;
+        const i = pressable.indexOf(link);
+        if (i === -1) return line;
         const gap = Math.hypot(a.x - b.x, a.y - b.y) - 2 * geometry.outerRadius;
         return (
           <g
             key={`${a.id}${b.id}`}
             className="pressable-link"
             role="button"
-            tabIndex={i === focusIndex ? 0 : -1}
+            tabIndex={i === focusIndex % pressable.length ? 0 : -1}
             aria-pressed={isSelected}
             aria-label={words.link.label(
               a.id,

@@ -1,6 +1,7 @@
+const FEEDBACK = '.step > .answer-feedback';
+
 /** The parts of a step that appear after the learner has answered or acted. */
-const NEW_TEXT =
-  '.step > .answer-feedback, .key-points, .member-result, .seen, .inherited-answers, .headline-bar, .lesson-summary';
+const NEW_TEXT = `${FEEDBACK}, .key-points, .member-result, .seen, .inherited-answers, .headline-bar, .lesson-summary`;
 
 /** A headline that waits for the user, and so must be in view even if that hides the feedback. */
 const URGENT_TEXT = '.headline-bar:not(.by-run, .by-broken)';
@@ -10,10 +11,18 @@ const MARGIN_PX = 8;
 
 /**
  * A ref callback for the scrolling part of the reading column. If added text does not fit, the
- * column scrolls to it, but never past its first line, which the learner may still be reading.
+ * column scrolls to it, but never past its first line, which the learner may still be reading, or
+ * past the question that it answers.
  */
 export function followNewText(column: HTMLDivElement): () => void {
-  const observer = new ResizeObserver(() => scrollToNewText(column));
+  let hadFeedback = false;
+  const observer = new ResizeObserver(() => {
+    const hasFeedback = column.querySelector(FEEDBACK) !== null;
+    // The learner may have scrolled past the question to reach an option.
+    if (hasFeedback && !hadFeedback) column.scrollTop = 0;
+    hadFeedback = hasFeedback;
+    scrollToNewText(column);
+  });
   for (const content of column.children) observer.observe(content);
   return () => observer.disconnect();
 }
@@ -30,6 +39,16 @@ function scrollToNewText(column: HTMLElement): void {
   const [first, last] = [parts[0], parts.at(-1)].map((part) => part?.getBoundingClientRect());
   if (first === undefined || last === undefined) return;
   const { top, bottom } = column.getBoundingClientRect();
-  const distance = Math.min(last.bottom + MARGIN_PX - bottom, first.top - MARGIN_PX - top);
+  const toTop = (box: DOMRect): number => box.top - MARGIN_PX - top;
+  const toBottom = (box: DOMRect): number => box.bottom + MARGIN_PX - bottom;
+  const [question, verdict] = ['.question', `${FEEDBACK} > li`].map((selector) =>
+    column.querySelector(selector)?.getBoundingClientRect(),
+  );
+  // If a question is so long that the verdict does not fit below it, the verdict matters more.
+  const limit =
+    question && verdict && parts[0]?.matches(FEEDBACK)
+      ? Math.max(question.top - top, toBottom(verdict))
+      : Infinity;
+  const distance = Math.min(toBottom(last), toTop(first), limit);
   if (distance > 0) column.scrollTop += distance;
 }

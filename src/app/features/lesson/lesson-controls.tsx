@@ -13,6 +13,7 @@ import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from './syl
 import {
   answerLessonQuestion,
   canGoToPreviousStep,
+  earlierTestAnswer,
   goToNextStep,
   replayLessonStep,
   performLessonAction,
@@ -130,11 +131,12 @@ function ForwardButton({
         <NextLessonButton runDescription={runDescription} />
       </Suspense>
     );
+  const keepsAnswer = earlierTestAnswer({ lesson, progress, phase }, runDescription) !== undefined;
   return (
     <button
       type="button"
       className={isComplete && step.bet !== true ? 'forward primary' : 'forward'}
-      aria-disabled={!isComplete && phase !== 'running'}
+      aria-disabled={!isComplete && phase !== 'running' && !keepsAnswer}
       onClick={ignoreDoubleClick(() => goToNextStep(raftarium, runDescription))}
     >
       {phase === 'running' && !isOutcomeShown ? words.skip : words.next}{' '}

@@ -1,12 +1,10 @@
-import { useState, type ReactNode } from 'react';
-import { pagePartsIntroducedAt } from '../../../teaching/scenarios/hidden-page-parts.js';
-import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import type { ReactNode } from 'react';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
 import { LessonCard } from './lesson-card.js';
-import { answerByPress, type ActiveLessonStep } from './lesson-runner.js';
+import { answerByPress, leaveStepIfItWaits } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { pictureOfStep, showsRun, soleDiagramOf } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
@@ -34,11 +32,10 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const view = useAppState((state) => state.view);
   const logView = useAppState((state) => state.logView);
-  const [toggledStep, setToggledStep] = useState<LessonStep | null>(null);
+  const isExperimentOpen = useAppState((state) => state.isExperimentOpen);
   const picture = pictureOfStep(current);
   const followsStep = current !== null && current.phase !== 'other-branch';
-  const isToggled = toggledStep === current?.step;
-  const showsTools = !followsStep || introducesTools(current) !== isToggled;
+  const showsTools = !followsStep || isExperimentOpen;
   const isCrowded = nodes >= CROWDED_SERVERS;
   const showsDiagrams =
     picture === 'diagrams' && view === 'cluster' && logView === 'logs' && panel === false;
@@ -65,7 +62,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
             type="button"
             className="plain experiment"
             aria-expanded={showsTools}
-            onClick={() => setToggledStep(isToggled ? null : current.step)}
+            onClick={() => raftarium.setExperimentOpen(!isExperimentOpen)}
           >
             {words.experiment}
           </button>
@@ -82,12 +79,11 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
       )}
       {children}
       {panel}
-      {showsTools && <PlaybackBar hasButtons={!followsStep} />}
+      {showsTools && (
+        <PlaybackBar
+          onBeforeAdvance={followsStep ? () => leaveStepIfItWaits(raftarium) : undefined}
+        />
+      )}
     </main>
   );
-}
-
-function introducesTools({ lesson, progress }: ActiveLessonStep): boolean {
-  const parts = pagePartsIntroducedAt(lesson, progress.step);
-  return parts.includes('acts') || parts.includes('time');
 }

@@ -12,16 +12,16 @@ import {
   loadLessonProgress,
   saveFreeTextAnswer,
 } from './progress-storage.js';
+import { LessonProse } from './lesson-prose.js';
 import { answerLessonQuestion } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/state/app-state.js';
-import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { checkboxDraftKey } from '../../store/state/drafts.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 
 /**
- * Shows a step's question. After the learner answers, it adds feedback. The correct answer appears once playback has
+ * Shows a step's question. After the learner answers, feedback replaces the other options. The correct answer appears once playback has
  * shown the outcome.
  */
 export function LessonQuestion({
@@ -45,17 +45,26 @@ export function LessonQuestion({
     <>
       {step.ask !== undefined && (
         <h2 className="question" id={questionId}>
-          {withNonBreakingPhrases(localize(step.ask))}
+          <LessonProse text={localize(step.ask)} />
         </h2>
       )}
-      {step.answers !== undefined && (
+      {step.answers !== undefined && chosen === undefined && judged.length === 0 && (
         <AnswerButtons
           answers={step.answers}
-          judged={judged}
           isOpen={given === undefined}
           labelledBy={questionId}
           testStep={lesson.test ? progress.step : null}
         />
+      )}
+      {chosen !== undefined && (
+        <p
+          className={
+            judged.length > 0 && !chosen.right ? 'chosen-answer is-wrong' : 'chosen-answer'
+          }
+        >
+          <LessonProse text={localize(chosen.say)} isOption />
+          <SpokenFullStop after={localize(chosen.say)} />
+        </p>
       )}
       {step.answers !== undefined && given === null && !isOutcomeShown && !presenting && (
         <small className="in-words">{words.skipped}</small>
@@ -72,19 +81,16 @@ export function LessonQuestion({
 }
 
 /**
- * The possible answers, each with its number as a shortcut. They stay in place once the question is answered. In a
- * test, the previous choice is marked.
+ * The possible answers, each with its number as a shortcut. After a skipped question, they stay until the outcome
+ * is shown. In a test, the previous choice is marked.
  */
 function AnswerButtons({
   answers,
-  judged,
   isOpen,
   labelledBy,
   testStep,
 }: {
   readonly answers: readonly LessonAnswer[];
-  /** The answers that are marked as right or wrong. */
-  readonly judged: readonly LessonAnswer[];
   readonly isOpen: boolean;
   readonly labelledBy: string;
   /** The number of the question in a test; null in a lesson. */
@@ -115,13 +121,11 @@ function AnswerButtons({
       >
         {answers.map((option, i) => (
           <li key={localize(option.say)}>
-            <button
-              className={`text-button ${judged.includes(option) ? markOf(option) : ''}`}
-              type="button"
-              {...buttonProps(i)}
-            >
+            <button className="text-button" type="button" {...buttonProps(i)}>
               <i aria-hidden="true">{i + 1}</i>{' '}
-              <span>{withNonBreakingPhrases(localize(option.say))}</span>
+              <span>
+                <LessonProse text={localize(option.say)} isOption />
+              </span>
             </button>
             <SpokenFullStop after={localize(option.say)} />
           </li>
@@ -139,8 +143,6 @@ function AnswerButtons({
     </>
   );
 }
-
-const markOf = ({ right }: LessonAnswer): string => (right ? 'is-right' : 'is-wrong');
 
 /** The feedback for the chosen answer, and then the correct answer with its reason. */
 function AnswerFeedback({
@@ -163,13 +165,15 @@ function AnswerFeedback({
             <Icon size="1.1em" strokeWidth={3} aria-hidden="true" />
             <p>
               <b>
-                {option === chosen
-                  ? words.verdicts[verdict]
-                  : withNonBreakingPhrases(
-                      words.correction + say + (lacksFullStop(say) ? words.fullStop : ''),
-                    )}
+                {option === chosen ? (
+                  words.verdicts[verdict]
+                ) : (
+                  <LessonProse
+                    text={words.correction + say + (lacksFullStop(say) ? words.fullStop : '')}
+                  />
+                )}
               </b>{' '}
-              {withNonBreakingPhrases(localize(option.reply))}
+              <LessonProse text={localize(option.reply)} />
             </p>
           </li>
         );
@@ -237,7 +241,9 @@ function FreeTextAnswer({
               <li key={localize(point)}>
                 <label className="with-icon">
                   <PointCheckbox name={`${attempt}.${step}.${i}`} />{' '}
-                  <span>{withNonBreakingPhrases(localize(point))}</span>
+                  <span>
+                    <LessonProse text={localize(point)} />
+                  </span>
                 </label>
               </li>
             ))}

@@ -6,10 +6,8 @@
  * keys and commands. The tool holds the step's index, the branch and the answers. The step's phase is computed from
  * these and the playhead (`lessonStepPhase`).
  */
-import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import { axisOf } from '../../../core/history/run-axis.js';
-import type { SimulationCommand } from '../../../core/simulation/command.js';
-import { findServer, type World } from '../../../core/simulation/world.js';
+import { findServer } from '../../../core/simulation/world.js';
 import type { Lesson, RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
 import {
@@ -21,6 +19,7 @@ import { openRunDocument } from '../../store/runs/run-document.js';
 import {
   lessonProgressOf,
   type AppState,
+  type AwaitedAction,
   type QuestionPauseTiming,
   type LessonProgress,
   type Tool,
@@ -35,10 +34,16 @@ import {
   type LessonStepPhase,
   type LocatedLessonStep,
 } from './step-lookup.js';
-import { customLessonOf, saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
+import { findAwaitedAction } from './awaited-action.js';
+import {
+  customLessonOf,
+  savedAnswerIndex,
+  saveLessonAnswer,
+  saveCurrentStep,
+} from './progress-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
-import { findPressedAnswer, type PressedObject } from './pressed-answer.js';
+import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isLectureItem, presentedLecture } from '../../store/modes/lecture-item.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
@@ -109,7 +114,9 @@ export function openLessonStep(
   raftarium.select(null);
   raftarium.toggleSheet(null);
   raftarium.hideControls();
-  if (pagePartsIntroducedAt(lesson, step).includes('details')) raftarium.showControls();
+  const introduced = pagePartsIntroducedAt(lesson, step);
+  if (introduced.includes('details')) raftarium.showControls();
+  raftarium.setExperimentOpen(introduced.includes('acts') || introduced.includes('time'));
   playIfStepNeedsIt(raftarium);
 }
 
@@ -153,11 +160,27 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
   else playIfStepNeedsIt(raftarium);
 }
 
-/** Answers the open question if a pressed server or entry is one of its answers. Returns whether it did. */
+/** Returns the answer that the learner gave to a test's open question before going back to it, or undefined. */
+export function earlierTestAnswer(
+  { lesson, progress, phase }: Pick<ActiveLessonStep, 'lesson' | 'progress' | 'phase'>,
+  runDescription: RunDescription,
+): number | null | undefined {
+  const isOpen = lesson.test && phase === 'awaiting-answer';
+  return isOpen ? savedAnswerIndex(runDescription, progress.step) : undefined;
+}
+
+/**
+ * Answers the open question if a pressed server or entry is one of its answers, unless Experiment is open. Returns
+ * whether it did.
+ */
 export function answerByPress(raftarium: Raftarium, pressed: PressedObject): boolean {
   const current = activeStepAtPlayhead(raftarium);
-  if (current?.phase !== 'awaiting-answer') return false;
-  const answer = findPressedAnswer(current.step.answers ?? [], pressed);
+  const { isExperimentOpen, moment } = raftarium.store.getState();
+  if (current?.phase !== 'awaiting-answer' || isExperimentOpen) return false;
+  const { lesson, step, progress } = current;
+  const showsLogs = !hiddenPagePartsAt(lesson, progress.step).includes('log');
+  const pressable = listPressableObjects(step.figure, moment.world, showsLogs);
+  const answer = findPressedAnswer(step.answers ?? [], pressed, pressable);
   if (answer !== null) answerLessonQuestion(raftarium, answer);
   return answer !== null;
 }
@@ -187,7 +210,10 @@ export function performLessonAction(raftarium: Raftarium): void {
  */
 export function goToNextStep(raftarium: Raftarium, runDescription: RunDescription): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (current?.phase !== 'running' && current?.phase !== 'complete') return;
+  if (current === null) return;
+  const earlierAnswer = earlierTestAnswer(current, runDescription);
+  if (earlierAnswer !== undefined) answerLessonQuestion(raftarium, earlierAnswer);
+  if (current.phase !== 'running' && current.phase !== 'complete') return;
   const { lesson, progress, range, isOutcomeShown } = current;
   if (isOutcomeShown && progress.step + 1 < countLessonSteps(lesson))
     openLessonStep(raftarium, runDescription, progress.step + 1);
@@ -210,6 +236,13 @@ function revealLesson(raftarium: Raftarium): void {
 function playIfStepNeedsIt(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
   if (hasEventsToPlay(current) && !raftarium.store.getState().playing) raftarium.play();
+}
+
+/** Lets Experiment's buttons move the run forward. Where the step would wait or end, the run goes on in a detour. */
+export function leaveStepIfItWaits(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current !== null && current.phase !== 'other-branch' && !hasEventsToPlay(current))
+    raftarium.startDetour();
 }
 
 /** Returns whether the step has events to play before it needs the learner again. */
@@ -279,6 +312,12 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
   const isByTeacher = description !== null && customLessonOf(description)?.test === false;
   const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
   const getCurrent = () => activeStepAtPlayhead(raftarium);
+  let cachedAction: AwaitedAction | null | undefined;
+  function actionAwaitedBy(current: ActiveLessonStep | null): AwaitedAction | null {
+    if (current?.phase !== 'awaiting-action' || current.range.acts === null) return null;
+    cachedAction ??= findAwaitedAction(raftarium.run(), progress.path, current.range.acts);
+    return cachedAction;
+  }
   return {
     name: 'lesson',
     lessonProgress: progress,
@@ -291,6 +330,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     ...(isByTeacher && {
       isStepPlaying: (state: AppState) => hasEventsToPlay(activeLessonStep(state)),
     }),
+    awaitedAction: (state) =>
+      state.isExperimentOpen ? null : actionAwaitedBy(activeLessonStep(state)),
     actionForDigit(digit) {
       const current = getCurrent();
       if (current === null || current.phase === 'other-branch') return null;
@@ -325,7 +366,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const skipsToAction = current.phase === 'awaiting-action' && playing;
       if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
       else if (how === 'play' && isAwaitingQuizAnswer(state)) focusAnswers();
-      else if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, null);
+      else if (current.phase === 'awaiting-answer')
+        answerLessonQuestion(raftarium, earlierTestAnswer(current, runDescription) ?? null);
       else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
       else if (current.phase === 'complete')
         void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
@@ -364,9 +406,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     // Messages and links open no details that the lesson has not explained yet.
     ...(hidesDetails && { onMessagePress: () => {}, ignoresLinks: true }),
     onCommand(command) {
-      const current = getCurrent();
-      if (current?.phase !== 'awaiting-action') return false;
-      if (!isEquivalentToExpectedCommand(raftarium, current, command)) return false;
+      if (actionAwaitedBy(getCurrent())?.hasSameEffectAs(command) !== true) return false;
       performLessonAction(raftarium);
       return true;
     },
@@ -380,27 +420,4 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       playIfStepNeedsIt(raftarium);
     },
   };
-}
-
-/** Serializes a world for comparison, without its last event and its scheduled commands. */
-const comparableJson = (world: World) => JSON.stringify({ ...world, agenda: null, event: null });
-
-/** True if a command has the same effect as the one that the step waits for. */
-function isEquivalentToExpectedCommand(
-  raftarium: Raftarium,
-  { range, progress }: ActiveLessonStep,
-  command: SimulationCommand,
-): boolean {
-  if (range.acts === null) return false;
-  const run = raftarium.run();
-  const { tip } = run.branch(progress.path);
-  let before = run.at(progress.path, Math.min(range.acts - 1, tip.world.events));
-  while (before.world.events < range.acts - 1) before = run.peek(progress.path, before);
-  const after = run.peek(progress.path, before);
-  const { event, time } = after.world;
-  if (event.kind !== 'command') return false;
-  const [expected, actual] = [event.command, command].map((one) =>
-    comparableJson(applyUserCommand(before.world, { at: time, command: one })),
-  );
-  return expected === actual;
 }

@@ -9,6 +9,7 @@ import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
 import { countLessonSteps } from './step-lookup.js';
 import { loadLessonProgress, resetLessonProgress, saveResultSeen } from './progress-storage.js';
+import { LessonProse } from './lesson-prose.js';
 import { LessonQuestion } from './lesson-question.js';
 import { openLessonStep } from './lesson-runner.js';
 import { useLessonFocus } from './use-lesson-focus.js';
@@ -45,7 +46,9 @@ export function LessonStepContent({
     <>
       <div className="step stack" ref={text}>
         {step.say !== undefined && !isTestOver && (
-          <p className="premise">{withNonBreakingPhrases(localize(step.say))}</p>
+          <p className="premise">
+            <LessonProse text={localize(step.say)} />
+          </p>
         )}
         {step.figure !== undefined && !isTestOver && (
           // Outside a test, the figure is the step's picture, and this copy is for screen readers.
@@ -64,7 +67,9 @@ export function LessonStepContent({
         )}
         {phase === 'complete' && range.lacks !== null && <p className="seen">{words.lost}</p>}
         {phase === 'complete' && range.lacks === null && step.seen !== undefined && (
-          <p className="seen">{withNonBreakingPhrases(localize(step.seen))}</p>
+          <p className="seen">
+            <LessonProse text={localize(step.seen)} />
+          </p>
         )}
       </div>
       {narration}

@@ -2,7 +2,12 @@
  * Finds the answer that a press in the picture stands for. Only the first answer is scored, so a press must be
  * unambiguous: "S2" and "S2, because it was first" stand for S2, but "S2 can’t know" does not.
  */
-import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { World } from '../../../core/simulation/world.js';
+import type {
+  LessonAnswer,
+  LocalizedText,
+  LogFigureRow,
+} from '../../../teaching/scenarios/lesson-steps.js';
 
 /** A pressed server, or one of its entries. */
 export interface PressedObject {
@@ -37,13 +42,42 @@ const pressTestsOf = (text: LocalizedText): readonly PressTest[] =>
     (wording) => pressTestOf(wording) ?? [],
   );
 
-/** Returns the position of the only answer that names the object, or null. At least two answers must name objects. */
+/** Lists the servers and entries of a step's picture, which is its figure if it has one. */
+export function listPressableObjects(
+  figure: readonly LogFigureRow[] | undefined,
+  { servers }: World,
+  showsLogs: boolean,
+): readonly PressedObject[] {
+  if (figure !== undefined)
+    return figure.flatMap(({ name: server, log }) => [
+      { server },
+      ...log.map((_, i) => ({ server, index: i + 1 })),
+    ]);
+  return servers.flatMap(({ id: server, node: { log } }) => [
+    { server },
+    ...(showsLogs ? log.slice(log.start + 1) : []).map(({ command }, i) => ({
+      server,
+      index: log.start + 1 + i,
+      command,
+    })),
+  ]);
+}
+
+/**
+ * Returns the position of the only answer that names the object, or null. At least two answers must name objects, and
+ * one of the `pressable` objects must choose a right answer.
+ */
 export function findPressedAnswer(
   answers: readonly LessonAnswer[],
   pressed: PressedObject,
+  pressable: readonly PressedObject[],
 ): number | null {
   const tests = answers.map(({ say }) => pressTestsOf(say)[0]);
   if (tests.filter((test) => test !== undefined).length < 2) return null;
-  const [match = null, ...others] = tests.flatMap((test, i) => (test?.(pressed) ? i : []));
-  return others.length === 0 ? match : null;
+  function answerFor(object: PressedObject): number | null {
+    const [match = null, ...others] = tests.flatMap((test, i) => (test?.(object) ? i : []));
+    return others.length === 0 ? match : null;
+  }
+  const canBeRight = pressable.some((object) => answers[answerFor(object) ?? -1]?.right);
+  return canBeRight ? answerFor(pressed) : null;
 }

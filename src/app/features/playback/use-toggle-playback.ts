@@ -5,7 +5,7 @@ import { useApp } from '../../ui/app-context.js';
 const REACTION_TIME_MS = 300;
 
 /** The handler of the play button. A click that was meant for Pause does not resume a run that just paused by itself. */
-export function useTogglePlayback(): (event: MouseEvent) => void {
+export function useTogglePlayback(onBeforePlay?: () => void): (event: MouseEvent) => void {
   const { raftarium } = useApp();
   const pausedAt = useRef(-Infinity);
   useEffect(() => {
@@ -24,7 +24,8 @@ export function useTogglePlayback(): (event: MouseEvent) => void {
     };
   }, [raftarium]);
   return ({ detail: clicks }) => {
-    if (clicks === 0 || performance.now() - pausedAt.current > REACTION_TIME_MS)
-      raftarium.togglePlayback();
+    if (clicks > 0 && performance.now() - pausedAt.current <= REACTION_TIME_MS) return;
+    if (!raftarium.store.getState().playing) onBeforePlay?.();
+    raftarium.togglePlayback();
   };
 }

@@ -1,4 +1,4 @@
-import { detourStartOf, withDetourStart } from '../modes/detour.js';
+import { captureDetourStart, detourStartOf, withDetourStart } from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from '../state/app-state.js';
@@ -45,6 +45,15 @@ export function createBranchActions(
         if (parentId !== null) controller.goToEvent(fork);
         controller.publishBranches();
       });
+    },
+
+    /** Starts a detour at the playhead, without a command. */
+    startDetour(): void {
+      const { run, branch, playhead } = controller;
+      set(withDetourStart(get(), captureDetourStart({ ...get(), branch }, playhead)));
+      controller.branch = run.fork(branch.id, playhead.moment.world.events);
+      controller.moveTo({ moment: controller.branch.tip, time: playhead.time });
+      controller.publishBranches();
     },
 
     /** Marks the open branch as a detour, from which Exit returns to `detourStart`. */

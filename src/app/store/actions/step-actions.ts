@@ -126,6 +126,7 @@ export function createStepActions(
 
   return {
     finishStepAnimation,
+    stepBack,
     tryAnimateFrom,
 
     /** Enables step animations whenever `condition` holds. Until a frame loop calls this, steps are immediate. */

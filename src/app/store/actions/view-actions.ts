@@ -173,6 +173,10 @@ export function createViewActions(
       });
     },
 
+    setExperimentOpen(isExperimentOpen: boolean): void {
+      set({ isExperimentOpen });
+    },
+
     setEmbedding(embedding: AppState['embedding']): void {
       set({ embedding });
     },

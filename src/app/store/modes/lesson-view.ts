@@ -2,7 +2,7 @@ import type { TimedCommand } from '../../../core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
-import { lessonProgressOf, type AppState } from '../state/app-state.js';
+import { lessonProgressOf, type AppState, type AwaitedAction } from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 
 /** Returns the current lesson step, or undefined outside a lesson and while the learner is on another branch. */
@@ -69,6 +69,10 @@ export function hidesRunHeadlines(state: AppState): boolean {
 /** Returns whether the learner follows a lesson's step, rather than another tool or a detour. */
 export const followsLessonStep = (state: AppState): boolean =>
   state.tool?.name === 'lesson' && !isOnDetour(state);
+
+/** Returns the action that a lesson's step waits for, which the picture then offers before any other. */
+export const awaitedLessonAction = (state: AppState): AwaitedAction | null =>
+  state.tool?.name === 'lesson' ? (state.tool.awaitedAction?.(state) ?? null) : null;
 
 /** Returns whether the step of a teacher's lesson is playing. Returns undefined outside such a lesson. */
 export const isTeachersStepPlaying = (state: AppState): boolean | undefined =>

@@ -76,6 +76,16 @@ export interface LessonTool extends ToolHandlers {
    * function, because a built-in lesson's own text describes what its steps play.
    */
   readonly isStepPlaying?: (state: AppState) => boolean;
+  /** Returns the action that the step waits for. Returns null if there is none, and while Experiment is open. */
+  readonly awaitedAction?: (state: AppState) => AwaitedAction | null;
+}
+
+/** The action that a lesson's step asks the learner to perform. */
+export interface AwaitedAction {
+  readonly command: SimulationCommand;
+  /** The names of the links that it cuts. */
+  readonly cutLinks: readonly string[];
+  readonly hasSameEffectAs: (command: SimulationCommand) => boolean;
 }
 
 type ToolData =
@@ -320,6 +330,8 @@ export interface RunState {
    * first.
    */
   readonly areControlsRequested: boolean;
+  /** True while a lesson's step shows the actions and the timeline. */
+  readonly isExperimentOpen: boolean;
   readonly selection: DiagramSelection | null;
   /** The highlighted event and its causes, on any branch. */
   readonly causalChain: CausalChain | null;

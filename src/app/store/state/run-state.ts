@@ -8,6 +8,7 @@ export function createRunState(): RunState {
     describedMoment: null,
     earlierScenarios: [],
     areControlsRequested: false,
+    isExperimentOpen: false,
     selection: null,
     causalChain: null,
     viewpoint: null,

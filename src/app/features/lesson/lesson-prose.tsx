@@ -1,0 +1,26 @@
+import { Fragment } from 'react';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { StyledName } from '../../ui/named-text.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import { splitLessonText } from './lesson-names.js';
+
+interface Props {
+  readonly text: string;
+  /** True for one of a question's possible answers. */
+  readonly isOption?: boolean;
+}
+
+/** Renders a lesson's text with its servers and entries styled as in the picture. */
+export function LessonProse({ text, isOption }: Props): Markup {
+  const pieces = useDeepEqualSlice((state) => splitLessonText(text, state, isOption));
+  return pieces.map(({ text: piece, object }, i) => (
+    <Fragment key={[i, piece].join(' ')}>
+      {object === null ? (
+        withNonBreakingPhrases(piece)
+      ) : (
+        <StyledName text={piece} object={object} isInProse />
+      )}
+    </Fragment>
+  ));
+}
