@@ -267,6 +267,10 @@ function findFalseSentences({ seed, account, frames }: PlayedRun): readonly stri
   const lostWrites = new Set<string | undefined>();
   return frames.flatMap(({ event, time, text, sentences }, i) => {
     if (text === frames[i - 1]?.text) return [];
+    for (const { key, values } of sentences) {
+      const write = writeIn(values['command']);
+      if (key === 'older-write-lost' && write !== undefined) lostWrites.add(write);
+    }
     const begun = account.candidacies.filter(({ start }) => start.events <= event);
     // A sentence can outlast the start of the candidate's next election, but not that of the one after.
     const recent = begun.filter(
@@ -276,7 +280,6 @@ function findFalseSentences({ seed, account, frames }: PlayedRun): readonly stri
     const isFalse = (sentence: Sentence): boolean => {
       const { key, values } = sentence;
       const write = writeIn(values['command']);
-      if (key === 'older-write-lost' && write !== undefined) lostWrites.add(write);
       if (STILL_POSSIBLE.includes(key)) return lostWrites.has(write);
       if (key === 'entry-left-behind')
         return lostWrites.has(write) && sentences.some((s) => s.key === 'can-still-commit');
