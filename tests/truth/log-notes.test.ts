@@ -22,6 +22,16 @@ it.each([
   ['1 2 <- very slow', '“very slow” was skipped', '1 2 | - | -'],
   ['[1:a=4] [2:b=6] | [1:a=4]', 'The numbers were read as terms', '1 2 | 1 | -'],
   ['|1|1|2', 'adding an empty log', '- | 1 | 1 | 2'],
+  [
+    'S1 (our leader): 1 | S2: 1',
+    '“our leader” was taken to be the leader',
+    '1 | 1 | - | leader: S1',
+  ],
+  ['S1: 1 | S2 (goes down): 1', '“goes down” was taken to be down', '1 | 1 | - | crashed: S2'],
+  ['S1: [_][1][2] | S2: [_][1] | S3: [_]', '“_”, which was skipped', '1 2 | 1 | -'],
+  ['S1: [a][b] | S2: [a]', 'all were given term 1', '1 1 | 1 | -'],
+  ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
+  ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
@@ -45,6 +55,7 @@ it.each([
   ["logs = {'s1': [1, 1, 2], 's2': [1, 1], 's3': [1, 3]}", 'has code', '含有代码'],
   ['S1: 3.1 4.1', 'Which number in “3, 1”', '“3, 1”中哪个数字'],
   ['S1: 1(t1) 3(t1)', 'without a gap', '连续递增'],
+  ['S1: [a][b] | S2: [a][x]', 'have no terms, and differ', '没有任期'],
   ['S1: 1 -> 1 -> 2', '“->” was not understood', '无法理解“->”'],
   ['| Server | currentTerm | Log |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
 ])('the error for %j names its cause', (text, english, chinese) => {

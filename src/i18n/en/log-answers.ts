@@ -109,6 +109,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'too-many-entries': 'There are {count} entries, and the limit is {maxEntries}.',
   'not-a-term':
     '“{written}” was not understood. Write each term as a whole number from 1 to {maxTerm}, as in “S1: 1 1 2”.',
+  'no-terms':
+    'The entries of “{written}” have no terms, and differ from another log. Give each its term, as in “S1: 1(a) 2(b)”.',
   'not-a-log':
     '“{written}” was not understood as a log or a setting. Remove it, or write it like the other logs, as in “S1: 1 1 2”.',
   hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”.',
@@ -163,6 +165,11 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
+  'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',
+  'read-as-crashed': 'The server marked “{written}” was taken to be down now.',
+  'placeholder-skipped':
+    'Every log starts with “{written}”, which was skipped as a placeholder for index 0.',
+  'term-assumed': 'The entries have no terms, so all were given term 1.',
   'numbers-as-terms':
     'The numbers were read as terms. If they are indexes, write each entry’s term instead.',
   'term-first': 'The first number of each pair was read as the term.',

@@ -99,6 +99,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'in-log': '{server} 的日志：{cause}',
   'too-many-entries': '共有 {count} 个条目，最多只能有 {maxEntries} 个。',
   'not-a-term': '无法理解“{written}”。任期请写成 1 到 {maxTerm} 的整数，例如“S1: 1 1 2”。',
+  'no-terms':
+    '“{written}”的条目没有任期，且与另一份日志不同。请为每个条目写上任期，例如“S1: 1(a) 2(b)”。',
   'not-a-log':
     '无法把“{written}”读作日志或设置。请删除它，或照其他日志的写法来写，例如“S1: 1 1 2”。',
   hole: '“{written}”中有空位，所以没有读取。请写出每个条目的任期，直到最后一个，例如“1 1 2”。',
@@ -147,6 +149,10 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
+  'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',
+  'read-as-crashed': '标有“{written}”的服务器已视为当前处于宕机状态。',
+  'placeholder-skipped': '每份日志都以“{written}”开头，已将其视为索引 0 的占位符并跳过。',
+  'term-assumed': '这些条目没有任期，因此全部按任期 1 处理。',
   'numbers-as-terms': '这些数字按任期读取。如果它们是索引，请改写成每个条目的任期。',
   'term-first': '每对数字中的第一个按任期读取。',
   'term-second': '每对数字中的第二个按任期读取。',

@@ -200,6 +200,7 @@ export interface LogInputProblem {
     | 'too-many-servers'
     | 'too-many-entries'
     | 'not-a-term'
+    | 'no-terms'
     | 'not-a-log'
     | 'hole'
     | 'pairs'
@@ -249,7 +250,13 @@ export type LogParseNote =
   | { readonly kind: 'empty-row-skipped' }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }
-  /** Words after a log's last entry. */
+  /** A label's words, such as `our leader`, were taken to state a role. */
+  | { readonly kind: 'read-as-leader' | 'read-as-crashed'; readonly text: string }
+  /** Every log starts with `text`, which was taken for index 0. */
+  | { readonly kind: 'placeholder-skipped'; readonly text: string }
+  /** The entries have no terms, and were all given term 1. */
+  | { readonly kind: 'term-assumed' }
+  /** Words after or between a log's entries. */
   | { readonly kind: 'remark-skipped'; readonly text: string }
   /** Which number of each pair, such as `(3,2)`, was read as the term. */
   | { readonly kind: 'term-first' | 'term-second' }

@@ -1,7 +1,7 @@
 /* Reads notes that give each server a block: its name on one line, and rows of indexes and terms below it. */
 import { filledCellsOf } from './log-entries.js';
 import { isLogLabel, isServerName, isTermLabel, styleOf } from './log-labels.js';
-import { notesForIgnoredRemarks } from './log-roles.js';
+import { notesForLabel } from './log-roles.js';
 import { isIndexLabel } from './log-row-kinds.js';
 import {
   areConsecutiveNumbers,
@@ -112,7 +112,7 @@ export function withBlocksAsRows(lines: readonly Line[]): readonly Line[] | null
     checkIndexes(block, heading[0] ?? '');
     const { name, indexes, terms, log } = block;
     // Refuse an unclear label now, while it still has its own line.
-    notesForIgnoredRemarks(name);
+    notesForLabel(name);
     const entries = entriesOf(block);
     const ownTerm = terms === undefined || terms === entries ? '' : ` (term ${terms.body.trim()})`;
     const text = `${name.label}${ownTerm}: ${entries?.body.trim() || '-'}`;

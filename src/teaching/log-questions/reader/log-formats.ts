@@ -1,4 +1,5 @@
 /* Chooses one format for the whole text. The format says where each row ends. */
+import { isFollower, isServerName } from './log-labels.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
@@ -31,8 +32,18 @@ function chooseFormat(lines: readonly Line[]): Format {
   const startsWithIndexes =
     areIndexes(logs) && otherLogs[0]?.startsWith('[[') && lines.some(({ text }) => text === logs);
   const [lists = '', ...others] = startsWithIndexes ? otherLogs : [logs, ...otherLogs];
-  if (others.length === 0 && isListOfLists(lists)) return (line) => readParts(line, readLists);
+  // Beside the logs of named servers, `[1] [2] [3]` is one row.
+  const isOneRow = /^(?:\s*\[\d+\])+\s*$/.test(lists) && lines.some(isNamedLog);
+  if (others.length === 0 && isListOfLists(lists) && !isOneRow)
+    return (line) => readParts(line, readLists);
   return (line) => readParts(line, readOneRow);
+}
+
+function isNamedLog(line: Line): boolean {
+  const { name, label, body } = rowOf(line);
+  return (
+    /\p{L}/u.test(label) && (isServerName(name) || isFollower(label)) && /^\W*t?\d/i.test(body)
+  );
 }
 
 const combine = (readings: readonly RowsWithNotes[]): RowsWithNotes => ({

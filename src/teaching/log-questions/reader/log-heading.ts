@@ -1,5 +1,6 @@
 /* Detects a table's heading row, which lists the indexes or names the column of logs. */
 import { countRowEntries } from './log-entries.js';
+import { countsUp } from './log-index-rows.js';
 import { isFreeFormName } from './log-labels.js';
 import { isRoleName, joinLabelsWithNextRow } from './log-names.js';
 import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
@@ -32,14 +33,23 @@ export function splitOffHeading(headings: readonly Row[], logs: readonly Row[]):
   if (!first) return { rows: [], notes: [] };
   const kind = labelled ? 'heading' : kindOfFirstRow(first, others);
   if (kind === 'heading') return readHeading(first, others);
-  if (kind === 'probably-log')
-    return { rows: all, notes: [{ kind: 'header-kept', text: first.text }] };
+  const doubtful = kind === 'probably-log' ? first : all.find((row) => mayNumberOtherRow(row, all));
+  if (doubtful) return { rows: all, notes: [{ kind: 'header-kept', text: doubtful.text }] };
   const isUnnamedTable =
     all.every(({ label }) => label === '') && all.some(({ body }) => body.includes('\t'));
   return {
     rows: all,
     notes: isUnnamedTable && firstColumnCountsUp(all) ? [{ kind: 'first-column-as-terms' }] : [],
   };
+}
+
+/** True for an unnamed row 1 2 3 that is exactly as long as another log. */
+function mayNumberOtherRow(row: Row, rows: readonly Row[]): boolean {
+  const numbers = wordsOf(row);
+  const fits = (log: Row) =>
+    log.line !== row.line && !countsUp(log) && countRowEntries(log) === numbers.length;
+  const mayBeIndexes = countsUp(row) && numbers[0] === '1' && numbers.length > 2;
+  return mayBeIndexes && rows.some(fits);
 }
 
 function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | 'probably-log' {

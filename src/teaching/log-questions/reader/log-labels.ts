@@ -29,10 +29,12 @@ const OWN_TERM = anyOf(
   String.raw`(?:for|of|in) term \d+`,
   String.raw`${TERM_KEYWORD_PATTERN}[ :=]*\d+(?=[):]|, *\p{L}{2})`,
 );
+/** Matches a remark that compares two entries, such as `X != B`. */
+export const COMPARISON = String.raw`[a-z]\d? ?(?:[!=]=|<>|≠|[<>]=?) ?[a-z]\d?`;
 /** Matches a remark in parentheses, such as `(slow)` or `(candidate, term 3)`. */
-const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_KEYWORD_PATTERN}[ :=]*)\d\d?)+\)`;
+const REMARK = String.raw`\(${COMPARISON}\)|\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_KEYWORD_PATTERN}[ :=]*)\d\d?)+\)`;
 /** Matches the roles after a name, such as ` (leader, term 4)`, ` crashed` or `*`. */
-const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
+const ROLES = String.raw`(?: *(?:${REMARK})|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
 /**
  * Matches trailing roles, as in `1 1 2 (leader)`. A role is required, because `(term 4)` alone may describe the last
  * entry.

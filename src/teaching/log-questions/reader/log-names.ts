@@ -149,7 +149,7 @@ export const isRoleName = (name: string): boolean =>
     name,
   );
 /** True if a row's name matches its position, such as `S2` or `B` in the second row. */
-const fitsPlace = ({ name }: Row, server: number) =>
+export const fitsPlace = ({ name }: Row, server: number): boolean =>
   [`${server + 1}`, 'abcdefg'[server]].includes(normalizeServerLabel(name));
 
 /**

@@ -6,6 +6,7 @@ import { commandsIn, isBlank } from './log-entries.js';
 import {
   styleOf,
   CLOSE,
+  COMPARISON,
   isFollower,
   isLogLabel,
   isSettingLabel,
@@ -13,6 +14,7 @@ import {
   FOLLOWER_KEYWORD_PATTERN,
   containsKeyword,
   isServerName,
+  matchesWholeText,
   normalizeServerLabel,
   LEADER_KEYWORD_PATTERN,
   SERVER_KEYWORD_PATTERN,
@@ -56,7 +58,7 @@ const SYMBOL = String.raw`(?!\uFFFD)[\p{So}√×]\p{Variation_Selector}?`;
 
 /** The end of an entry, of a list of entries, or of an empty log. */
 const AFTER_ENTRY = String.raw`(?<=\d|${CLOSE}|^\s*-)`;
-const REMARK_TEXT = String.raw`(?=[^\p{L}]{0,4}(?:${WORD.source}|[a-z]\d? \p{L}))`;
+const REMARK_TEXT = String.raw`(?=[^\p{L}]{0,4}(?:${WORD.source}|[a-z]\d? \p{L}|${COMPARISON}))`;
 /** Matches `<- longest log`, `# slow`, `-- slow`, `✓`, and words that a wide space sets apart. */
 export const MARKED_REMARK = new RegExp(
   String.raw`(?:(?<=[^\s,])[\s,]*(?=${SYMBOL}(?:[\s,]*$| *${REMARK_TEXT}))|${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2})))(?<remark>.*)$`,
@@ -77,11 +79,17 @@ const BARE_REMARK = new RegExp(
   String.raw`(?<![\s,])(?!\d)(?<=^[\d\s,t[\]-]{0,400}[\d\]-]|[^\P{Pe})]|>)(?:[\s,:]+(?![\s,:])(?:(?:[-=]+>|→) *)?|(?=\p{Script=Han}))(?!${CHINESE_NUMBERS})(?<remark>${PLAIN_WORD}(?:(?:[ ,]+|(?<=\p{Script=Han})(?=\d))${PLAIN_WORD})*[.!?。]?)[\s,]*$`,
   'iu',
 );
-/** The forms of a remark after the last entry. Brackets and bare words come last, because they can also be commands. */
-export const TRAILING_REMARK_FORMS: readonly (readonly RegExp[])[] = [
+/** Matches a remark between two entries, as in `1 1 (committed) 2`, unless it may stand for entries or for a gap. */
+const INNER_REMARK = new RegExp(
+  String.raw`(?<=\d|${CLOSE}) \((?!${ENTRY_WORD}|missing|gap|lost|缺)(?<remark>${COMPARISON}|(?:${WORD.source})[\p{L} -]*)\)(?= \p{Ps}?t?\d)`,
+  'iu',
+);
+/** The forms of a remark in a log. Brackets and bare words come last, because they can also be commands. */
+export const REMARK_FORMS: readonly (readonly RegExp[])[] = [
   [MARKED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK],
+  [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK, INNER_REMARK],
 ];
 
 /**
@@ -116,10 +124,12 @@ function isChinesePhrase(row: Row, rows: readonly Row[]): boolean {
 }
 
 /**
- * True if a row is prose: either a question, or a phrase that merely starts with a keyword, such as `Leader election`.
+ * True if a row is prose: a comparison, a question, or a phrase that merely starts with a keyword, such as
+ * `Leader election`.
  */
 export function isSentence(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name } = row;
+  if (matchesWholeText(String.raw`\(${COMPARISON}\)`, text)) return true;
   if (isServerName(name) && /^\W*t?\d/i.test(row.body) && MARKED_REMARK.test(row.body))
     return false;
   if (label !== '' && !containsKeyword(`${TITLE_WORD}|q`, name) && STARTS_WITH_TERM.test(row.body))
@@ -177,33 +187,31 @@ export function isSubfigureLabel(row: Row, place: number, logs: readonly Row[]):
 }
 
 /**
- * Removes the remarks after the last entries, with a note for each. A remark that is only a role is kept as that role.
+ * Removes the remarks from the logs, with a note for each. A remark that is only a role is kept as that role.
  * Throws for other remarks that would change the answers, such as `<- was leader`.
  */
-export function splitOffTrailingRemarks(
-  logs: readonly Row[],
-  forms: readonly RegExp[],
-): RowsWithNotes {
+export function splitOffRemarks(logs: readonly Row[], forms: readonly RegExp[]): RowsWithNotes {
   const notes: LogParseNote[] = [];
   const wordAfterEntries = new Map<string, string>();
   function withoutRemark(log: Row, form: RegExp): Row {
     const match = form.exec(log.body);
     if (match === null) return log;
     const text = match.groups?.['remark']?.replace(/(?<![\s,])[\s,]+$/, '') ?? '';
-    const body = log.body.slice(0, match.index);
+    const before = log.body.slice(0, match.index);
+    const body = before + log.body.slice(match.index + match[0].length);
     const isLikeEntries =
       form === BRACKETED_REMARK && /\d/.test(text) && ENTRY_IN_BRACKETS.test(body);
     const hasEntry = ENTRY_IN_REMARK.test(text) && !/^\s+(?:<-|←|#|\/\/) \d/.test(match[0]);
     if (isLikeEntries || hasEntry || LOG_IN_REMARK.test(text)) return log;
     const roles = `(${text.replace(/^[^\p{L}\d]+/u, '')})`;
-    if (TRAILING_ROLES_REGEX.test(roles))
+    if (body === before && TRAILING_ROLES_REGEX.test(roles))
       return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
     if (mayChangeAnswers(text)) throw new LogParseError('after-terms', log, text);
     // Different single words after the same entries may be commands, which would make the logs impossible.
     if (form !== MARKED_REMARK && !text.includes(' ')) {
-      if ((wordAfterEntries.get(body.trim()) ?? text) !== text)
+      if ((wordAfterEntries.get(before.trim()) ?? text) !== text)
         throw new LogParseError('unclear-commands', log);
-      wordAfterEntries.set(body.trim(), text);
+      wordAfterEntries.set(before.trim(), text);
     }
     notes.push({ kind: 'remark-skipped', text });
     return { ...log, body };

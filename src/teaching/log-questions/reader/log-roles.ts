@@ -14,10 +14,15 @@ export const FAILURE = `${CRASHED}|crashes|fail(?:s|ed)|dead|offline|partitioned
 export const NON_LOG_STATE_REGEX =
   /commit ?index|current ?term|applied|voted|(?:next|match|last)\w*index|^(?:commit|total|sum\b)/i;
 const ROLE = `${LEADER}|${CRASHED}`;
-const NO_LONGER =
-  'old|former|previous|ex|deposed|stale|was|not|no|restarted|recovered|旧|前任|[已后](?:重启|恢复)';
+const NO_LONGER = 'old|former|previous|ex|deposed|stale|was|not|no|旧|前任';
+const RECOVERED = 'restarted|recovered|[已后](?:重启|恢复)';
+/** Words before a role that move it to another time, or make it a wish or a guess. */
+const NOT_NOW_BEFORE = String.raw`will|would|may|might|can|cannot|could|should|must|want(?:s|ed)?|tr(?:y|ies|ying|ied)|hopes?|needs?|lacks|lost|loses|without|for|to be(?:come)?|maybe|perhaps|possibl[ey]|potential|future|next|soon|almost|nearly|if|once|last|earlier|formerly|previously|fake|false|可能|也许|[将想要曾原准假找缺]|(?<![当目])前|候选|下一?[任届个]|上一?[任届个]|失去|如果`;
+/** Words after a role that do the same, or that make it part of another term. */
+const NOT_NOW_AFTER = String.raw`unknown|candidate|election|hint|id|lost|soon|next|before|earlier|once|候选|未知|不明|选举`;
+const DOUBT = String.raw`(?:${NOT_NOW_BEFORE})(?![a-z]).*(?:${ROLE})|${LEADER} ?(?:${NOT_NOW_AFTER})|(?:step|count|clock)\w* down|down (?:one|two|by)|entr(?:y|ies) down|(?:${ROLE})过`;
 /** Words for taking a role, as in `changed to leader`. */
-const BECOMING = String.raw`(?:promot|chang|switch|convert|transition|elect|upgrad|turn)\w{0,3} to|role of`;
+const BECOMING = String.raw`(?:promot|chang|switch|convert|transition|elect|upgrad|(?:re)?turn|mov|advanc|elevat|r[io]s|rais|restor|revert)\w{0,3} to|(?:went|goes|back|up) to|role of`;
 const BECOMING_ZH = '当选|[成变选]为|变成|担任|当上';
 const RELATION = String.raw`\b(?:by|from|with|than|to|of|behind|like|matches|follows|same (?:log )?as)(?<!\b(?:${BECOMING})) (?:the )?(?:new )?|(?:[与和比被于同跟随从向由给自了]|落后|领先|等待|不如)(?<![为成选当任上]了)新? ?`;
 const DENIAL = String.raw`\b(?:not|never|non)[ -](?:the |a |yet )?|(?:未曾?|没有?|不[是会]?|[不未]可?能|非|无法?|即?将[要会]?)(?:${BECOMING_ZH}|发生)? ?`;
@@ -30,7 +35,7 @@ const KEYWORDS = new RegExp(
   `${ROLE}|${FOLLOWER}|(?:(?:for|of|in) )?${TERM}|log|日志|的|empty|none|空`,
   'gi',
 );
-/** Words that leave a role true, as in `the new leader` and `down for repairs`. Any other word makes it unclear. */
+/** Words that certainly leave a role true, as in `the new leader` and `down for repairs`. */
 const AFFIRMING = new RegExp(
   String.raw`(?<=${ROLE}) (?:with|for|since|after|at|during|while) .*|\b(?:the|a|is|has|as|and|now|just|still|again|went|shut|(?<=crashed )(?:earlier|yesterday|today)|${BECOMING}|of|became|elected|machine|host|process|act(?:ive|ing)|raft|cluster|role|stat(?:e|us)|slow|temporarily|(?:new|current|recent|permanent|sudden|unexpected)(?:ly)?)\b|${SERVER}|[当目]前|现在|[现新本][任届轮]|${BECOMING_ZH}|发生|突然|意外|机器|选出|暂时|已经|角色|状态|[新是成为刚了中]`,
   'gi',
@@ -46,22 +51,30 @@ export const isOnlyRole = (text: string): boolean =>
 export const mayChangeAnswers = (remark: string): boolean =>
   containsKeyword(String.raw`${FAILURE}|${LEADER}|leads|${TERM}[ :=]*\d+`, withoutMentions(remark));
 
-/** Returns a note for each remark in a label, as in `S1 (slow)`. Throws for one that may matter, such as `(old leader)`. */
-export function notesForIgnoredRemarks(log: Row): readonly LogParseNote[] {
+/**
+ * Returns a note for each remark in a label: that it was skipped, as in `S1 (slow)`, or which role it was taken for, as
+ * in `S1 (our leader)`. Throws for a remark that casts doubt on a role or gives other state, such as `(old leader)`.
+ */
+export function notesForLabel(log: Row): readonly LogParseNote[] {
   const words = log.label.replace(log.name, '');
-  const hasRole = containsKeyword(ROLE, withoutMentions(words));
+  const states = (role: string): boolean => containsKeyword(role, withoutMentions(words));
   return words
     .split(/[(),]| - /)
     .filter(hasOtherWords)
-    .flatMap((remark) => {
+    .flatMap((remark): LogParseNote | [] => {
       const said = withoutMentions(remark);
-      const isAboutRole = containsKeyword(ROLE, said);
-      const isUnclear = isAboutRole
-        ? !isOnlyRole(said)
-        : containsKeyword(FAILURE, said) ||
-          NON_LOG_STATE_REGEX.test(said.replaceAll(KEYWORDS, '').trim());
-      if (isUnclear || (hasRole && containsKeyword(NO_LONGER, said.replaceAll(KEYWORDS, ' '))))
-        throw new LogParseError('not-a-log', log);
-      return isAboutRole ? [] : noteSkipped(remark.trim());
+      const others = said.replaceAll(KEYWORDS, ' ').trim();
+      const isRoleOver =
+        (states(ROLE) && containsKeyword(NO_LONGER, others)) ||
+        (states(CRASHED) && containsKeyword(RECOVERED, others));
+      if (!isRoleOver && isOnlyRole(said)) return [];
+      const isUnclear =
+        containsKeyword(DOUBT, said) ||
+        containsKeyword(FAILURE, others) ||
+        NON_LOG_STATE_REGEX.test(others);
+      if (isRoleOver || isUnclear) throw new LogParseError('not-a-log', log);
+      const text = remark.trim();
+      if (containsKeyword(LEADER, said)) return { kind: 'read-as-leader', text };
+      return containsKeyword(CRASHED, said) ? { kind: 'read-as-crashed', text } : noteSkipped(text);
     });
 }

@@ -7,6 +7,7 @@
  * with named entries (log-named-entries.ts), or as a block for each server (log-blocks.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
+import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
 import {
   findDifferentCommands,
@@ -17,6 +18,7 @@ import {
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
 import { splitOffHeading } from './log-heading.js';
+import { withIndexRowsAsHeading } from './log-index-rows.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
 import { LINE_BREAK, linesOf } from './log-lines.js';
 import { readNamedEntries, withoutSkippedEntries } from './log-named-entries.js';
@@ -29,8 +31,8 @@ import {
   type LogQuestion,
   type ParsedLogs,
 } from '../log-question.js';
-import { splitOffTrailingRemarks, TRAILING_REMARK_FORMS } from './log-remarks.js';
-import { notesForIgnoredRemarks } from './log-roles.js';
+import { splitOffRemarks, REMARK_FORMS } from './log-remarks.js';
+import { notesForLabel } from './log-roles.js';
 import { classifyRows } from './log-row-kinds.js';
 import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
@@ -54,10 +56,16 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
   const parsed = readText(text);
-  if ('question' in parsed) return parsed;
-  // The reader rewrites lines, but a refusal quotes only what the user typed.
+  // The reader rewrites lines, but a message quotes only what the user typed.
+  const typedLines = text.split(LINE_BREAK).map((line) => line.trim());
+  const asTyped = (note: LogParseNote): LogParseNote => {
+    if (!('text' in note)) return note;
+    const typed = typedLines.find((line) => line.normalize('NFKC') === note.text);
+    return { ...note, text: typed ?? note.text };
+  };
+  if ('question' in parsed) return { ...parsed, notes: parsed.notes.map(asTyped) };
   const { kind, line = 0, text: quoted = '' } = parsed.problem;
-  const typed = text.split(LINE_BREAK)[line - 1]?.trim();
+  const typed = typedLines[line - 1];
   if (!typed || typed.includes(quoted) || QUOTES_ONE_PART.test(kind)) return parsed;
   return { problem: { ...parsed.problem, text: typed } };
 }
@@ -146,7 +154,7 @@ function readWithRemarks(lines: readonly Line[], paired: PairedText | null): Par
   if ('problem' in split) return split;
   const read = (forms: readonly RegExp[]) =>
     orProblem(() => completed(readQuestion(split, paired, forms)));
-  return TRAILING_REMARK_FORMS.reduce(
+  return REMARK_FORMS.reduce(
     (parsed, forms) => ('problem' in parsed ? read(forms) : parsed),
     read([]),
   );
@@ -175,14 +183,25 @@ function readRows(lines: readonly Line[]) {
   return { ...classifyRows(labelled.rows), notes };
 }
 
+/** Separates the logs from their indexes, and rewrites entries that are not plain terms. */
+function readTable(headings: readonly Row[], logs: readonly Row[]) {
+  const written = withoutPlaceholders([...headings, ...logs]);
+  const indexed = withIndexRowsAsHeading({
+    headings: written.rows.slice(0, headings.length),
+    logs: withBareCommandsMarked(written.rows.slice(headings.length)),
+  });
+  const table = splitOffHeading(indexed.headings, indexed.logs);
+  const { rows, notes } = withAssumedTerms(table.rows);
+  return { ...table, rows, notes: [...written.notes, ...table.notes, ...notes] };
+}
+
 function readQuestion(
   rows: ReturnType<typeof readRows>,
   paired: PairedText | null,
   remarkForms: readonly RegExp[],
 ) {
-  const remarks = splitOffTrailingRemarks(rows.log, remarkForms);
-  const marked = withBareCommandsMarked(remarks.rows);
-  const { heading, rows: logRows, notes: headingNotes } = splitOffHeading(rows.heading, marked);
+  const remarks = splitOffRemarks(rows.log, remarkForms);
+  const { heading, rows: logRows, notes: tableNotes } = readTable(rows.heading, remarks.rows);
   const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const written = readLogs(logRows, margin);
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);
@@ -195,13 +214,13 @@ function readQuestion(
   const notes: LogParseNote[] = [
     ...rows.notes,
     ...rows.title.map(({ text }) => noteSkipped(text)),
-    ...logRows.flatMap(notesForIgnoredRemarks),
+    ...logRows.flatMap(notesForLabel),
     ...remarks.notes,
-    ...headingNotes,
+    ...tableNotes,
     ...marginNotes,
     ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
     ...entries.notes,
-    ...(headingNotes.length === 0 && mayBeIndexes(written.logs)
+    ...(tableNotes.length === 0 && mayBeIndexes(written.logs)
       ? [{ kind: 'numbers-as-terms' } as const]
       : []),
     ...nameNotes,

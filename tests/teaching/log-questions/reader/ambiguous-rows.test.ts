@@ -77,9 +77,9 @@ describe('A first row that counts up', () => {
       '1 2 3 | 1 2 | 1 | leader: S1; numbers-as-terms',
     ],
     [
-      'may not occur twice as a heading',
-      'index: 1 2\nindex: 1 2\nS1: 1 1\nS2: 1\nS3: 1',
-      'given-twice in line 2',
+      'may not contradict another heading',
+      'index: 1 2\nindex: 2 3\nS1: 1 1\nS2: 1\nS3: 1',
+      'other-columns in line 2',
     ],
   ]);
 });

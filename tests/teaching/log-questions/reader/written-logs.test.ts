@@ -32,6 +32,25 @@ it.each([
   [',1,2\n,1,1\n,1,\n,1,3', '1 2 | 1 1 | 1 | 1 3; header-kept'],
   ['S1: [1 2]\nS2: [23]\nS3: [1]', '1 2 | 23, | 1; read-as-one-term'],
   ['现任领导者\n日志：1 1\n节点 2\n日志：1\n节点 3\n日志：1', 'not-a-log in line 1'],
+  [
+    'Leader: [1] [1] [2]\n 1 2 3\nFollower: [1]\n 1',
+    '1 1 2 | 1 | - | leader: S1; header-skipped; completed',
+  ],
+  [
+    'Leader: 1 1\nFollower: 1 2\nFollower: 1\n[1] [2]',
+    '1 1 | 1 2 | 1 | leader: S1; header-skipped',
+  ],
+  ['[1] [1]\n1 2\n[1] [3]\n1 2\n[1]\n1', '1 1 | 1 3 | 1; header-skipped'],
+  ['S1: 1 1\nindex: 1 2\nS2: 1\nindex: 1\nS3: -', '1 1 | 1 | -; header-skipped'],
+  ['S1: 1 1\nindex: 1 2\nS2: 1\nindex: 2', 'other-columns in line 4'],
+  ['index: 0 1 2\nS1: 0 1 3\nS2: 0 1\nS3: 0', '1 3 | 1 | -; placeholder-skipped; header-skipped'],
+  ['index: 1 2 3\nS1: _ 1 1\nS2: _ 1', 'hole in line 2'],
+  ['S1: 0 1 1 | S2: 1 1', 'not-a-term in line 1'],
+  ['S1: 1 1 (committed) 2 | S2: 1 1 | S3: 1', '1 1 2 | 1 1 | 1; remark-skipped'],
+  ['S1: 1 (missing) 2 | S2: 1 1 | S3: 1', 'unclear-commands in line 1'],
+  ['S1: 1 (add) 2 | S2: 1 (mov) 2 | S3: 1', 'unclear-commands in line 1'],
+  ['S1: 1 1\nS2: 1 2 (X != B)\nS3: 1', '1 1 | 1 2 | 1; remark-skipped'],
+  ['S1: 1 1\nS2 (X != B): 1 2\nS3: 1\n(X≠B)', '1 1 | 1 2 | 1; line-skipped; line-skipped'],
   ['崩溃：第二台\nS1: 1 1\nS2: 1\nS3: 1', 'unknown-server in line 1'],
   ['1:add 1:cmp [behind]\n1:add 1:cmp\n-', 'unclear-commands in line 2'],
 ])('reads %j as %s', (text, expected) => {
@@ -48,6 +67,10 @@ it.each([
 
 it.each([
   'S2（will be leader）：1',
+  'S2 (stepped down): 1',
+  'S2 (leader unknown): 1',
+  'S2 (isolated leader): 1',
+  'S2（曾是领导者）：1',
   'S2: 1 [1:mov]',
   'S2: 1 ✗ 2',
   'S2: 1 <- slow S4: 1 1',
