@@ -143,7 +143,7 @@ test('Lesson steps about logs, snapshots and members show the relevant view and 
   await app.open('/lesson/five-logs/');
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await expect(app.logRow('S5').getByTitle(/^nextIndex/)).toBeInViewport({
+    await expect(app.logRow('S1').getByTitle(/^nextIndex/)).toBeInViewport({
       ratio: 1,
       timeout: 500,
     });

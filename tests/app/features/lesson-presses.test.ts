@@ -120,12 +120,12 @@ it.each(['Next step', 'PageDown'])('In a test, %s keeps the answer after going b
   expect([current().progress.step, savedAnswerIndex(runDescription, 0)]).toEqual([1, 1]);
 });
 
-describe('The names in a lesson’s text', () => {
-  const namesIn = (...args: Parameters<typeof splitLessonText>) =>
-    splitLessonText(...args).flatMap(({ text, object }) =>
-      object === null ? [] : `${text}: ${object.term} ${object.state}`,
-    );
+const namesIn = (...args: Parameters<typeof splitLessonText>) =>
+  splitLessonText(...args).flatMap(({ text, object }) =>
+    object === null ? [] : `${text}: ${object.term} ${object.state}`,
+  );
 
+describe('The names in a lesson’s text', () => {
   it('show no role and no commit until the question is answered', () => {
     const { raftarium, state } = openStep('two-leaders', 2);
     const text = 'S1, S2, x = 1, x = 2, term 1';
