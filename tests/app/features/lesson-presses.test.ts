@@ -149,11 +149,13 @@ describe('The names in a lesson’s text', () => {
     expect(namesIn('S1 has x = 1', openStep('one-two', 1).state())).toEqual(['S1: 1 follower']);
   });
 
-  it('show an entry as hollow while every log does', () => {
-    expect(namesIn('x = 1', openStep('own-term', 1).state())).toEqual(['x = 1: 1 stored']);
+  it('show a committed entry as hollow while every log does', () => {
+    const { raftarium, state } = openStep('disk', 11);
+    answerLessonQuestion(raftarium, 0);
+    expect(namesIn('x = 1', state())).toEqual(['x = 1: 1 stored']);
   });
 
-  it('are plain beside a figure, which does not show the run', () => {
+  it('are plain beside a figure, which does not show the run', { tags: 'slow' }, () => {
     expect(namesIn('S2 has a = 1', openStep('five-logs', 5).state())).toEqual([]);
   });
 });

@@ -50,8 +50,8 @@ export function createBranchActions(
     /** Starts a detour at the playhead, without a command. */
     startDetour(): void {
       const { run, branch, playhead } = controller;
-      set(withDetourStart(get(), captureDetourStart({ ...get(), branch }, playhead)));
       controller.branch = run.fork(branch.id, playhead.moment.world.events);
+      set(withDetourStart(get(), captureDetourStart({ ...get(), branch }, playhead)));
       controller.moveTo({ moment: controller.branch.tip, time: playhead.time });
       controller.publishBranches();
     },
