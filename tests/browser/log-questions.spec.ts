@@ -193,3 +193,19 @@ test('The button that adds a server keeps the focus at the limit', async ({ app,
   await page.keyboard.press('Enter');
   await expect(app.sheet().getByRole('status')).toBeEmpty();
 });
+
+test('A server’s log that is pasted into the sheet opens as a recording', async ({ app, page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await app.open('/#logs=1/1/1');
+  const text = ['follower at term 0', 'candidate at term 1', 'leader at term 1']
+    .map((change, i) => `raft2026/03/02 10:00:0${i} INFO: 8e9e05c52164694d became ${change}`)
+    .join('\n');
+  await app
+    .sheet()
+    .getByRole('textbox', { name: logSheet.logOf('S1') })
+    .click();
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(app.sheet()).toHaveCount(0);
+  await expect.poll(() => page.evaluate('raftarium.world().servers.length')).toBe(1);
+});

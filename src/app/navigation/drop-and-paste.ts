@@ -1,6 +1,6 @@
 import { selectRecordings } from '../../external/traces/folder-files.js';
 import type { Raftarium } from '../store/store.js';
-import { openUserFiles } from '../features/open-files/open-files.js';
+import { openPastedText, openUserFiles } from '../features/open-files/open-files.js';
 
 /** Opens files and folders that are dropped on the page, and text that is pasted outside a text field. */
 export function listenForDropAndPaste(raftarium: Raftarium): void {
@@ -22,8 +22,7 @@ export function listenForDropAndPaste(raftarium: Raftarium): void {
     const files = [...clipboardData.files];
     const text = clipboardData.getData('text/plain');
     if (files.length > 0) void openUserFiles(raftarium, files);
-    else if (text.trim() !== '')
-      void openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
+    else if (text.trim() !== '') void openPastedText(raftarium, text);
   });
 }
 
@@ -64,8 +63,6 @@ const readFile = (entry: FileSystemEntry): Promise<File> =>
   new Promise((resolve, reject) => {
     (entry as FileSystemFileEntry).file(resolve, reject);
   });
-
-const PASTED_FILE_NAME = '📋';
 
 const isTextInput = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.closest('input, textarea, select') !== null;

@@ -14,7 +14,9 @@ import {
   type LogQuestion,
 } from '../../../teaching/log-questions/log-question.js';
 import { userEnteredServerName } from '../../../teaching/log-questions/term-logs.js';
+import { useApp } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
+import { openPastedText } from '../open-files/open-files.js';
 import { LogField } from './log-field.js';
 import {
   findInputProblem,
@@ -37,6 +39,13 @@ import './log-editor.css';
 const { minServers, maxServers } = LOG_QUESTION_LIMITS;
 const EXAMPLE_NAMES = Object.keys(EXAMPLE_LOGS) as readonly (keyof typeof EXAMPLE_LOGS)[];
 
+/** True for the output of a Raft server. If the readers cannot be loaded, the text is treated as typed logs. */
+const isRecording = (text: string): Promise<boolean> =>
+  import('../../../external/traces/parse-trace.js').then(
+    ({ looksLikeTrace }) => looksLikeTrace(text),
+    () => false,
+  );
+
 /**
  * The editor in which the user types, pastes or clicks together a question's logs. A change that exceeds the limits is
  * rejected with a message.
@@ -51,6 +60,7 @@ export function LogEditor({
   readonly onChange: (input: LogEditorState) => void;
 }) {
   const words = useLogSheetWords();
+  const { raftarium } = useApp();
   const section = useRef<HTMLElement>(null);
   const [showsOptions, setShowsOptions] = useState(false);
   const { question } = input;
@@ -82,8 +92,13 @@ export function LogEditor({
     section.current?.querySelector<HTMLElement>(`[data-server="${server}"]`)?.focus();
   }
 
-  function paste(text: string, server: number | null): void {
-    flushSync(() => onChange(withPaste(input, text, server)));
+  async function paste(text: string, server: number | null): Promise<void> {
+    const next = withPaste(input, text, server);
+    if (findInputProblem(next) !== null && (await isRecording(text))) {
+      await openPastedText(raftarium, text);
+      return;
+    }
+    flushSync(() => onChange(next));
     section.current?.querySelector('textarea')?.focus({ preventScroll: true });
     section.current?.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
   }
@@ -96,7 +111,7 @@ export function LogEditor({
     event.preventDefault();
     // Stop the page's own paste handler from opening the text as a run.
     event.stopPropagation();
-    paste(text, server === undefined ? null : Number(server));
+    void paste(text, server === undefined ? null : Number(server));
   });
   useEffect(() => {
     const page = section.current?.ownerDocument;
@@ -151,7 +166,7 @@ export function LogEditor({
                 onChange={change}
                 draft={input.drafts[server]}
                 onDraft={(text) => onChange(withRowText(input, server, text))}
-                onText={(text) => paste(text, server)}
+                onText={(text) => void paste(text, server)}
                 onFinish={() => onChange(withRowEditingEnded(input, server))}
                 onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
               />

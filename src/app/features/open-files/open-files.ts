@@ -127,6 +127,11 @@ export async function openUserFiles(
   return true;
 }
 
+const PASTED_FILE_NAME = '📋';
+
+export const openPastedText = (raftarium: Raftarium, text: string): Promise<boolean> =>
+  openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
+
 export async function openFilesFromUrls(
   raftarium: Raftarium,
   urls: readonly string[],
