@@ -102,6 +102,11 @@ export const actionClaims: readonly Claim[] = [
     'user-cut-off-leader',
     (scene, values) => isCutOff(scene, values) && ledBefore(scene, values.nodes),
   ),
+  claim(
+    'user-cut-off-with-leader',
+    (scene, { leader, nodes }) =>
+      isCutOff(scene, { nodes: [leader, ...nodes] }) && ledBefore(scene, [leader]),
+  ),
   claim('repeated-link-cut', (scene, { count }) => endsWith(scene, 'cut', count)),
   claim('repeated-link-healed', (scene, { count }) => endsWith(scene, 'heal', count)),
   claim('repeated-message-dropped', (scene, { count }) => endsWith(scene, 'drop', count)),

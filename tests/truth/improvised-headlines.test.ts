@@ -36,7 +36,7 @@ function expectedFor(click: SimulationCommand): Expected {
     restart: ['user-restarted'],
     'time-out': ['servers-timed-out'],
     transfer: ['handover-began'],
-    partition: ['user-cut-off', 'user-cut-off-leader'],
+    partition: ['user-cut-off', 'user-cut-off-leader', 'user-cut-off-with-leader'],
     'heal-all': ['you-healed-network'],
   };
   return { keys: keys[click.do]!, name };

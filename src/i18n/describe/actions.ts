@@ -49,7 +49,11 @@ function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: stri
   const [nodes = [], rest = []] = groups.toSorted((a, b) => a.length - b.length);
   if (by !== 'you' || groups.length > 2 || nodes.length === rest.length)
     return phrase('after-partition');
-  return phrase(leader === null ? 'user-cut-off' : 'user-cut-off-leader', { nodes });
+  if (leader === null || !nodes.includes(leader)) return phrase('user-cut-off', { nodes });
+  const others = nodes.filter((node) => node !== leader);
+  return others.length === 0
+    ? phrase('user-cut-off-leader', { nodes })
+    : phrase('user-cut-off-with-leader', { leader, nodes: others });
 }
 
 function requestPhrase({ command }: NonNullable<LatestAction['request']>, count: number) {

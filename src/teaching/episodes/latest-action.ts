@@ -17,7 +17,7 @@ export interface LatestAction extends TimedFact {
   readonly repeats: readonly TimedFact[];
   /** The facts that followed it, the oldest first. */
   readonly since: readonly TimedFact[];
-  /** The leader that the action crashed, paused or cut off, if it did nothing else. */
+  /** The leader that the action crashed, paused or left in a minority, if it is a single action. */
   readonly leader: NodeId | null;
   /**
    * The client's request, or null for other actions. `key` is null for a write, and `takenBy` is null until a leader
@@ -145,8 +145,11 @@ function repeatsOf(moment: Moment, action: TimedFact): readonly TimedFact[] {
 
 function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
   const leader = findLeader(world)?.node;
-  if (fact.kind === 'partitioned')
-    return fact.groups.find((group) => group.join() === leader?.id)?.[0] ?? null;
+  if (fact.kind === 'partitioned') {
+    const group = fact.groups.find((nodes) => nodes.some((id) => id === leader?.id));
+    if (leader === undefined || group === undefined) return null;
+    return group.length === 1 || 2 * group.length < world.servers.length ? leader.id : null;
+  }
   if (fact.kind === 'frozen') return fact.node === leader?.id ? fact.node : null;
   if (fact.kind !== 'killed') return null;
   const lane = timeline.lanes[world.servers.findIndex(({ id }) => id === fact.node)];

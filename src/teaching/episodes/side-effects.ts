@@ -203,7 +203,10 @@ function findDeletionsOfRepair(
     outcomes.repairs.flatMap(({ deletions }) => deletions),
     ...repairsSince(outcomes, event - 1).map(({ deletions }) => deletions),
   ];
-  return repairs.find((deletions) => deletions.includes(deletion)) ?? [deletion];
+  // A replay may reuse an equal fact, so facts are compared by value.
+  const isSame = ({ node, from, ownTerm }: typeof deletion): boolean =>
+    node === deletion.node && from === deletion.from && ownTerm === deletion.ownTerm;
+  return repairs.find((deletions) => deletions.some(isSame)) ?? [deletion];
 }
 
 function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readonly Deletion[] {

@@ -53,6 +53,14 @@ describe('An election', () => {
     ]);
   });
 
+  it('is not split if the other votes were cast before the run began', () => {
+    const voted = { currentTerm: 2, votedFor: 'S2', log: [] };
+    const disks = [{ currentTerm: 1, votedFor: null, log: [] }, voted, voted];
+    expect([...playWithLeader([], { disks }).outcomes.list]).toMatchObject([
+      { kind: 'lost-election', candidate: 'S1', reason: 'already-voted' },
+    ]);
+  });
+
   it('has only the win as its outcome if a rival wins', () => {
     const moment = playWithLeader([timeOut('S2'), 1, timeOut('S3'), 50]);
     expect(kindsOf(moment)).toEqual(['step-down', 'won-election']);

@@ -35,14 +35,15 @@ describe('The latest action', () => {
     ['cuts off the leader', [isolate('S1')], 'S1'],
     ['crashes a follower', [crash('S2')], null],
     ['freezes a follower', [{ do: 'freeze', node: 'S2' }], null],
-    ['cuts off the leader with a follower', [isolate('S1', 'S2')], null],
+    ['cuts off the leader with a follower', [isolate('S1', 'S2')], 'S1'],
+    ['cuts off two followers', [isolate('S2', 'S3')], null],
     ['crashes the leader and a follower', [crash('S2'), crash('S1')], null],
     [
       'crashes a leader that has been replaced',
       [isolate('S1'), timeOut('S2'), 50, crash('S1')],
       null,
     ],
-  ])('names the leader only if it hit just the leader: it %s', (_, moves, leader) => {
+  ])('names the leader only if a single action hit it: it %s', (_, moves, leader) => {
     expect(actionOf(...moves)?.leader).toBe(leader);
   });
 

@@ -60,13 +60,14 @@ function closeFailedElections(
     const { candidate, term } = election;
     const loss = lossOf(election, context, now);
     const termVotes = findTermVotes(votes, term);
-    const isContest = loss.reason === 'already-voted' && termVotes?.leader === null;
+    const candidates = [...new Set(termVotes?.ballots.map((one) => one.candidate))].toSorted();
+    const isContest =
+      loss.reason === 'already-voted' && termVotes?.leader === null && candidates.length > 1;
     // If the votes went to a rival, it is not a split vote for as long as that rival can still win.
     if (isContest && undecided.some((one) => one.term === term && !one.isPreVote)) return true;
-    if (isContest) {
-      const candidates = [...new Set(termVotes.ballots.map((one) => one.candidate))].toSorted();
+    if (isContest)
       outcomes.set(`term ${term}`, { kind: 'split-election', ...now, term, candidates });
-    } else outcomes.set(candidate, loss);
+    else outcomes.set(candidate, loss);
     return false;
   });
   return {

@@ -19,6 +19,7 @@ export const enActionHeadlines = {
   'after-partition': 'The network is partitioned.',
   'user-cut-off': 'You cut off {nodes}.',
   'user-cut-off-leader': 'You cut off the leader, {nodes}.',
+  'user-cut-off-with-leader': 'You cut off the leader, {leader}, with {nodes}.',
   'repeated-link-cut': 'You cut {count} links.',
   'repeated-link-healed': 'You healed {count} links.',
   'repeated-message-dropped': 'You dropped {count} messages.',

@@ -19,6 +19,7 @@ export const zhActionHeadlines = {
   'after-partition': '网络已分区。',
   'user-cut-off': '你隔离了 {nodes}。',
   'user-cut-off-leader': '你隔离了领导者 {nodes}。',
+  'user-cut-off-with-leader': '你隔离了领导者 {leader} 和 {nodes}。',
   'repeated-link-cut': '你切断了 {count} 条链路。',
   'repeated-link-healed': '你恢复了 {count} 条链路。',
   'repeated-message-dropped': '你丢弃了 {count} 条消息。',
