@@ -15,6 +15,12 @@ const request = (command: string, to = 'leader'): SimulationCommand => ({
 });
 const partition = (...groups: string[][]): SimulationCommand => ({ do: 'partition', groups });
 
+/** A command for one server. */
+export const on = (
+  action: 'kill' | 'restart' | 'wipe' | 'freeze' | 'thaw' | 'time-out',
+  node: string,
+): SimulationCommand => ({ do: action, node });
+
 /** A solution for every challenge with the stated number of steps. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
   'two-leaders': { steps: [[270, partition(['S3'])]], by: 900 },
@@ -86,13 +92,53 @@ export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
     steps: [[80, { do: 'reconfigure', voters: ['S4', 'S5'], learners: [] }]],
     by: 500,
   },
+  'crash-the-most': {
+    steps: [
+      [300, on('kill', 'S4')],
+      [300, on('kill', 'S5')],
+      [300, request('SET x = 2')],
+    ],
+    by: 500,
+  },
+  'split-in-two': {
+    steps: [
+      [1, on('kill', 'S3')],
+      [1, on('time-out', 'S1')],
+      [1, on('time-out', 'S2')],
+    ],
+    by: 200,
+  },
+  'stored-not-applied': {
+    steps: [
+      [80, request('SET x = 1')],
+      [100, on('kill', 'S2')],
+    ],
+    by: 400,
+  },
+  'leader-without-write': {
+    steps: [
+      [1, on('restart', 'S5')],
+      [1, on('time-out', 'S3')],
+    ],
+    by: 200,
+  },
+  'delete-two': {
+    steps: [
+      [1, on('time-out', 'S2')],
+      [200, request('SET x = 1')],
+    ],
+    by: 400,
+  },
+  'forgotten-vote': {
+    steps: [
+      [105, on('kill', 'S1')],
+      [105, on('restart', 'S1')],
+      [105, on('restart', 'S2')],
+      [105, on('time-out', 'S2')],
+    ],
+    by: 300,
+  },
 };
-
-/** A command for one server. */
-export const on = (
-  action: 'kill' | 'restart' | 'wipe' | 'freeze' | 'thaw' | 'time-out',
-  node: string,
-): SimulationCommand => ({ do: action, node });
 
 /** A solution for every challenge that uses other means. */
 export const OTHER_CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
@@ -200,5 +246,58 @@ export const OTHER_CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>
       [190, on('time-out', 'S2')],
     ],
     by: 600,
+  },
+  'crash-the-most': {
+    steps: [
+      [300, on('kill', 'S2')],
+      [300, on('kill', 'S3')],
+      [300, on('kill', 'S4')],
+      [300, request('SET x = 2')],
+      [400, on('restart', 'S2')],
+    ],
+    by: 700,
+  },
+  'split-in-two': {
+    steps: [
+      [1, on('time-out', 'S2')],
+      [1, on('time-out', 'S3')],
+      [1, on('freeze', 'S1')],
+      [50, on('kill', 'S1')],
+    ],
+    by: 200,
+  },
+  'stored-not-applied': {
+    steps: [
+      [80, request('SET x = 1')],
+      [85, on('kill', 'S1')],
+      [150, on('time-out', 'S2')],
+      [250, request('SET x = 2')],
+    ],
+    by: 600,
+  },
+  'leader-without-write': {
+    steps: [
+      [1, on('time-out', 'S3')],
+      [100, on('restart', 'S5')],
+    ],
+    by: 400,
+  },
+  'delete-two': {
+    steps: [
+      [1, on('time-out', 'S2')],
+      [200, on('time-out', 'S4')],
+      [400, request('SET x = 1')],
+    ],
+    by: 600,
+  },
+  'forgotten-vote': {
+    steps: [
+      [105, cut('S1', 'S2')],
+      [105, on('kill', 'S3')],
+      [105, on('restart', 'S3')],
+      [105, on('restart', 'S2')],
+      [105, on('time-out', 'S2')],
+    ],
+    by: 300,
   },
 };

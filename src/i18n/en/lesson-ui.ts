@@ -10,6 +10,7 @@ export const enLessonUi = {
   replay: 'Replay',
   experiment: 'Experiment',
   index: 'index',
+  yourTurn: 'Your turn',
   toNext: 'Next lesson',
   secondPart: 'Open part 2',
   toList: 'All lessons',

@@ -383,6 +383,36 @@ export const enScenarios = {
       goal: 'Here the leader switches directly to the new set of members. Use a membership change to get two leaders in one term, without wiping a disk.',
       hint: 'Let the change reach two new members, but keep it from two old ones. Then get each side to hold an election. If another property breaks first, keep going.',
     },
+    'crash-the-most': {
+      title: 'Down, but still writing',
+      goal: 'Get a write confirmed while at least two of the five servers are down.',
+      hint: 'S1 needs more than half of all five servers, counting itself. Crash the servers that it can do without, and then write.',
+    },
+    'split-in-two': {
+      title: 'Two candidates, no winner',
+      goal: 'Make an election end without a leader. It must have exactly two candidates.',
+      hint: 'Each candidate votes for itself, so the third server decides. Crash it, and start two elections before any request arrives.',
+    },
+    'stored-not-applied': {
+      title: 'Stored, but not applied',
+      goal: 'Crash a server that has stored the first write, but not applied it. Then get two servers to apply that write.',
+      hint: 'A follower stores an entry first, and applies it only after a later heartbeat. Crash one follower in between.',
+    },
+    'leader-without-write': {
+      title: 'A leader without the write',
+      goal: 'S1 stored x = 2, copied it to S2, and crashed. S5 is down, too. Get a leader elected that does not have x = 2.',
+      hint: 'S2 votes for no log that is behind its own, so you need all three servers that lack x = 2. Which of them would the other two vote for?',
+    },
+    'delete-two': {
+      title: 'Exactly two entries',
+      goal: 'There is no leader, and the logs differ. Make S1 delete exactly two entries at once.',
+      hint: 'Elect a server whose log matches S1’s up to index 2. S1 deletes nothing until that leader sends it a different entry 3.',
+    },
+    'forgotten-vote': {
+      title: 'A forgotten vote',
+      goal: 'Here servers do not save their votes to disk. S1 won term 1 while S2 was down. Get a second leader elected in term 1, without wiping a disk.',
+      hint: 'Only S2 can still run in term 1, so it must not hear a heartbeat. Crash S1 before you restart S2. S2 then needs a voter that has crashed and restarted.',
+    },
   } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,
 
   card: {

@@ -9,6 +9,7 @@ export const zhLessonUi: LessonWords = {
   replay: '重播',
   experiment: '动手试试',
   index: '索引',
+  yourTurn: '轮到你了',
   toNext: '下一课',
   secondPart: '打开下半部分',
   toList: '全部课程',

@@ -1,8 +1,9 @@
 import type { Moment } from '../../core/history/moment.js';
 import { countBallotsByCandidate } from '../../core/history/split-vote.js';
 import type { TermVotes } from '../../core/history/vote-history.js';
-import { roleOf, type Entry } from '../../core/raft/node.js';
+import { roleOf, type Entry, type NodeId } from '../../core/raft/node.js';
 import { findServer, rulesOf, type World } from '../../core/simulation/world.js';
+import { FACT_COUNTER_PREDICATES } from './claim.js';
 import type { Goal, GoalInCode } from './expectation.js';
 import { expectationsFromMetadata } from './load-scenario.js';
 import type { RunDescription } from './run-description.js';
@@ -45,7 +46,58 @@ export const CHALLENGE_GOALS: Readonly<Record<ChallengeName, readonly Goal[]>> =
     { next: true, changes: [1, Infinity] },
     { next: true, violation: 'election-safety' },
   ],
+  'crash-the-most': inOrder(
+    ({ world }) =>
+      world.event.facts.some(FACT_COUNTER_PREDICATES.acknowledged) && countCrashed(world) >= 2,
+  ),
+  'split-in-two': inOrder(hasSplitBetweenTwo),
+  'stored-not-applied': inOrder(
+    crashesBeforeApplying,
+    ({ world }) => world.servers.filter(({ node }) => node.lastApplied > 0).length >= 2,
+  ),
+  'leader-without-write': inOrder(({ world }) =>
+    world.servers.some(
+      ({ node }) =>
+        roleOf(node) === 'leader' && ![...node.log].some(({ command }) => command === 'SET x = 2'),
+    ),
+  ),
+  'delete-two': inOrder(({ world }) => countDeletedEntries(world, 'S1') === 2),
+  'forgotten-vote': inOrder(({ world }) =>
+    world.servers.some(
+      ({ id, node }) => id !== 'S1' && roleOf(node) === 'leader' && node.currentTerm === 1,
+    ),
+  ),
 };
+
+export const countCrashed = ({ servers }: World): number =>
+  servers.filter(({ status }) => status === 'down').length;
+
+/** Returns the number of entries that a server deleted in the last event, because they conflicted with a leader's. */
+export function countDeletedEntries({ event }: World, id: NodeId): number {
+  const deletion = event.facts.find((fact) => fact.kind === 'entries-deleted');
+  return deletion?.node === id ? deletion.to - deletion.from + 1 : 0;
+}
+
+/** True if the event crashes a server that has stored its first entry, but not applied it. */
+function crashesBeforeApplying({ world }: Moment, before: Moment): boolean {
+  return before.world.servers.some(
+    ({ id, status, node }) =>
+      status !== 'down' &&
+      node.log.has(1) &&
+      node.lastApplied === 0 &&
+      findServer(world, id)?.status === 'down',
+  );
+}
+
+/** True if exactly two candidates have split a vote, and their requests have arrived. */
+function hasSplitBetweenTwo({ votes, world }: Moment): boolean {
+  if (world.exchanges.some(({ path, phase }) => path === '/request_vote' && phase === 'request'))
+    return false;
+  return [...votes].some(
+    (election) =>
+      countBallotsByCandidate(election.ballots).size === 2 && hasEndedSplit(election, world),
+  );
+}
 
 function termsOfLeaders({ servers }: World): readonly number[] {
   return servers
@@ -53,7 +105,7 @@ function termsOfLeaders({ servers }: World): readonly number[] {
     .map(({ node }) => node.currentTerm);
 }
 
-function countLogsWith({ servers }: World, isWanted: (entry: Entry) => boolean): number {
+export function countLogsWith({ servers }: World, isWanted: (entry: Entry) => boolean): number {
   return servers.filter(({ node }) => [...node.log].some(isWanted)).length;
 }
 

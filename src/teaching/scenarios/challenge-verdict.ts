@@ -23,6 +23,7 @@ const NEEDS_INTACT_DISKS: ReadonlySet<ChallengeName> = new Set([
   'missing-entry',
   'two-answers',
   'change-the-members',
+  'forgotten-vote',
 ]);
 
 const MAX_STEPS: Readonly<Partial<Record<ChallengeName, number>>> = { 'two-in-one-term': 5 };

@@ -127,11 +127,19 @@ const VERSION_2_SCENARIO_NAMES: readonly string[] = [
 
 const VERSION_3_SCENARIO_NAMES: readonly ScenarioName[] = ['catch-up'];
 
+const VERSION_4_SCENARIO_NAMES: readonly ScenarioName[] = [
+  'crash-after-reply',
+  'follower-read',
+  'four-indexes',
+  'leader-leaves',
+];
+
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
 function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
-  return VERSION_3_SCENARIO_NAMES.includes(name) ? 3 : 4;
+  if (VERSION_3_SCENARIO_NAMES.includes(name)) return 3;
+  return VERSION_4_SCENARIO_NAMES.includes(name) ? 4 : 10;
 }
 
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];

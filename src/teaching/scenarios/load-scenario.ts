@@ -4,11 +4,17 @@ import { parseScenario, type ScenarioDocument } from './scenario-document.js';
 import type { Expectation } from './expectation.js';
 import { CAPABILITY_SCENARIO_FILES } from './capability-scenario-files.js';
 import changeTheMembers from './challenges/change-the-members.json';
+import crashTheMost from './challenges/crash-the-most.json';
+import deleteTwo from './challenges/delete-two.json';
+import forgottenVote from './challenges/forgotten-vote.json';
+import leaderWithoutWrite from './challenges/leader-without-write.json';
 import lostAndFound from './challenges/lost-and-found.json';
 import lostWrite from './challenges/lost-write.json';
 import makeFigure8 from './challenges/make-figure-8.json';
 import missingEntry from './challenges/missing-entry.json';
 import ownFault from './challenges/own-fault.json';
+import splitInTwo from './challenges/split-in-two.json';
+import storedNotApplied from './challenges/stored-not-applied.json';
 import termTen from './challenges/term-ten.json';
 import threeSplits from './challenges/three-splits.json';
 import twoAnswers from './challenges/two-answers.json';
@@ -109,6 +115,12 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'missing-entry': missingEntry,
   'two-answers': twoAnswers,
   'change-the-members': changeTheMembers,
+  'crash-the-most': crashTheMost,
+  'split-in-two': splitInTwo,
+  'stored-not-applied': storedNotApplied,
+  'leader-without-write': leaderWithoutWrite,
+  'delete-two': deleteTwo,
+  'forgotten-vote': forgottenVote,
 };
 
 export function loadScenario(name: ScenarioName): ScenarioDocument {

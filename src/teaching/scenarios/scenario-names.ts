@@ -1,4 +1,5 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
+import type { LessonName } from './lesson-loaders.js';
 
 /**
  * A copy of `CAPABILITY_NAMES`. Importing the original would add the code of all capabilities to the initial bundle.
@@ -93,7 +94,27 @@ export const FEWEST_STEPS_BY_CHALLENGE = {
   'missing-entry': 2,
   'two-answers': 5,
   'change-the-members': 1,
+  'crash-the-most': 3,
+  'split-in-two': 3,
+  'stored-not-applied': 2,
+  'leader-without-write': 2,
+  'delete-two': 2,
+  'forgotten-vote': 4,
 } as const;
+
+/** The challenge that a lesson offers as its goal, after the closing question. */
+export const GOAL_BY_LESSON = {
+  majority: 'crash-the-most',
+  leader: 'split-in-two',
+  write: 'stored-not-applied',
+  'leader-dies': 'leader-without-write',
+  'two-leaders': 'lost-write',
+  'five-logs': 'delete-two',
+  disk: 'forgotten-vote',
+  'own-term': 'make-figure-8',
+} as const satisfies Partial<Record<LessonName, ChallengeName>>;
+
+export type LessonGoalName = (typeof GOAL_BY_LESSON)[keyof typeof GOAL_BY_LESSON];
 
 export type ScenarioTopic = keyof typeof SCENARIOS_BY_TOPIC;
 export type ChallengeName = keyof typeof FEWEST_STEPS_BY_CHALLENGE;

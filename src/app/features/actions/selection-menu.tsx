@@ -76,7 +76,7 @@ function Menu({ selection, dismiss }: MenuProps) {
           {selection.id}
         </b>
       )}
-      {kind === 'node' && <ServerActionButtons id={selection.id} onDone={finish} />}
+      {kind === 'node' && <ServerButtons id={selection.id} onDone={finish} />}
       {kind === 'node' && <LinkPicker id={selection.id} />}
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={finish} />}
       {kind === 'message' &&
@@ -94,6 +94,36 @@ function Menu({ selection, dismiss }: MenuProps) {
         <InspectButton onDone={dismiss} />
       )}
     </div>
+  );
+}
+
+/** A server's actions, or those that the active tool offers instead. */
+function ServerButtons({
+  id,
+  onDone,
+}: {
+  readonly id: NodeId;
+  readonly onDone: () => void;
+}): Markup {
+  const actionsOfServer = useAppState(({ tool }) => tool?.actionsOfServer);
+  if (actionsOfServer === undefined) return <ServerActionButtons id={id} onDone={onDone} />;
+  return (
+    <>
+      {actionsOfServer(id).map(({ label, isPossible, perform }) => (
+        <button
+          key={label}
+          type="button"
+          className="wide"
+          disabled={!isPossible}
+          onClick={() => {
+            perform();
+            onDone();
+          }}
+        >
+          {label}
+        </button>
+      ))}
+    </>
   );
 }
 

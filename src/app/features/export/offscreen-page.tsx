@@ -164,8 +164,8 @@ function copyRun(
   copy.store.setState({ selection, causalChain, viewpoint, view, logView });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
-    const { name, lessonProgress, shownTexts } = tool;
-    copy.store.setState({ tool: { name, lessonProgress, shownTexts }, tab, modeStack });
+    const { name, lessonProgress, shownTexts, goal } = tool;
+    copy.store.setState({ tool: { name, lessonProgress, shownTexts, goal }, tab, modeStack });
   }
   const logSheet = visibleLogSheet(raftarium.store.getState());
   if (logSheet !== null) copy.showLogSheet(logSheet);

@@ -1,15 +1,15 @@
 import { ArrowLeft, ArrowRight, Pause, Play, RotateCcw } from 'lucide-react';
-import { Suspense, use } from 'react';
+import { Suspense } from 'react';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useTogglePlayback } from '../playback/use-toggle-playback.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import { continueOrRestartLesson, resumeLesson } from './open-lesson.js';
+import { resumeLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
-import { lessonIdOf } from './progress-storage.js';
-import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from './syllabus.js';
+import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { NextLessonButton } from './next-lesson-button.js';
 import {
   answerLessonQuestion,
   canGoToPreviousStep,
@@ -22,7 +22,7 @@ import {
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
-import { isOnLectureDetour, presentedLecture } from '../../store/modes/lecture-item.js';
+import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
 
 /** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
 export function LessonControls({
@@ -126,11 +126,7 @@ function ForwardButton({
     );
   const isComplete = phase === 'complete';
   if (isComplete && progress.step === countLessonSteps(lesson) - 1)
-    return (
-      <Suspense>
-        <NextLessonButton runDescription={runDescription} />
-      </Suspense>
-    );
+    return <LessonEndButtons runDescription={runDescription} />;
   const keepsAnswer = earlierTestAnswer({ lesson, progress, phase }, runDescription) !== undefined;
   return (
     <button
@@ -145,39 +141,26 @@ function ForwardButton({
   );
 }
 
-/**
- * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
- * hidden in a custom lesson outside a lecture, so that students do not leave before they hand in their result.
- */
-function NextLessonButton({ runDescription }: { readonly runDescription: RunDescription }) {
+/** Your turn and Next lesson. Your turn is the prominent one until its goal has been reached. */
+function LessonEndButtons({ runDescription }: Pick<StepProps, 'runDescription'>): Markup {
   const { raftarium } = useApp();
-  const words = useLessonWords();
-  const lecture = useAppState(presentedLecture);
-  const course = use(loadCourseLessons());
-  const next = adjacentLesson(course, runDescription, 1);
-  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
-  if (isCustomLesson && lecture === null) return null;
-  function openNext(): void {
-    if (isOnLectureDetour(raftarium.store.getState())) raftarium.returnToLectureItem();
-    else if (lecture !== null) lecture.stepToItem(1);
-    else if (next === undefined) raftarium.toggleSheet('lessons');
-    else continueOrRestartLesson(raftarium, next);
-  }
-  const courseLabel = next === undefined ? words.toList : words.toNext;
-  const secondPart = lecture && omittedSplitLessonHalf(course, runDescription, lecture.items);
+  const { yourTurn } = useLessonWords();
+  const goal = useAppState(goalOfferedBy);
+  const isGoalOpen = goal !== undefined && !(goal in loadBestChallengeScores());
   return (
     <>
-      {secondPart && (
+      {goal !== undefined && (
         <button
           type="button"
-          onClick={ignoreDoubleClick(() => openLessonStep(raftarium, secondPart, 0))}
+          className={isGoalOpen ? 'your-turn primary' : 'your-turn'}
+          onClick={ignoreDoubleClick(() => void openGoalWhenLoaded(raftarium, goal))}
         >
-          {words.secondPart}
+          {yourTurn}
         </button>
       )}
-      <button type="button" className="primary" onClick={ignoreDoubleClick(openNext)}>
-        {lecture === null ? courseLabel : words.goOn} <ArrowRight size="1em" aria-hidden="true" />
-      </button>
+      <Suspense>
+        <NextLessonButton runDescription={runDescription} isPrimary={!isGoalOpen} />
+      </Suspense>
     </>
   );
 }

@@ -1,8 +1,10 @@
-import type { ReactNode } from 'react';
+import { Suspense, type ReactNode } from 'react';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { lessonGoalOf } from '../../store/state/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
+import { GoalCard } from './goal-loader.js';
 import { LessonCard } from './lesson-card.js';
 import { answerByPress, leaveStepIfItWaits } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
@@ -33,14 +35,15 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const view = useAppState((state) => state.view);
   const logView = useAppState((state) => state.logView);
   const isExperimentOpen = useAppState((state) => state.isExperimentOpen);
-  const picture = pictureOfStep(current);
+  const goal = useAppState((state) => lessonGoalOf(state.tool));
+  const picture = goal && hiddenParts.includes('log') ? 'only-cluster' : pictureOfStep(current);
   const followsStep = current !== null && current.phase !== 'other-branch';
-  const showsTools = !followsStep || isExperimentOpen;
+  const showsTools = !goal && (!followsStep || isExperimentOpen);
   const isCrowded = nodes >= CROWDED_SERVERS;
   const showsDiagrams =
     picture === 'diagrams' && view === 'cluster' && logView === 'logs' && panel === false;
-  const soleDiagram =
-    isCrowded && showsDiagrams && followsStep ? soleDiagramOf(current.step) : undefined;
+  const neededDiagram = followsStep ? soleDiagramOf(current.step) : goal && 'logs';
+  const soleDiagram = isCrowded && showsDiagrams ? neededDiagram : undefined;
   return (
     <main
       className="lesson-page"
@@ -49,6 +52,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
       data-step-picture={picture}
       data-crowded={isCrowded ? '' : undefined}
       data-sole-diagram={soleDiagram}
+      data-goal={goal && ''}
       data-view={view}
       data-log-view={logView}
       data-unexplained={hiddenParts}
@@ -56,18 +60,24 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
       data-has-panel={panel !== false}
       data-can-hide-panel=""
     >
-      <LessonCard headline={headline}>
-        {followsStep && showsRun(picture) && !hiddenParts.includes('acts') && (
-          <button
-            type="button"
-            className="plain experiment"
-            aria-expanded={showsTools}
-            onClick={() => raftarium.setExperimentOpen(!isExperimentOpen)}
-          >
-            {words.experiment}
-          </button>
-        )}
-      </LessonCard>
+      {goal ? (
+        <Suspense>
+          <GoalCard attempt={goal} headline={headline} />
+        </Suspense>
+      ) : (
+        <LessonCard headline={headline}>
+          {followsStep && showsRun(picture) && !hiddenParts.includes('acts') && (
+            <button
+              type="button"
+              className="plain experiment"
+              aria-expanded={showsTools}
+              onClick={() => raftarium.setExperimentOpen(!isExperimentOpen)}
+            >
+              {words.experiment}
+            </button>
+          )}
+        </LessonCard>
+      )}
       {picture === 'figure' && (
         // Screen readers get the figure within the step's text.
         <div className="step-figure" aria-hidden="true">

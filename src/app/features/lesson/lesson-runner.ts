@@ -17,6 +17,7 @@ import {
 import { findMode } from '../../store/modes/mode-stack.js';
 import { openRunDocument } from '../../store/runs/run-document.js';
 import {
+  lessonGoalOf,
   lessonProgressOf,
   type AppState,
   type AwaitedAction,
@@ -58,11 +59,11 @@ export interface ActiveLessonStep extends LocatedLessonStep {
   readonly hasPlayedOn: boolean;
 }
 
-/** The current step, or null outside a lesson. */
+/** The current step, or null outside a lesson and during its goal. */
 export function activeLessonStep(state: AppState): ActiveLessonStep | null {
   const lesson = state.runDescription?.lesson;
   const progress = lessonProgressOf(state.tool);
-  if (lesson === undefined || progress === undefined) return null;
+  if (lesson === undefined || progress === undefined || lessonGoalOf(state.tool)) return null;
   const located = locateLessonStep(lesson, progress.step);
   const { events } = state.moment.world;
   if (located === null) return null;
@@ -93,7 +94,7 @@ export function openLessonStep(
   const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
   const progress =
     previousDescription?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
-  let path = progress?.path;
+  let path = lessonGoalOf(tool) === undefined ? progress?.path : undefined;
   if (path === undefined || previousDescription?.lesson?.part !== located.part) {
     const problems = openRunDocument(
       raftarium,

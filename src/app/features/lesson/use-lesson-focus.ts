@@ -2,12 +2,13 @@ import { useLayoutEffect } from 'react';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 
 /** Elements that have the focus only by default, or that can no longer be used. */
-const IDLE_FOCUS = `body, main, .lesson-card, .lesson-card [aria-disabled='true']:not(.member-picks *)`;
+const IDLE_FOCUS = `body, main, .lesson-card, .lesson-card [aria-disabled='true']:not(.member-picks *, .goal-moves *)`;
 
 /** Where the focus belongs, in order of preference. */
 const FOCUS_TARGETS = [
   '.lesson-controls .primary',
   '.lesson-card [data-open-question]',
+  '.goal-moves',
   `.lesson-controls .forward[aria-disabled='false']`,
   '.lesson-card',
 ];

@@ -1,7 +1,7 @@
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
-import type { DetourStart, AppState } from '../state/app-state.js';
+import { lessonGoalOf, type DetourStart, type AppState } from '../state/app-state.js';
 import { isOnLectureDetour } from './lecture-item.js';
 
 /**
@@ -47,6 +47,7 @@ export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boole
 export function isScriptedRun(state: AppState): boolean {
   const { presenting, runDescription, liveSource } = state;
   const hasScript = runDescription !== null && !hasChallengeGoal(runDescription);
+  if (lessonGoalOf(state.tool) !== undefined) return false;
   const isImprovised = isFreePlay(state) || (runDescription === null && isOnLectureDetour(state));
   return liveSource === null && !isImprovised && (presenting || hasScript);
 }

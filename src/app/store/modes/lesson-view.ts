@@ -2,17 +2,22 @@ import type { TimedCommand } from '../../../core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
-import { lessonProgressOf, type AppState, type AwaitedAction } from '../state/app-state.js';
+import {
+  lessonGoalOf,
+  lessonProgressOf,
+  type AppState,
+  type AwaitedAction,
+} from '../state/app-state.js';
 import { isOnDetour } from './detour.js';
 
-/** Returns the current lesson step, or undefined outside a lesson and while the learner is on another branch. */
+/** Returns the current lesson step, or undefined outside a lesson, on another branch, and during the lesson's goal. */
 export function currentLessonStep({
   runDescription,
   tool,
   branch,
 }: AppState): LessonStep | undefined {
   const progress = lessonProgressOf(tool);
-  if (progress?.path !== branch.id) return undefined;
+  if (progress?.path !== branch.id || lessonGoalOf(tool) !== undefined) return undefined;
   return runDescription?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
 }
 
@@ -28,13 +33,14 @@ const firesTimer = ({ command }: TimedCommand) => command.do === 'time-out';
 /**
  * Returns whether a lesson's script decides which server times out. The election countdowns would then suggest the
  * wrong server. This applies while a scripted timeout is still to come. If the lesson has lengthened the election
- * timeouts, it also applies after a scripted timeout.
+ * timeouts, it also applies after a scripted timeout, and during a goal, in which the learner starts the elections.
  */
 export function areElectionsScripted(state: AppState): boolean {
   const { lesson } = state.runDescription ?? {};
-  if (lesson === undefined || currentLessonStep(state) === undefined) return false;
   const { agenda, settings } = state.moment.world;
   const areTimeoutsLong = settings.electionTimeout[0] > DEFAULT_SETTINGS.electionTimeout[1];
+  if (lessonGoalOf(state.tool) !== undefined) return areTimeoutsLong;
+  if (lesson === undefined || currentLessonStep(state) === undefined) return false;
   const script = lesson.parts[lesson.part]?.run.origin.agenda ?? [];
   return (areTimeoutsLong ? script : agenda).some(firesTimer);
 }

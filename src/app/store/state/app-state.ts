@@ -13,7 +13,8 @@ import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
-import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { LessonGoalName, ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type {
@@ -78,6 +79,8 @@ export interface LessonTool extends ToolHandlers {
   readonly isStepPlaying?: (state: AppState) => boolean;
   /** Returns the action that the step waits for. Returns null if there is none, and while Experiment is open. */
   readonly awaitedAction?: (state: AppState) => AwaitedAction | null;
+  /** Set while the learner tries the lesson's goal, whose run then replaces the lesson's. */
+  readonly goal?: GoalAttempt | undefined;
 }
 
 /** The action that a lesson's step asks the learner to perform. */
@@ -86,6 +89,20 @@ export interface AwaitedAction {
   /** The names of the links that it cuts. */
   readonly cutLinks: readonly string[];
   readonly hasSameEffectAs: (command: SimulationCommand) => boolean;
+}
+
+export interface GoalAttempt {
+  readonly name: LessonGoalName;
+  /** The latest turn, which may still be playing. */
+  readonly turn: GoalTurn | null;
+  /** The number of the solution's moves that have been shown, or null in the learner's own attempt. */
+  readonly solutionMoves: number | null;
+}
+
+export interface ToolAction {
+  readonly label: string;
+  readonly isPossible: boolean;
+  readonly perform: () => void;
 }
 
 type ToolData =
@@ -97,6 +114,8 @@ type ToolData =
 interface ToolHandlers {
   /** Handles a press on a server, or on its name in the logs. Returns false to let the default action happen. */
   readonly onNodePress?: (id: NodeId) => boolean;
+  /** Returns the actions that replace the usual ones in a server's menu. */
+  readonly actionsOfServer?: (id: NodeId) => readonly ToolAction[];
   /** Handles a press on a log entry or an empty slot. Returns false to let the default action happen. */
   readonly onEntryPress?: (server: NodeId, index: number) => boolean;
   readonly onMessagePress?: (exchange: Exchange) => void;
@@ -472,6 +491,9 @@ export function byHandToolOf(tool: Tool | null): Tool | undefined {
 
 export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined =>
   lessonToolOf(tool)?.lessonProgress;
+
+export const lessonGoalOf = (tool: Tool | null): GoalAttempt | undefined =>
+  lessonToolOf(tool)?.goal;
 
 export const predictionStateOf = (tool: Tool | null): PredictionState | undefined =>
   tool?.name === 'predict' ? tool.prediction : undefined;

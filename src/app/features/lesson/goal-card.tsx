@@ -1,0 +1,190 @@
+import { ArrowLeft, Check, Eye, Lightbulb, RotateCcw } from 'lucide-react';
+import { Suspense, useState, type ReactNode } from 'react';
+import { lessonGoalWords } from '../../../i18n/catalogs/lesson-goals.js';
+import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
+import { commandInSentence } from '../../../i18n/short-command-formats.js';
+import { listTurnNews } from '../../../teaching/scenarios/goal-turn-news.js';
+import { endOfTurn, nextWriteOf, type GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
+import { LESSON_GOALS } from '../../../teaching/scenarios/lesson-goals.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import type { GoalAttempt } from '../../store/state/app-state.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { followNewText } from './follow-new-text.js';
+import { GoalMoves } from './goal-moves.js';
+import { continueSolution, nextSolutionMove, nextWriteLabel, openGoal } from './goal-runner.js';
+import { ignoreDoubleClick } from './ignore-double-click.js';
+import { NextLessonButton } from './next-lesson-button.js';
+import { resumeLesson } from './open-lesson.js';
+import { useLessonFocus } from './use-lesson-focus.js';
+import { useLessonWords } from './words.js';
+import './goal-card.css';
+
+interface Props {
+  readonly attempt: GoalAttempt;
+  /** The page's headline, which is shown only if it reports a problem. */
+  readonly headline: ReactNode;
+}
+
+const scrollIntoView = (element: Element | null): void =>
+  element?.scrollIntoView({ block: 'nearest' });
+
+/** The reading column while a lesson's goal is open: the goal, the last turn, and the moves. */
+export function GoalCard({ attempt, headline }: Props): Markup {
+  const { name, turn, solutionMoves } = attempt;
+  const words = useLocalizedCatalog(lessonGoalWords);
+  const { yourTurn } = useLessonWords();
+  const { card, challengeDescriptions } = useLocalizedCatalog(scenarioWords);
+  const runDescription = useAppState((state) => state.runDescription);
+  const hasHeadline = useAppState((state) => chooseHeadlineKind(state) !== 'lesson');
+  const isTurnOver = useAppState(
+    ({ moment }) => turn !== null && moment.world.events >= endOfTurn(turn).world.events,
+  );
+  const [showsHint, setShowsHint] = useState(false);
+  const text = useAnnouncedRef<HTMLDivElement>();
+  useLessonFocus();
+  if (runDescription === null) return null;
+  const { goal, hint } = { ...challengeDescriptions[name], ...words.goals[name] };
+  const { isStepwise, solution } = LESSON_GOALS[name];
+  const hasEnded = isTurnOver && turn?.outcome != null;
+  return (
+    <section className="lesson-card goal-card" aria-label={yourTurn} tabIndex={-1}>
+      <div className="lesson-text" ref={followNewText}>
+        <div className="stack" ref={text}>
+          <h1>
+            {solutionMoves === null ? yourTurn : words.solutionStep(solutionMoves, solution.length)}
+          </h1>
+          <p className="goal">{withNonBreakingPhrases(goal)}</p>
+          {turn === null ? (
+            <p className="goal-waits">{isStepwise ? words.waitsForPlayOn : words.waits}</p>
+          ) : (
+            // The key makes a turn count as new text even if it reads like the one before.
+            <TurnReport
+              key={turn.moments[0].world.events}
+              attempt={attempt}
+              turn={turn}
+              isOver={isTurnOver}
+            />
+          )}
+          {showsHint && (
+            <p className="goal-hint" ref={scrollIntoView}>
+              <b>{card.hint}</b> {withNonBreakingPhrases(hint)}
+            </p>
+          )}
+          {hasHeadline && headline}
+        </div>
+      </div>
+      {!hasEnded && solutionMoves === null && <GoalMoves attempt={attempt} />}
+      <GoalControls attempt={attempt} hasEnded={hasEnded} runDescription={runDescription}>
+        <button
+          type="button"
+          className="step-playback"
+          aria-expanded={showsHint}
+          onClick={() => setShowsHint(!showsHint)}
+        >
+          <Lightbulb size="1.3em" aria-hidden="true" /> {card.hint}
+        </button>
+      </GoalControls>
+    </section>
+  );
+}
+
+/** The last move, and then what came of it. */
+function TurnReport({
+  attempt,
+  turn,
+  isOver,
+}: Pick<Props, 'attempt'> & { readonly turn: GoalTurn; readonly isOver: boolean }): Markup {
+  const words = useLocalizedCatalog(lessonGoalWords);
+  const { did, fullStop } = useLessonWords();
+  const { gap } = useWords().facts.grammar;
+  const knowsApplying = useAppState((state) => !partsHiddenByLesson(state).includes('commit'));
+  const { move, moments, outcome } = turn;
+  const action = did(words.move(move, commandInSentence(nextWriteOf(moments[0])))) + fullStop;
+  if (!isOver || outcome === null) {
+    const news = listTurnNews(turn).filter(({ kind }) => knowsApplying || kind !== 'applied');
+    // Separate paragraphs are announced separately, so the action is not read twice.
+    return (
+      <div className="seen goal-turn">
+        <p>{withNonBreakingPhrases(action)}</p>
+        {gap}
+        {isOver && <p>{withNonBreakingPhrases(news.map(words.news).join(gap))}</p>}
+      </div>
+    );
+  }
+  const isSolved = outcome.why === 'solved';
+  const success = attempt.solutionMoves === null ? words.solved : words.shown;
+  return (
+    <p className={isSolved ? 'seen goal-reached' : 'seen goal-missed'}>
+      <b>
+        {isSolved && <Check size="1em" strokeWidth={3} aria-hidden="true" />}
+        {isSolved ? success : words.failed}
+      </b>{' '}
+      {withNonBreakingPhrases(isSolved ? words.goals[attempt.name].rule : words.failure(outcome))}
+    </p>
+  );
+}
+
+interface ControlsProps extends Pick<Props, 'attempt'> {
+  readonly hasEnded: boolean;
+  readonly runDescription: RunDescription;
+  /** The button for the hint. */
+  readonly children: ReactNode;
+}
+
+function GoalControls({ attempt, hasEnded, runDescription, children }: ControlsProps): Markup {
+  const { raftarium } = useApp();
+  const words = useLocalizedCatalog(lessonGoalWords);
+  const { back } = useLessonWords();
+  const write = useAppState((state) => nextWriteLabel(attempt, state));
+  const { name, turn } = attempt;
+  const isSolved = hasEnded && turn?.outcome?.why === 'solved';
+  const hasFailed = hasEnded && !isSolved;
+  const solutionMove = nextSolutionMove(attempt);
+  const tryAgain = () => openGoal(raftarium, name);
+  return (
+    <>
+      {solutionMove !== undefined && (
+        <div className="lesson-controls goal-next">
+          <button type="button" className="primary" onClick={() => continueSolution(raftarium)}>
+            {words.move(solutionMove, write)}
+          </button>
+        </div>
+      )}
+      {hasFailed && (
+        <div className="lesson-controls goal-next">
+          <button type="button" className="primary" onClick={ignoreDoubleClick(tryAgain)}>
+            {words.again}
+          </button>
+        </div>
+      )}
+      <div className="lesson-controls">
+        <button
+          type="button"
+          className="step-playback"
+          onClick={() => resumeLesson(raftarium, runDescription)}
+        >
+          <ArrowLeft size="1.3em" aria-hidden="true" /> {back}
+        </button>
+        <button type="button" className="step-playback" disabled={turn === null} onClick={tryAgain}>
+          <RotateCcw size="1.3em" aria-hidden="true" /> {words.reset}
+        </button>
+        {children}
+        <button
+          type="button"
+          className="step-playback"
+          onClick={() => openGoal(raftarium, name, true)}
+        >
+          <Eye size="1.3em" aria-hidden="true" /> {words.solution}
+        </button>
+        <Suspense>
+          <NextLessonButton runDescription={runDescription} isPrimary={isSolved} />
+        </Suspense>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,2 @@
+export { GoalCard } from './goal-card.js';
+export { openGoal } from './goal-runner.js';

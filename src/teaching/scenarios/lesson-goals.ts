@@ -1,0 +1,156 @@
+/*
+ * What a lesson adds to the challenge that is its goal: the moves that it has taught, a solution, and the ways in which
+ * an attempt can fail for good. A failure only has to be final for the moves that are listed here.
+ */
+import type { Moment } from '../../core/history/moment.js';
+import { roleOf, type NodeId } from '../../core/raft/node.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { findLeader, findServer, type World } from '../../core/simulation/world.js';
+import { countCrashed, countDeletedEntries, countLogsWith } from './challenge-goals.js';
+import type { ExpectationStatuses } from './expectation.js';
+import type { LessonGoalName } from './scenario-names.js';
+
+/** One press of a button. A write without a server goes to the leader. */
+export type GoalMove =
+  | { readonly kind: 'crash' | 'restart' | 'elect' | 'cutOff'; readonly server: NodeId }
+  | { readonly kind: 'write'; readonly server?: NodeId }
+  | { readonly kind: 'heal' | 'playOn'; readonly server?: undefined };
+
+/** Why an attempt can no longer succeed. */
+export type GoalFailure =
+  | { readonly why: 'confirmedEarly' | 'deletedTooMany'; readonly count: number }
+  | { readonly why: 'votedForOther'; readonly server: NodeId; readonly candidate: NodeId }
+  | { readonly why: 'crashedTooEarly' | 'keptByMajority'; readonly server: NodeId }
+  | {
+      readonly why:
+        | 'userGaveUp'
+        | 'threeCandidates'
+        | 'twoCrashed'
+        | 'appliedByAll'
+        | 'copiedToOthers'
+        | 'missedTermOne'
+        | 'votersMovedOn'
+        | 'oldEntryCommitted'
+        | 'rivalDeleted'
+        | 'rivalWonEarly';
+    };
+
+interface LessonGoal {
+  readonly moves: readonly GoalMove[];
+  /** Rules out a move that the cluster would allow. */
+  readonly forbids?: (move: GoalMove, moment: Moment) => boolean;
+  /** True if time passes only with the move `playOn`, so that the student can act between two messages. */
+  readonly isStepwise?: true;
+  /** True if a turn lasts long enough for election timers to run out by themselves. */
+  readonly awaitsElections?: true;
+  readonly solution: readonly GoalMove[];
+  readonly findFailure?: (moment: Moment, statuses: ExpectationStatuses) => GoalFailure | null;
+}
+
+const THREE = ['S1', 'S2', 'S3'];
+const FIVE = [...THREE, 'S4', 'S5'];
+
+const on = (
+  kind: 'crash' | 'restart' | 'elect' | 'cutOff' | 'write',
+  ...servers: readonly NodeId[]
+): readonly GoalMove[] => servers.map((server) => ({ kind, server }));
+
+const WRITE: GoalMove = { kind: 'write' };
+const HEAL: GoalMove = { kind: 'heal' };
+const PLAY_ON: GoalMove = { kind: 'playOn' };
+
+const termOf = (world: World, id: NodeId): number => findServer(world, id)?.node.currentTerm ?? 0;
+
+export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
+  'crash-the-most': {
+    moves: [...on('crash', ...FIVE.slice(1)), ...on('restart', ...FIVE.slice(1)), WRITE],
+    // The first write belongs to the challenge's script.
+    forbids: ({ kind }, { calls }) => kind === 'write' && calls.count > 1,
+    solution: [...on('crash', 'S4', 'S5'), WRITE],
+    findFailure({ world }) {
+      const reply = world.event.facts.find((fact) => fact.kind === 'client-answered');
+      if (reply === undefined) return null;
+      return 'index' in reply.answer
+        ? { why: 'confirmedEarly', count: countCrashed(world) }
+        : { why: 'userGaveUp' };
+    },
+  },
+  'split-in-two': {
+    moves: [...on('elect', ...THREE), ...on('crash', ...THREE), PLAY_ON],
+    isStepwise: true,
+    // Each server gets one part in the election of term 1.
+    forbids: ({ server }, { world }) =>
+      server === undefined ? world.exchanges.length === 0 : termOf(world, server) > 0,
+    solution: [...on('crash', 'S3'), ...on('elect', 'S1', 'S2'), PLAY_ON],
+    findFailure({ world }) {
+      for (const { id, node } of world.servers)
+        if (node.votedFor !== null && node.votedFor !== id)
+          return { why: 'votedForOther', server: id, candidate: node.votedFor };
+      if (countCrashed(world) >= 2) return { why: 'twoCrashed' };
+      const areAllCandidates = world.servers.every(({ node }) => roleOf(node) === 'candidate');
+      return areAllCandidates ? { why: 'threeCandidates' } : null;
+    },
+  },
+  'stored-not-applied': {
+    moves: [...on('crash', 'S2', 'S3'), WRITE, PLAY_ON],
+    isStepwise: true,
+    forbids: ({ kind }, { calls }) => kind === (calls.count === 0 ? 'playOn' : 'write'),
+    solution: [WRITE, PLAY_ON, ...on('crash', 'S2'), PLAY_ON, PLAY_ON],
+    findFailure({ world }) {
+      const { servers } = world;
+      const empty = servers.find(({ status, node }) => status === 'down' && !node.log.has(1));
+      if (empty !== undefined) return { why: 'crashedTooEarly', server: empty.id };
+      if (countCrashed(world) >= 2) return { why: 'twoCrashed' };
+      return servers.every(({ node }) => node.lastApplied > 0) ? { why: 'appliedByAll' } : null;
+    },
+  },
+  'leader-without-write': {
+    moves: [...on('elect', ...FIVE), ...on('restart', 'S1', 'S5')],
+    solution: [...on('restart', 'S5'), ...on('elect', 'S3')],
+    findFailure({ world }) {
+      const leader = findLeader(world);
+      const copies = countLogsWith(world, ({ command }) => command === 'SET x = 2');
+      return leader !== null && copies >= 3 ? { why: 'keptByMajority', server: leader.id } : null;
+    },
+  },
+  'lost-write': {
+    moves: [...on('cutOff', ...THREE), ...on('write', ...THREE), HEAL],
+    awaitsElections: true,
+    solution: [...on('cutOff', 'S3'), ...on('write', 'S3', 'S2'), HEAL],
+  },
+  'delete-two': {
+    moves: [...on('elect', ...FIVE), WRITE],
+    solution: [...on('elect', 'S2'), WRITE],
+    findFailure({ world }) {
+      const count = countDeletedEntries(world, 'S1');
+      if (count > 0) return { why: 'deletedTooMany', count };
+      const copies = countLogsWith(world, ({ command }) => command === 'SET d = 1');
+      return copies === FIVE.length ? { why: 'copiedToOthers' } : null;
+    },
+  },
+  'forgotten-vote': {
+    moves: [...on('crash', ...THREE), ...on('restart', ...THREE), ...on('elect', ...THREE)],
+    solution: [...on('crash', 'S1'), ...on('restart', 'S1', 'S2'), ...on('elect', 'S2')],
+    findFailure({ world }) {
+      if (!world.servers.some(canStillRunInTermOne)) return { why: 'missedTermOne' };
+      return termOf(world, 'S1') > 1 && termOf(world, 'S3') > 1 ? { why: 'votersMovedOn' } : null;
+    },
+  },
+  'make-figure-8': {
+    moves: [...on('cutOff', ...FIVE), ...on('elect', ...FIVE), HEAL, WRITE],
+    solution: [...on('cutOff', 'S5'), ...on('elect', 'S1', 'S5', 'S5'), HEAL],
+    findFailure({ world }, [spread]) {
+      const isCommitted = world.servers.some(
+        ({ node }) => node.commitIndex >= 2 && node.log.at(2).term === 2,
+      );
+      if (isCommitted) return { why: 'oldEntryCommitted' };
+      const rivals = countLogsWith(world, ({ term }) => term === 3);
+      if (rivals === 0) return { why: 'rivalDeleted' };
+      return rivals >= 3 && spread?.is !== 'met' ? { why: 'rivalWonEarly' } : null;
+    },
+  },
+};
+
+const canStillRunInTermOne = ({ status, node }: RaftServer): boolean =>
+  node.currentTerm === 0 ||
+  (node.currentTerm === 1 && status === 'up' && roleOf(node) === 'candidate');
