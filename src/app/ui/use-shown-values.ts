@@ -1,7 +1,9 @@
-import { shownValuesOf } from '../../core/history/placeholder-command.js';
+import { shownValuesOf, type InitialDisks } from '../../core/history/placeholder-command.js';
 import type { KvState } from '../../core/kv/machine.js';
-import { useApp } from './app-context.js';
+import { useAppState } from './app-context.js';
+
+export const useInitialDisks = (): InitialDisks => useAppState(({ moment }) => moment.initialDisks);
 
 /** The keys and values to display for a state machine of the open run. */
 export const useShownValues = (machine: KvState): [string, string][] =>
-  shownValuesOf(machine, useApp().raftarium.run().origin);
+  shownValuesOf(machine, useInitialDisks());

@@ -31,6 +31,7 @@ import {
 } from './client-calls.js';
 import { changesAnyServer } from './news.js';
 import { NO_OUTCOMES, updateOutcomes, type RunOutcomes } from './outcomes/run-outcomes.js';
+import type { InitialDisks } from './placeholder-command.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -52,6 +53,7 @@ export interface Moment {
   readonly world: World;
   /** True in a run that began with real servers. Their settings and timers are partly estimated. */
   readonly isObserved: boolean;
+  readonly initialDisks: InitialDisks;
   readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
   readonly commits: CommitHistory;
@@ -82,6 +84,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
   return {
     world,
     isObserved: false,
+    initialDisks: disks ?? [],
     safety: initialSafetyState(world, disks),
     votes: initialVoteHistory(world),
     commits: initialCommitHistory(world),
@@ -178,6 +181,7 @@ export function momentFromWorldAndSafety(
   return {
     world,
     isObserved: moment.isObserved,
+    initialDisks: moment.initialDisks,
     safety,
     votes,
     commits,

@@ -39,6 +39,7 @@ import { findRecentReads, type RecentRead } from './recent-reads.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
+import type { InitialDisks } from '../../core/history/placeholder-command.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
@@ -68,6 +69,7 @@ export interface EpisodeReport {
   readonly settingsCause: SettingCausingElections | null;
   readonly electionCause: ElectionCause | null;
   readonly disagreement: ClientDisagreement | null;
+  readonly initialDisks: InitialDisks;
 }
 
 /**
@@ -99,6 +101,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     sideEffects,
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
+    initialDisks: moment.initialDisks,
     settingsCause: findSettingCausingElections(before),
     electionCause:
       opening?.kind === 'election' && action

@@ -8,16 +8,12 @@ import { followersOf, hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/
 import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, findServer } from '../../core/simulation/world.js';
-import {
-  findEntryRisk,
-  isEntryCommitted,
-  type WorldWithCommitHistory,
-  type EntryRisk,
-} from './entry-status.js';
+import { findEntryRisk, isEntryCommitted, type EntryRisk } from './entry-status.js';
 import { findLeftoverEntries } from './leftover-entries.js';
 import { nodesReachableFrom } from '../../core/simulation/reachable-nodes.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
-import { shownCommandOf } from '../../core/history/placeholder-command.js';
+import { shownEntryOf } from '../../core/history/placeholder-command.js';
+import type { Moment } from '../../core/history/moment.js';
 
 export interface EntryOnServer {
   readonly node: NodeId;
@@ -70,11 +66,7 @@ export type ClickedEntry =
     });
 
 /** Explains the commit status of a node's entry. Returns null if the node has no such entry or is unreachable. */
-export function explainClickedEntry(
-  state: WorldWithCommitHistory,
-  id: NodeId,
-  index: number,
-): ClickedEntry | null {
+export function explainClickedEntry(state: Moment, id: NodeId, index: number): ClickedEntry | null {
   const { world } = state;
   const server = findServer(world, id);
   if (server === undefined || server.status === 'unreachable') return null;
@@ -84,7 +76,7 @@ export function explainClickedEntry(
   const common = {
     node: id,
     index,
-    command: shownCommandOf(entry, index),
+    command: shownEntryOf(entry, index, state.initialDisks).command,
     isCommitted: isEntryCommitted(state, index, entry),
     risk: findEntryRisk(state, index, entry),
   };

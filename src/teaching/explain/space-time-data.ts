@@ -18,7 +18,7 @@ import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import { shownCommandOf } from '../../core/history/placeholder-command.js';
+import { shownEntryOf, shownExchangeOf } from '../../core/history/placeholder-command.js';
 
 /** The reason why an election timer was set. */
 export type TimerResetCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
@@ -135,7 +135,11 @@ export function collectSpaceTimeData(
   }
   const flights = messages
     .flights(branch.tip.world)
-    .filter(({ sentAt, endsAt }) => sentAt <= to && endsAt >= from);
+    .filter(({ sentAt, endsAt }) => sentAt <= to && endsAt >= from)
+    .map((flight) => ({
+      ...flight,
+      exchange: shownExchangeOf(flight.exchange, first.initialDisks),
+    }));
   const traffic = { axis, flights, important, ...lanes.recordedUntil(to) };
   cache.set(branch.tip, { key, traffic });
   return traffic;
@@ -182,14 +186,15 @@ class LaneRecorder {
     this.#recordTimers(world, position);
   }
 
-  recordEvents(before: World, { world, outcomes }: Moment): void {
+  recordEvents(before: World, moment: Moment): void {
+    const { world, outcomes } = moment;
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
     this.#events.push(...[...outcomesSince(outcomes, world.events - 1)].flatMap(toFailureEvents));
-    if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, world));
-    else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, world).slice(-1));
+    if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, moment));
+    else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, moment).slice(-1));
   }
 
   recordedUntil(end: number): Omit<SpaceTimeData, 'axis' | 'flights' | 'important'> {
@@ -254,7 +259,10 @@ function isCatchingUp({ event: { facts } }: World): boolean {
 }
 
 /** Lists the entries that an event has written to the servers' logs. */
-function storedEntries(before: World, after: World): readonly SpaceTimeNodeEvent[] {
+function storedEntries(
+  before: World,
+  { world: after, initialDisks }: Moment,
+): readonly SpaceTimeNodeEvent[] {
   const { time: at, events: event } = after;
   return after.servers.flatMap(({ id: node, node: { log } }, i) => {
     const old = before.servers[i]?.node.log ?? log;
@@ -269,7 +277,7 @@ function storedEntries(before: World, after: World): readonly SpaceTimeNodeEvent
         kind: 'store',
         index,
         term,
-        command: shownCommandOf({ term, command }, index),
+        command: shownEntryOf({ term, command }, index, initialDisks).command,
       });
     }
     return stored;

@@ -180,6 +180,7 @@ it.each([
     const { x } = layOutPanelColumns(
       {
         servers: [{ ...empty, node: { ...empty.node, log } }],
+        initialDisks: [],
         mentioned: [],
         discussed,
         strikes: [],

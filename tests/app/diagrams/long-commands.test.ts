@@ -47,6 +47,7 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     layOutPanelColumns(
       {
         servers,
+        initialDisks: [],
         mentioned,
         discussed: named === undefined ? [] : [named],
         strikes: [],

@@ -48,7 +48,14 @@ it.each([true, false])(
       200,
     ).store.getState();
     const columns = layOutPanelColumns(
-      { servers: moment.world.servers, mentioned: [], discussed: [], strikes, opened: null },
+      {
+        servers: moment.world.servers,
+        initialDisks: [],
+        mentioned: [],
+        discussed: [],
+        strikes,
+        opened: null,
+      },
       { ...layOutRows(isTall ? 20 : 5, 1, 3), width: 34 * EM, em: EM, isPicture: false },
     );
     const [placed] = layOutStruckOutEntries(strike!, logWith('SET x = 3'), {

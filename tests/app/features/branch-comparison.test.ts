@@ -12,5 +12,5 @@ it.each([
   const entries = Array.from({ length }, (_, i) => ({ term: 1, command: `SET x = ${i + 1}` }));
   const snapshot = { lastIncludedIndex: start, lastIncludedTerm: 1, lastConfig: null, data: null };
   const log = Log.of(entries.slice(start), start === 0 ? null : snapshot);
-  expect(formatLog(log, branchesWords.en.compare)).toBe(text);
+  expect(formatLog(log, [], branchesWords.en.compare)).toBe(text);
 });

@@ -6,7 +6,7 @@ import {
 } from '../../../src/app/features/log-questions/edit-question.js';
 import { parseLogSheetHash } from '../../../src/app/features/log-questions/open-log-sheet.js';
 import { formatLogSheetHash } from '../../../src/app/urls/log-sheet-hash.js';
-import { shownCommandOf, shownValuesOf } from '../../../src/core/history/placeholder-command.js';
+import { shownEntryOf, shownValuesOf } from '../../../src/core/history/placeholder-command.js';
 import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import { EMPTY_KV_STATE } from '../../../src/core/kv/machine.js';
 import {
@@ -71,6 +71,10 @@ it('hides the placeholders on a disk, but not similar values that a user wrote',
   const entry = { term: 1, command: 'SET k1 = 1' };
   const disks = [{ currentTerm: 1, votedFor: null, log: [entry] }];
   const machine = EMPTY_KV_STATE.set('k1', '1').set('k2', '1');
-  expect(shownValuesOf(machine, { seed: 1, disks })).toEqual([['k2', '1']]);
-  expect([1, 2].map((index) => shownCommandOf(entry, index))).toEqual(['#1', 'SET k1 = 1']);
+  expect(shownValuesOf(machine, disks)).toEqual([['k2', '1']]);
+  expect([1, 2].map((index) => shownEntryOf(entry, index, disks).command)).toEqual([
+    '#1',
+    'SET k1 = 1',
+  ]);
+  expect(shownEntryOf(entry, 1, []).command).toBe('SET k1 = 1');
 });

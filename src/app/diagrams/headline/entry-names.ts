@@ -1,4 +1,8 @@
-import { isUnnamedEntry } from '../../../core/history/placeholder-command.js';
+import {
+  isUnnamedEntry,
+  shownEntryOf,
+  type InitialDisks,
+} from '../../../core/history/placeholder-command.js';
 import { commandAtIndexPhrase, entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
 
@@ -16,6 +20,7 @@ const entryWrittenAs = (text: string) => ({
 export function withEntryNamedAsInLogCell(
   table: PhraseTemplates,
   item: Phrase,
+  disks: InitialDisks,
   showsCommands: boolean,
   keepsCommand = false,
 ): Phrase {
@@ -24,7 +29,7 @@ export function withEntryNamedAsInLogCell(
   const template = table.texts[item.text] ?? '';
   if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
     return item;
-  const isFromClient = !isUnnamedEntry(entryWrittenAs(command), index);
+  const isFromClient = !isUnnamedEntry(shownEntryOf(entryWrittenAs(command), index, disks), index);
   if (isFromClient && showsCommands) return item;
   if (isFromClient && keepsCommand)
     return { ...item, values: { ...values, command: commandAtIndexPhrase(command, index) } };

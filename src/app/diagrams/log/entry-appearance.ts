@@ -11,7 +11,7 @@ import {
 import { configurationOf } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { createIsSkippedDuplicate } from './skipped-duplicate-entries.js';
-import { shownCommandOf } from '../../../core/history/placeholder-command.js';
+import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 
 /** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface EntryAppearance {
@@ -35,7 +35,7 @@ export function createEntryAppearanceLookup(
   return (index) => {
     const entry = node.log.at(index);
     const { session, configuration } = entry;
-    const command = shownCommandOf(entry, index);
+    const { command } = shownEntryOf(entry, index, moment.initialDisks);
     const text = shortCommand(command);
     const isPlainWords = /^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok;
     if (isPlainWords) {

@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { isUnnamedEntry, shownCommandOf } from '../../../core/history/placeholder-command.js';
+import { isUnnamedEntry, shownEntryOf } from '../../../core/history/placeholder-command.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
@@ -10,6 +10,7 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { layOutCell, type CellLayout, type CellSpace } from './cell-layout.js';
 import type { EntryAppearance } from './entry-appearance.js';
 import { useDiagramLayers } from '../diagram-layers.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 
 export type CellState = keyof Words['log']['states'];
 
@@ -49,10 +50,10 @@ export function LogCell({ node, entry, index, state, room, rivals, appearance }:
   const words = useWords();
   const { raftarium } = useApp();
   const { loadCauses } = useDiagramLayers();
-  const command = shownCommandOf(entry, index);
+  const { command } = shownEntryOf(entry, index, useInitialDisks());
   const text = appearance?.text ?? shortCommand(command);
   const { className, lines } = layOutCell(text, entry.term, room, rivals);
-  const isBareTerm = isUnnamedEntry(entry, index);
+  const isBareTerm = isUnnamedEntry({ command }, index);
   const label = words.log.cell(
     index,
     appearance?.description ?? command,

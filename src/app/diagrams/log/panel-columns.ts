@@ -23,10 +23,12 @@ import {
 import { findImportantLogIndexes } from './log-landmarks.js';
 import type { CellHeight } from './row-layout.js';
 import { cellCommandOf, widthsWithStruckEntry } from './struck-layout.js';
+import { shownEntryOf, type InitialDisks } from '../../../core/history/placeholder-command.js';
 
 /** What the log panel shows. */
 export interface LogPanelContent {
   readonly servers: readonly RaftServer[];
+  readonly initialDisks: InitialDisks;
   /** The indexes that the current event or its causes are about. */
   readonly mentioned: readonly number[];
   /** The indexes of the entries under discussion, the most important first. */
@@ -62,7 +64,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const newest = range(Math.max(0, length - MEASURED_ENTRIES) + 1, length + 1);
   const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
   const textsAt = (index: number) =>
-    [...storedAt(servers, index), ...deletedAt(strikes, index)].map((one) =>
+    [...storedAt(content, index), ...deletedAt(strikes, index)].map((one) =>
       cellCommandOf(one, index),
     );
   const discussed = content.discussed.filter((index) => textsAt(index).some((text) => text !== ''));
@@ -86,7 +88,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
 
   const disputed = indexes.filter((index) => textsAt(index).length > 1);
   const withCommands = newest.filter((index) =>
-    storedAt(servers, index).some(({ command }) => command !== NO_OP_COMMAND),
+    storedAt(content, index).some(({ command }) => command !== NO_OP_COMMAND),
   );
   const featured = [
     ...expanded,
@@ -164,8 +166,10 @@ function widenDiscussed(
 }
 
 /** Returns the different entries that the logs have at an index. */
-function storedAt(servers: readonly RaftServer[], index: number): readonly Entry[] {
-  const entries = servers.flatMap(({ node: { log } }) => (log.has(index) ? [log.at(index)] : []));
+function storedAt({ servers, initialDisks }: LogPanelContent, index: number): readonly Entry[] {
+  const entries = servers.flatMap(({ node: { log } }) =>
+    log.has(index) ? [shownEntryOf(log.at(index), index, initialDisks)] : [],
+  );
   return entries.filter((entry, i) => entries.findIndex((one) => isSameEntry(one, entry)) === i);
 }
 
@@ -175,12 +179,12 @@ const deletedAt = (strikes: readonly DeletionAnnotation[], index: number): reado
   );
 
 function measureColumn(
-  { servers, strikes }: LogPanelContent,
+  content: LogPanelContent,
   index: number,
   height: CellHeight,
   isSideBySide: boolean,
 ): CellWidths {
-  const entries = storedAt(servers, index);
+  const entries = storedAt(content, index);
   const widest = widestOf(
     entries.map((one) => cellWidthsFor(cellCommandOf(one, index), one.term, height)),
   );
@@ -192,7 +196,7 @@ function measureColumn(
     ...(values.size < entries.length && { value: widest.command }),
   };
   if (entries.length > 0 && !isSideBySide) return widestOf([stored]);
-  const withDeleted = deletedAt(strikes, index).map((entry) =>
+  const withDeleted = deletedAt(content.strikes, index).map((entry) =>
     widthsWithStruckEntry(stored, cellCommandOf(entry, index), entries.length > 0),
   );
   return widestOf([stored, ...withDeleted]);

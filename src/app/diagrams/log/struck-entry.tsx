@@ -1,7 +1,6 @@
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
-import { shownCommandOf } from '../../../core/history/placeholder-command.js';
 
 interface Props extends PlacedStruckOutEntry {
   /** True while this deletion is being animated. It is false during later animations in the same row. */
@@ -12,7 +11,7 @@ interface Props extends PlacedStruckOutEntry {
 export function StruckOutEntry({ index, entry, box, form, text, taken, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
-  const label = words.cell(index, shownCommandOf(entry, index), entry.term, words.deleted);
+  const label = words.cell(index, entry.command, entry.term, words.deleted);
   return (
     <div
       className={`struck ${form} ${phase}`}

@@ -1,4 +1,8 @@
-import { isUnnamedEntry } from '../../../core/history/placeholder-command.js';
+import {
+  isUnnamedEntry,
+  shownEntryOf,
+  type InitialDisks,
+} from '../../../core/history/placeholder-command.js';
 import type { Entry, Log } from '../../../core/raft/node.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { DeletionAnnotation } from '../../../teaching/annotations/annotation-types.js';
@@ -61,7 +65,16 @@ function fitLongCommand(
     : undefined;
 }
 
-/** Returns the command in an entry's cell. An entry that was specified only by its term has none. */
+export const shownStrikeOf = (
+  strike: DeletionAnnotation,
+  disks: InitialDisks,
+): DeletionAnnotation => ({
+  ...strike,
+  entry: shownEntryOf(strike.entry, strike.index, disks),
+  following: strike.following.map((entry, i) => shownEntryOf(entry, strike.index + 1 + i, disks)),
+});
+
+/** Returns the command in a shown entry's cell. An entry that was specified only by its term has none. */
 export const cellCommandOf = (entry: Entry, index: number): string =>
   isUnnamedEntry(entry, index) ? '' : shortCommand(entry.command);
 

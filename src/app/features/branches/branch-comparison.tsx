@@ -13,7 +13,7 @@ import type { Words } from '../../../i18n/en/words.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
-import { shownCommandOf } from '../../../core/history/placeholder-command.js';
+import { shownEntryOf, type InitialDisks } from '../../../core/history/placeholder-command.js';
 import './branch-comparison.css';
 
 type CompareWords = BranchesWords['compare'];
@@ -99,7 +99,7 @@ function comparisonRows(
         compareWords.roleIn(words.roles[roleOrStatusOf(server)], server.node.currentTerm),
       ),
       nodeRow(id, 'votedFor', ({ node }) => node.votedFor ?? words.stage.nobody),
-      nodeRow(id, 'log[]', ({ node }) => formatLog(node.log, compareWords)),
+      nodeRow(id, 'log[]', ({ node }) => formatLog(node.log, current.initialDisks, compareWords)),
       nodeRow(id, 'commitIndex', (server) =>
         isServerRunning(server) ? `${server.node.commitIndex}` : '—',
       ),
@@ -107,11 +107,12 @@ function comparisonRows(
   ];
 }
 
-export function formatLog(log: Log, compareWords: CompareWords): string {
+export function formatLog(log: Log, disks: InitialDisks, compareWords: CompareWords): string {
   if (log.length === 0) return compareWords.empty;
   const from = Math.max(log.start, log.length - MAX_ENTRIES_SHOWN) + 1;
   const shown = log
     .slice(from)
-    .map((entry, i) => `${shortCommand(shownCommandOf(entry, from + i))} t${entry.term}`);
+    .map((entry, i) => shownEntryOf(entry, from + i, disks))
+    .map(({ command, term }) => `${shortCommand(command)} t${term}`);
   return `${from > 1 ? '… ' : ''}${shown.join(', ')}`.trimEnd();
 }

@@ -14,6 +14,8 @@ import { deliverMessages } from './deliver-messages.js';
 import { describeCarriedEntries } from './describe-carried-entries.js';
 import { listOrderedChoices } from './ordered-choices.js';
 import { useFaultWords } from './words.js';
+import { shownExchangeOf } from '../../../core/history/placeholder-command.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 
 /** Lists the messages and timers that could come next, so that the user can pick the next event. */
 export function ManualModePanel() {
@@ -84,7 +86,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const verb = describeCarriedEntries(exchange, words) ?? messageVerbPhrase(exchange, pageWords);
   const description = [`${from} → ${to}`, verb, termName].filter(Boolean).join(', ');
   // Omit details that the description already has, such as the term or the kind of message.
-  const { http, meaning } = messageLabelOf(exchange, pageWords);
+  const { http, meaning } = messageLabelOf(shownExchangeOf(exchange, useInitialDisks()), pageWords);
   const details = hasFailed
     ? [http]
     : meaning.split(' · ').filter((part) => !description.includes(part));

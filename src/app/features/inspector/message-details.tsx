@@ -14,7 +14,8 @@ import { useMessageInspectorWords } from './use-exchange-status.js';
 import { ReceiverRuleChecklist, SenderReplyHandling } from './receiver-rule-checklist.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { shownRequestOf } from './shown-request.js';
+import { shownExchangeOf } from '../../../core/history/placeholder-command.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 
 /** One HTTP exchange in full: its JSON, status and times, the receiver's rules, and what happens next. */
 export function MessageDetails({ progress }: ProgressProps): Markup {
@@ -54,7 +55,8 @@ interface ProgressProps {
  * purpose instead.
  */
 function Decision({ progress }: ProgressProps) {
-  const { exchange, status, received } = progress;
+  const { status, received } = progress;
+  const exchange = shownExchangeOf(progress.exchange, useInitialDisks());
   const words = useWordsWithoutBrokenRules();
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
@@ -91,7 +93,9 @@ const comingLossOf = ({ exchange, status }: ExchangeStatus): Fact | null =>
 
 function RequestSection({ progress }: ProgressProps) {
   const words = useMessageInspectorWords();
-  const { exchange, before } = progress;
+  const disks = useInitialDisks();
+  const exchange = shownExchangeOf(progress.exchange, disks);
+  const before = progress.before && shownExchangeOf(progress.before, disks);
   const changes = describeRequestChanges(exchange, before);
   return (
     <section className="group">
@@ -99,7 +103,7 @@ function RequestSection({ progress }: ProgressProps) {
         <code>POST {exchange.path}</code>{' '}
         <span className="note">{formatRequestTimes(exchange, words)}</span>
       </h3>
-      <BodyJson body={shownRequestOf(exchange)} />
+      <BodyJson body={exchange.request} />
       {changes.length > 0 && <p className="note">{words.differs(changes)}</p>}
     </section>
   );

@@ -9,7 +9,8 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useHighlightOnHoverProps, type PointedName } from '../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
-import { shownRequestOf } from './shown-request.js';
+import { shownExchangeOf } from '../../../core/history/placeholder-command.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 
 interface Props {
   readonly progress: ExchangeStatus;
@@ -27,8 +28,9 @@ export function MessageFields({
   isReply,
   isBrief = false,
 }: Props): Markup {
+  const { request } = shownExchangeOf(exchange, useInitialDisks());
   const body: Readonly<Record<string, unknown>> = {
-    ...(isReply ? exchange.reply?.body : shownRequestOf(exchange)),
+    ...(isReply ? exchange.reply?.body : request),
   };
   const checkOf = (name: string): boolean | undefined => {
     if (!isBrief) return (isReply ? heard : received)?.checks[name];

@@ -1,7 +1,6 @@
 import type { Entry } from '../../../core/raft/node.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { shownRequestOf } from './shown-request.js';
 
 type SentRequest = Pick<Exchange, 'path' | 'request'>;
 
@@ -17,8 +16,8 @@ export function describeRequestChanges(
   previous: SentRequest | null,
 ): readonly string[] {
   if (previous?.path !== path) return [];
-  return Object.entries(shownRequestOf(previous)).flatMap(([field, old]: [string, unknown]) => {
-    const current: unknown = Reflect.get(shownRequestOf({ request }), field);
+  return Object.entries(previous.request).flatMap(([field, old]: [string, unknown]) => {
+    const current: unknown = Reflect.get(request, field);
     if (JSON.stringify(old) === JSON.stringify(current)) return [];
     const [before, now] = [abbreviate(field, old), abbreviate(field, current)];
     return before === now ? field : `${field} ${before} → ${now}`;

@@ -12,7 +12,8 @@ import { RowHeading } from '../../diagrams/log/log-row.js';
 import type { LogRowProps } from '../../diagrams/log/log-row-props.js';
 import { MatchAndNextIndexMarkers } from '../../diagrams/log/row-markers.js';
 import { describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
-import { shownCommandOf } from '../../../core/history/placeholder-command.js';
+import { shownEntryOf } from '../../../core/history/placeholder-command.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 import './node-view.css';
 
 interface Props extends LogRowProps {
@@ -78,6 +79,7 @@ function UnknownEntries({
   room,
 }: Pick<Props, 'known' | 'server'> & { readonly column: IndexRange; readonly room: CellSpace }) {
   const words = useNodeViewWords();
+  const disks = useInitialDisks();
   if (reaches !== null && from <= reaches.index) {
     return (
       <span
@@ -98,12 +100,8 @@ function UnknownEntries({
       </span>
     );
   }
-  const { command, term } = node.log.at(from);
-  const { className, lines } = layOutCell(
-    shortCommand(shownCommandOf({ command, term }, from)),
-    term,
-    room,
-  );
+  const { command, term } = shownEntryOf(node.log.at(from), from, disks);
+  const { className, lines } = layOutCell(shortCommand(command), term, room);
   return (
     <span className={`cell stored pale ${className}`} aria-hidden="true">
       <CellText lines={lines} term={term} />

@@ -5,6 +5,7 @@ import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/messages
 import { decidingValuesOf } from '../../../teaching/explain/predictions/deciding-values.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';
+import { shownExchangeOf } from '../../../core/history/placeholder-command.js';
 
 /**
  * Shows Predict's question about a server's next decision as the headline. The second line gives the values that
@@ -20,6 +21,10 @@ export function PredictionHeadline() {
   if (values !== '' || exchange === null)
     return <HeadlineText title={words.ask(pending.question)} why={values} />;
   const [from, to] = senderAndReceiver(exchange);
-  const why = `${from} → ${to}: ${messageVerbPhrase(exchange, pageWords)}, ${messageLabelOf(exchange, pageWords).meaning}`;
+  const { meaning } = messageLabelOf(
+    shownExchangeOf(exchange, pending.moment.initialDisks),
+    pageWords,
+  );
+  const why = `${from} → ${to}: ${messageVerbPhrase(exchange, pageWords)}, ${meaning}`;
   return <HeadlineText title={words.ask(pending.question)} why={why} />;
 }

@@ -19,6 +19,10 @@ import {
   isSameMessage,
   type WorldsAroundStep,
 } from './step-messages.js';
+import {
+  shownExchangeOf,
+  type InitialDisks,
+} from '../../../../core/history/placeholder-command.js';
 
 /** The parts of the page's state that decide which messages are drawn. */
 export interface MessageFilter extends QueueState, MarkedMessages {
@@ -33,6 +37,7 @@ export function listDrawnMessages(
   geometry: StageGeometry,
   world: World,
   filter: MessageFilter,
+  disks: InitialDisks = [],
 ): readonly StageMessage[] {
   const { step, ofHighlight, selected, minFlightMs, travelling } = filter;
   const cause = step && findStepTriggerMessage(step);
@@ -46,7 +51,8 @@ export function listDrawnMessages(
       ? current
       : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
   const partOf = createPartLookup(filter);
-  const messages = stageMessagesOf(geometry, exchanges)
+  const shown = exchanges.map((exchange) => shownExchangeOf(exchange, disks));
+  const messages = stageMessagesOf(geometry, shown)
     .filter(({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs)
     .map((message) => ({ ...message, part: partOf(message.exchange) }));
   return mergeAlikeMessages(messages, travelling ?? selected);

@@ -6,7 +6,6 @@ import { shortenCommand } from '../../../ui/shorten-command.js';
 import { textWidth } from '../../../ui/text-width.js';
 import { hasPositiveReply } from './message-labels.js';
 import type { MessageShapeSize } from './message-shape-geometry.js';
-import { shownCommandOf } from '../../../../core/history/placeholder-command.js';
 
 /** An entry in a message. `x` is its middle. */
 export interface MessageGlyphLogEntry {
@@ -113,8 +112,7 @@ function rowOf(request: AppendEntries, count: number, room: number): MessageGlyp
   const { gap, halfHeight } = ENTRY_PX;
   const shown = request.entries
     .slice(0, count)
-    .map((entry, i) => shownCommandOf(entry, request.prevLogIndex + 1 + i))
-    .map((command, i) => carriedEntry(request, i, commandText(command, room)));
+    .map(({ command }, i) => carriedEntry(request, i, commandText(command, room)));
   const more = count < request.entries.length ? `+${request.entries.length - count}` : '';
   const width = sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (glyphTextWidth(more) || -gap);
   let left = -width / 2;

@@ -5,7 +5,6 @@ import type {
   ExchangeBodiesByPath,
   Exchange,
 } from '../../../../core/simulation/exchange.js';
-import { shownCommandOf } from '../../../../core/history/placeholder-command.js';
 
 /** The two lines beside a message: its HTTP form and its meaning. */
 export interface MessageLabel {
@@ -39,9 +38,7 @@ const WORDING_BY_PATH: {
     request: (words, { entries, term, prevLogIndex }) => {
       const [first, ...more] = entries;
       if (first === undefined) return words.heartbeat(term);
-      const summary =
-        shortCommand(shownCommandOf(first, prevLogIndex + 1)) +
-        (more.length === 0 ? '' : ` +${more.length}`);
+      const summary = shortCommand(first.command) + (more.length === 0 ? '' : ` +${more.length}`);
       return words.entries(summary, prevLogIndex);
     },
     reply: (words, { term, success, matchIndex }, request) => {

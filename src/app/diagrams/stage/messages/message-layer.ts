@@ -1,6 +1,7 @@
 import { select } from 'd3';
 import { consistencyCheckPhrase } from '../../../../i18n/describe/message-labels.js';
 import { formatPhrase } from '../../../../i18n/phrases.js';
+import type { Moment } from '../../../../core/history/moment.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
@@ -82,10 +83,10 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   let label: (MovingMessageLabel & DrawnLabel) | null = null;
   let stillErasers: readonly (() => void)[] = [];
 
-  function syncMessages(world: World, view: MessageLayerState): void {
+  function syncMessages({ world, initialDisks }: Moment, view: MessageLayerState): void {
     const { minFlightMs, selected } = view;
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
-    drawn = listDrawnMessages(geometry, world, view).map((flight) => {
+    drawn = listDrawnMessages(geometry, world, view, initialDisks).map((flight) => {
       const old = previous.get(flight.key);
       if (old === undefined || !looksSame(old.flight, flight))
         return drawMessage(root, trails, flight, options);
@@ -179,7 +180,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     const obstacles = { geometry, texts: view.texts };
     const hasChanged = world !== last?.world || !isSameView(view, last.view);
     const isPaused = view.minFlightMs === 0;
-    if (hasChanged) syncMessages(world, view);
+    if (hasChanged) syncMessages(moment, view);
     if (hasChanged || time !== last?.time || view.travelling !== null) {
       const messages = drawn.map(({ flight }) => flight);
       const progressOf = (message: StageMessage) => {
