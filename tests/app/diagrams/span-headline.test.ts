@@ -18,6 +18,7 @@ import {
   spanPattern,
 } from '../../support/words.js';
 import { choicesOf, playRandomMoves } from '../../truth/spans/random-moves.js';
+import { crash, restart } from '../../support/short-runs.js';
 
 const headlineOf = (page: Raftarium) => currentHeadline(page.store.getState(), en);
 const deliverAll = (page: Raftarium) => deliverMessages(page, choicesOf(page).messages);
@@ -266,8 +267,6 @@ describe('While the clock stands still', () => {
 it('After Deliver all, the title names the refusals that decided an election, and not a vote for it', () => {
   const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
   startManualMode(page);
-  const crash = (node: string) => ({ do: 'kill', node }) as const;
-  const restart = (node: string) => ({ do: 'restart', node }) as const;
   settle(
     page,
     timeOut('S1'),

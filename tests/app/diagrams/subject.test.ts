@@ -39,12 +39,12 @@ async function openStep(name: keyof typeof LESSON_LOADERS, step: number) {
   return page;
 }
 
-describe('A caption', () => {
-  const detailsOf = (nodes: number, inFocus: string[]) =>
-    playWithLeader([crash('S2')], { nodes }).world.servers.map((server) =>
-      chooseCaptionDetail(server, nodes, inFocus),
-    );
+const detailsOf = (nodes: number, inFocus: string[]) =>
+  playWithLeader([crash('S2')], { nodes }).world.servers.map((server) =>
+    chooseCaptionDetail(server, nodes, inFocus),
+  );
 
+describe('A caption', () => {
   it('is complete for each of three servers', () => {
     expect(detailsOf(3, [])).toEqual(['full', 'full', 'full']);
   });
@@ -77,20 +77,20 @@ describe('The timer that will start the next election', () => {
   });
 });
 
-describe('A stopped picture', () => {
-  function drawnAfterWrite(isStopped: boolean) {
-    const { world } = playWithLeader([write(1)], FIVE);
-    const ids = world.servers.map(({ id }) => id);
-    const toS3 = world.exchanges.find(({ from, to }) => from === 'S1' && to === 'S3')!;
-    return listDrawnMessages(layOutStage(ids, { width: 700, height: 400 }, 14), world, {
-      step: null,
-      ofHighlight: [{ exchange: toS3.id, leg: 'request' }],
-      selected: null,
-      minFlightMs: 0,
-      isStopped,
-    });
-  }
+function drawnAfterWrite(isStopped: boolean) {
+  const { world } = playWithLeader([write(1)], FIVE);
+  const ids = world.servers.map(({ id }) => id);
+  const toS3 = world.exchanges.find(({ from, to }) => from === 'S1' && to === 'S3')!;
+  return listDrawnMessages(layOutStage(ids, { width: 700, height: 400 }, 14), world, {
+    step: null,
+    ofHighlight: [{ exchange: toS3.id, leg: 'request' }],
+    selected: null,
+    minFlightMs: 0,
+    isStopped,
+  });
+}
 
+describe('A stopped picture', () => {
   it('shrinks the messages that are not its subject', () => {
     const [stopped, moving] = [drawnAfterWrite(true), drawnAfterWrite(false)];
     const whole = stopped.filter((message) => drawnScaleOf(message) === 1);
@@ -105,16 +105,17 @@ describe('A stopped picture', () => {
   });
 });
 
+function pageWithOldClient() {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  page.dispatch(timeOut('S1'));
+  page.seekBy(100);
+  page.dispatch(write(1));
+  page.dispatch(crash('S1'));
+  page.seekBy(1000);
+  return page;
+}
+
 describe('A client that got no answer', () => {
-  function pageWithOldClient() {
-    const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    page.dispatch(timeOut('S1'));
-    page.seekBy(100);
-    page.dispatch(write(1));
-    page.dispatch(crash('S1'));
-    page.seekBy(1000);
-    return page;
-  }
   const commandsOn = ({ store }: ReturnType<typeof pageWithOldClient>) =>
     drawnClients(store.getState(), subjectOf(store.getState(), en)).map(({ command }) => command);
 

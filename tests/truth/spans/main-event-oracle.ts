@@ -36,6 +36,9 @@ const timersAside = ({ servers }: World): string =>
     ),
   );
 
+const nextIndexesIn = ({ servers }: World) =>
+  String(servers.map(({ node }) => Object.values(node.leadership?.nextIndex ?? {})));
+
 /**
  * Playback has shown every change in turn, so after a pause only the latest one must be named. A recent change that is
  * still `shown` is accepted instead, if it matters as much. A rejection changes no state, so it need not stay.
@@ -50,8 +53,6 @@ function latestChanges(
     ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
   );
   if (latest.every(({ name }) => name === 'rejects')) return [];
-  const nextIndexesIn = ({ servers }: World) =>
-    String(servers.map(({ node }) => Object.values(node.leadership?.nextIndex ?? {})));
   // A leader that has tried an earlier entry since then is the later news.
   if (shown.length === 0 && nextIndexesIn(latest[0]!.after) !== nextIndexesIn(worlds.at(-1)!))
     return [];
