@@ -29,7 +29,7 @@ const NEVER_SINGULAR = [
 ];
 
 /** Names of values that are not numbers. */
-const NODE_PLACEHOLDERS = /^(?:node|leader|follower|candidates?|voter|from|to|range)$/;
+const NODE_PLACEHOLDERS = /^(?:node|servers|leader|follower|candidates?|voter|from|to|range)$/;
 
 /** Gives 1 for each number. */
 const ones: object = new Proxy(

@@ -115,10 +115,10 @@ function pageWithOldClient() {
   return page;
 }
 
-describe('A client that got no answer', () => {
-  const commandsOn = ({ store }: ReturnType<typeof pageWithOldClient>) =>
-    drawnClients(store.getState(), subjectOf(store.getState(), en)).map(({ command }) => command);
+const commandsOn = ({ store }: ReturnType<typeof pageWithOldClient>) =>
+  drawnClients(store.getState(), subjectOf(store.getState(), en)).map(({ command }) => command);
 
+describe('A client that got no answer', () => {
   it('leaves the picture, and returns when its server is selected', () => {
     const page = pageWithOldClient();
     page.dispatch(isolate('S2'));
