@@ -38,6 +38,17 @@ export interface Report {
   readonly steps: number;
   /** The number of lines that could not be read. */
   readonly unread: number;
+  /** The number of lines about Raft in a log file that could not be used. It is absent if there are none. */
+  readonly unused?: number;
+  /**
+   * The steps that a log file cannot decide: a leader without a term, a restart in a lower term, or a second vote. It is
+   * absent if there are none.
+   */
+  readonly unchecked?: readonly {
+    readonly file: string;
+    readonly line: number;
+    readonly what: 'leader' | 'restart' | 'vote';
+  }[];
   /** The number of steps that were not checked because their server had stopped. It is absent if there are none. */
   readonly skipped?: number;
   /** The lines at which a new cluster is assumed to begin. It is absent if there are none. */
@@ -85,7 +96,7 @@ export function judge(
     const { file, why } = parsed.problem;
     throw new TypeError(`${file}: ${fileProblemWords.en.unreadable[why]}`);
   }
-  const { lines: steps, unread, skipped } = parsed.trace;
+  const { lines: steps, unread, unused, skipped } = parsed.trace;
   const fileNameOf = ({ file }: TraceFileLocation) => traceFiles[file - 1]?.name ?? '';
   const formatLocation = ({ place }: { readonly place: TraceFileLocation }) =>
     traceFindingWords.en.place(place, traceFiles.length > 1 ? fileNameOf(place) : null);
@@ -103,9 +114,16 @@ export function judge(
     line: place.line,
     warning: traceFindingWords.en.splits([formatLocation({ place })]),
   }));
+  const unchecked = verdict.unchecked.map(({ step: { place }, what }) => ({
+    file: fileNameOf(place),
+    line: place.line,
+    what,
+  }));
   return {
     steps,
     unread: unread.length,
+    ...(unused.length > 0 && { unused: unused.length }),
+    ...(unchecked.length > 0 && { unchecked }),
     ...(skipped.length > 0 && { skipped: skipped.length }),
     ...(splits.length > 0 && { splits }),
     wrong,

@@ -56,7 +56,7 @@ test('Incomplete recordings can be pasted or dropped', async ({ app, page }) => 
 
   await test.step('An excerpt of a server’s log claims no majority or status', async () => {
     const text =
-      '10:00:00 aa became candidate at term 5\n10:00:00.1 aa received MsgVoteResp from bb at term 9';
+      '10:00:00 I | raft: aa became candidate at term 5\n10:00:00.1 aa received MsgVoteResp from bb at term 9';
     await dropOrPaste(page, 'drop', [['etcd.log', text]]);
     await expect(app.panel).toContainText(words.judge.excerpt);
     await page.keyboard.press('ArrowRight');

@@ -123,7 +123,7 @@ export type ValidationProblem =
   | {
       readonly kind: 'no-trace';
       readonly file: string;
-      readonly why: 'empty' | 'unknown' | 'packed' | 'damaged' | 'unanswered';
+      readonly why: 'empty' | 'unknown' | 'unidentified' | 'packed' | 'damaged' | 'unanswered';
     }
   | {
       readonly kind: 'too-many-servers';

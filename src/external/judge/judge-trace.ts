@@ -14,6 +14,7 @@ import { FINDING_SEVERITIES, type JudgeFinding, type FindingSeverity } from './f
 import { findCoverageGaps, isTraceJudgeable, type TraceCoverageGap } from './coverage-gaps.js';
 import type { TraceViolation } from './violation.js';
 import { TraceStepChecker } from './step-checker.js';
+import { findLeadersWithoutTerm, type UncheckedStep } from './unchecked-steps.js';
 import { findMatchingBugs } from './match-known-bugs.js';
 
 /** The result of judging a trace. */
@@ -25,6 +26,7 @@ export interface TraceVerdict {
   /** Known bugs that explain the most severe finding; usually one at most. */
   readonly matchingBugs: readonly BugName[];
   readonly gaps: readonly TraceCoverageGap[];
+  readonly unchecked: readonly UncheckedStep[];
   /** The number of steps that were compared with correct Raft. */
   readonly comparedSteps: number;
   readonly noDisk: boolean;
@@ -50,7 +52,7 @@ export function* judgeTraceWithProgress(
 ): Generator<number, TraceVerdict> {
   const options = {
     recordedFields,
-    logsBeforeSaving: sources.includes('etcd'),
+    logsBeforeSaving: sources.includes('etcd') || sources.includes('etcd-server'),
     isJudgeable: isTraceJudgeable(recordedFields),
     hasExactMessages:
       !recordedFields.has('estimates') &&
@@ -79,6 +81,13 @@ export function* judgeTraceWithProgress(
         ? []
         : findMatchingBugs(mostSevere, failedChecker, recordedFields),
     gaps: findCoverageGaps(recordedFields),
+    unchecked: [
+      // The gaps already tell the author of a recording to add the term.
+      ...(sources.includes('own') ? [] : recordings).flatMap(({ steps }) =>
+        findLeadersWithoutTerm(steps),
+      ),
+      ...checkers.flatMap((checker) => checker.unchecked),
+    ],
     comparedSteps: checkers.reduce(
       (sum, one) => sum + one.comparedSteps.length + one.checkedLines,
       0,

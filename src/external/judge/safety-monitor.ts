@@ -7,6 +7,7 @@ import {
   type SafetyViolation,
 } from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
+import type { SavedStateEvidence } from './saved-state-evidence.js';
 import type { TraceViolation } from './violation.js';
 import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './log-helpers.js';
@@ -14,6 +15,9 @@ import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './log-help
 /** Finds the first violation of each safety property while a run is read. */
 export class TraceSafetyMonitor {
   readonly violations: TraceViolation[] = [];
+  /** Second votes in a term that are allowed if the first was never saved. */
+  readonly uncheckedVotes: TraceStep[] = [];
+  readonly #evidence: SavedStateEvidence | null;
   #safety = EMPTY_SAFETY_CHECKER_STATE;
   #cluster: SafetyCheckedCluster;
   readonly #ids: readonly NodeId[];
@@ -26,7 +30,9 @@ export class TraceSafetyMonitor {
     { readonly term: number; readonly candidate: NodeId; readonly step: TraceStep }
   >();
 
-  constructor(nodes: readonly RaftNode[]) {
+  /** `evidence` is null if servers record only what they have saved. */
+  constructor(nodes: readonly RaftNode[], evidence: SavedStateEvidence | null) {
+    this.#evidence = evidence;
     this.#ids = nodes.map(({ id }) => id);
     this.#cluster = { time: 0, events: 0, servers: nodes.map((node) => ({ node })) };
   }
@@ -142,8 +148,13 @@ export class TraceSafetyMonitor {
     if (before?.term === term && before.candidate !== candidate) {
       const nodes = [id, before.candidate, candidate];
       const earlierStep = before.step;
-      this.#addIfFirst({ ...NO_ENTRY, property: 'one-vote', step, earlierStep, nodes, term });
-    } else this.#votes.set(id, { term, candidate, step });
+      if (this.#evidence?.mayHaveLostVote(earlierStep, before.candidate, step) !== true) {
+        this.#addIfFirst({ ...NO_ENTRY, property: 'one-vote', step, earlierStep, nodes, term });
+        return;
+      }
+      this.uncheckedVotes.push(step);
+    }
+    this.#votes.set(id, { term, candidate, step });
   }
 
   #addIfFirst(violation: TraceViolation): void {

@@ -23,6 +23,8 @@ import { findMissingHeartbeats } from './missing-heartbeats.js';
 import { DutyMonitor } from './duty-monitor.js';
 import { findRecordingHabits } from './recording-habits.js';
 import { RestartBounds } from './restart-bounds.js';
+import { SavedStateEvidence } from './saved-state-evidence.js';
+import type { UncheckedStep } from './unchecked-steps.js';
 import { checkNextIndex, checkReplyTerm } from './reply-checks.js';
 
 /** Properties shared by all recordings of a trace. */
@@ -64,6 +66,8 @@ export class TraceStepChecker {
   /** Null if messages are reconstructed, because a missing message would look like a failure to act. */
   readonly #duties: DutyMonitor | null;
   readonly #restartBounds: RestartBounds | null;
+  readonly #evidence: SavedStateEvidence | null;
+  readonly #uncheckedRestarts: TraceStep[] = [];
   readonly #found: JudgeFinding[] = [];
 
   private constructor({ servers, steps }: SingleClusterTrace, options: TraceStepCheckerOptions) {
@@ -73,8 +77,10 @@ export class TraceStepChecker {
     const habits = hasExactMessages ? findRecordingHabits(servers, steps, recordedFields) : null;
     this.#duties = habits && new DutyMonitor(habits);
     this.#restartBounds = habits && new RestartBounds(servers, habits);
+    this.#evidence = options.logsBeforeSaving ? new SavedStateEvidence(servers, steps) : null;
     this.#safety = new TraceSafetyMonitor(
       servers.map((id) => createEmptyNode(id, this.#peersOf(id))),
+      this.#evidence,
     );
   }
 
@@ -134,15 +140,21 @@ export class TraceStepChecker {
     return this.#safety.violations;
   }
 
+  get unchecked(): readonly UncheckedStep[] {
+    return [
+      ...this.#uncheckedRestarts.map((step) => ({ what: 'restart', step }) as const),
+      ...this.#safety.uncheckedVotes.map((step) => ({ what: 'vote', step }) as const),
+    ];
+  }
+
   /**
    * Checks only what no missing line could explain: two leaders or votes in a term, a vote for a log that is behind, and
-   * a term that is lost in a restart.
+   * a saved term that is lost in a restart.
    */
   #checkLoggedStep(step: TraceStep): void {
     const { node, event, reply } = step;
     const { isJudgeable, recordedFields } = this.#options;
     if (isJudgeable) this.checkedLines++;
-    this.#acknowledged.recordReply(step);
     const earlier = this.#stepsSinceStart.get(node) ?? [];
     // Without times, the parts of an excerpt can be in any order.
     const isInOrder = recordedFields.has('time') && step.at > (earlier.at(-1)?.at ?? 0);
@@ -202,6 +214,7 @@ export class TraceStepChecker {
     const termBefore = earlierSteps.at(-1)?.state.currentTerm ?? 0;
     this.hasEmptyRestart ||= termBefore > 0 && (step.state.currentTerm ?? 0) === 0;
     if (noDisk) return;
+    if (step.logged) return this.#checkLoggedRestart(step, earlierSteps, termBefore);
     const lost = findLostPersistentState(
       earlierSteps,
       step,
@@ -210,6 +223,14 @@ export class TraceStepChecker {
       this.#servers,
     );
     this.#report(step, lost);
+  }
+
+  #checkLoggedRestart(step: TraceStep, earlier: readonly TraceStep[], termBefore: number): void {
+    const is = step.state.currentTerm;
+    if (is === undefined) return;
+    const was = this.#evidence?.savedTerm(earlier, step) ?? 0;
+    if (is < was) this.#report(step, { kind: 'term-forgotten', was, is });
+    else if (is < termBefore) this.#uncheckedRestarts.push(step);
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */

@@ -30,11 +30,15 @@ export function shortenServerNames(trace: Trace): {
   return { trace: { ...trace, recordings }, names };
 }
 
+/** An etcd member's ID or the end of a UUID, whose last digits are random. */
+const HEXADECIMAL_ID = /\b[\da-f]{6,}$/i;
+
 /** The numbers at the end of names, such as 3 in `etcd-3`; null if they are not distinct. */
 function trailingNumbers(
   names: readonly NodeId[],
   taken: ReadonlySet<NodeId>,
 ): readonly number[] | null {
+  if (names.some((name) => HEXADECIMAL_ID.test(name))) return null;
   const numbers = names.map((name) => Number(/(?:^|\D)(\d{1,3})$/.exec(name)?.[1]));
   const areFree = numbers.every((number) => number >= 0 && !taken.has(`S${number}`));
   return areFree && new Set(numbers).size === names.length ? numbers : null;

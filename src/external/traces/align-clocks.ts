@@ -1,8 +1,6 @@
+import { MAX_REORDERING_MS } from './log-line-times.js';
 import { estimateClockOffset, withShiftedClocks } from './merge-files.js';
 import type { TraceStep } from './trace.js';
-
-/** Lines written at the same time can be out of order by this many ms. */
-const MAX_REORDERING_MS = 100;
 
 /** Times from this value on are dates, in ms since 1970. */
 const MIN_EPOCH_MS = 1e11;

@@ -6,22 +6,17 @@
  * what it can check.
  */
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
-import { ccfTraceFormat } from './parsers/ccf.js';
+import { detectFormat } from './detect-format.js';
+import { isAboutRaft } from './log-line-topics.js';
 import { splitIntoOrderedStreams } from './align-clocks.js';
 import { splitIntoClusters, toSingleCluster } from './split-clusters.js';
-import { studentLogFormat } from './parsers/student-logs.js';
 import { withInferredCrashes } from './infer-crashes.js';
-import { etcdServerLogFormat } from './parsers/etcd-server.js';
-import { etcdRaftTraceFormat } from './parsers/etcd-raft.js';
-import { eventStreamTraceFormat } from './parsers/event-stream.js';
-import { hashicorpLogFormat } from './parsers/hashicorp.js';
 import { hasMisindexedLogs, withoutLogs } from './drop-misindexed-logs.js';
 import { mergeTraceFiles } from './merge-files.js';
 import { TraceBuilder } from './trace-builder.js';
-import { raftariumTraceFormat } from './parsers/raftarium.js';
 import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
-import { splitOutputByProgram } from './split-output-by-program.js';
-import type { TraceParseOptions, TraceFormat } from './trace-format.js';
+import { splitOutputByProgram, type ProgramOutput } from './split-output-by-program.js';
+import type { TraceParseOptions } from './trace-format.js';
 import {
   prevLogIndexIfPastLogEnd,
   isZeroValueReply,
@@ -29,18 +24,8 @@ import {
   type TraceFormatName,
   type TraceStep,
   type Trace,
+  type UnusedLine,
 } from './trace.js';
-
-/** The supported formats, the most reliably recognized first. */
-const FORMATS: readonly TraceFormat[] = [
-  raftariumTraceFormat,
-  eventStreamTraceFormat,
-  etcdRaftTraceFormat,
-  etcdServerLogFormat,
-  ccfTraceFormat,
-  hashicorpLogFormat,
-  studentLogFormat,
-];
 
 /** A file opened by the user. */
 export interface TraceInputFile {
@@ -51,16 +36,13 @@ export interface TraceInputFile {
 /** The reason why a file cannot be used. */
 export interface UnreadableTraceFile {
   readonly file: string;
-  readonly why: 'empty' | 'unknown' | 'damaged' | 'unanswered';
+  readonly why: 'empty' | 'unknown' | 'unidentified' | 'damaged' | 'unanswered';
 }
 
 /** The content of the files, or the reason why there is none. */
 export type ParseTraceResult =
   | { readonly ok: true; readonly trace: Trace }
   | { readonly ok: false; readonly problem: UnreadableTraceFile };
-
-/** Number of non-empty lines that are searched at a time to recognize the format. */
-const DETECTION_LINES = 2000;
 
 /** Reads the files of one run: a single file, or one for each machine. */
 export function parseTrace(
@@ -78,17 +60,20 @@ export function* parseTraceWithProgress(
   const recordedFields = new Set<TraceFieldName>();
   const builders: TraceBuilder[] = [];
   const sources = new Set<TraceFormatName>();
+  const unused: UnusedLine[][] = [];
   for (const [i, { name, text }] of files.entries()) {
     const fileBuilders: TraceBuilder[] = [];
     const outputs = splitOutputByProgram(text);
-    for (const [j, { lines, places, originals = lines }] of outputs.entries()) {
-      let format: TraceFormat | undefined;
-      for (const batch of detectionBatches(lines)) {
-        format = detectFormat(batch);
-        if (format !== undefined) break;
+    const readOutputs: ProgramOutput[] = [];
+    for (const [j, output] of outputs.entries()) {
+      const { lines, places, originals = lines } = output;
+      const detection = detectFormat(lines);
+      let detected = detection.next();
+      for (; detected.done !== true; detected = detection.next())
         yield (i + j / outputs.length) / files.length;
-      }
+      const format = detected.value;
       if (format === undefined) continue;
+      readOutputs.push(output);
       const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
       const id = builders.length + fileBuilders.length + 1;
       const builder = new TraceBuilder(id, place, recordedFields);
@@ -102,6 +87,12 @@ export function* parseTraceWithProgress(
     const why = findProblem(text, fileBuilders);
     if (why !== null) return { ok: false, problem: { file: name, why } };
     builders.push(...fileBuilders);
+    const outside = linesOutside(readOutputs).map((line) => ({ file: i + 1, line }));
+    unused.push(
+      [...fileBuilders.flatMap((builder) => builder.unused), ...outside].toSorted(
+        (a, b) => a.line - b.line,
+      ),
+    );
   }
   const steps = withInferredCrashes(
     mergeTraceFiles(withUnifiedNames(builders).flatMap(splitIntoOrderedStreams)),
@@ -125,16 +116,33 @@ export function* parseTraceWithProgress(
       lines: builders.reduce((sum, { lines }) => sum + lines, 0),
       recordedFields,
       unread: builders.flatMap(({ unread }) => unread),
+      unused: unused.flat(),
       skipped: skipped.map(({ place }) => place),
     },
   };
 }
 
+/** The lines about Raft that belong to none of these outputs, because they lack the prefix or come from another program. */
+function linesOutside(outputs: readonly ProgramOutput[]): readonly number[] {
+  const originals = outputs[0]?.originals ?? [];
+  if (originals.length === 0) return [];
+  const inside = new Set(
+    outputs.flatMap(({ lines, places }) =>
+      lines.flatMap((line, i) => (line === '' ? [] : (places?.[i]?.line ?? i + 1))),
+    ),
+  );
+  return originals.flatMap((line, i) => (!inside.has(i + 1) && isAboutRaft(line) ? i + 1 : []));
+}
+
+/** Words that any implementation of Raft may print. */
+const ROLE_CHANGE = /\b(?:became|entering) (?:follower|candidate|leader)\b|timeout reached/i;
+
 function findProblem(
   text: string,
   fileBuilders: readonly TraceBuilder[],
 ): UnreadableTraceFile['why'] | null {
-  if (fileBuilders.length === 0) return text.trim() === '' ? 'empty' : 'unknown';
+  if (text.trim() === '') return 'empty';
+  if (fileBuilders.length === 0) return ROLE_CHANGE.test(text) ? 'unidentified' : 'unknown';
   return fileBuilders.every(({ steps }) => steps.length === 0) ? 'damaged' : null;
 }
 
@@ -167,22 +175,6 @@ const DETECTION_CHARS = 1_000_000;
 
 /** Recognizes traces by their first lines. */
 export const looksLikeTrace = (text: string): boolean =>
-  splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(({ lines }) => {
-    const [head = []] = detectionBatches(lines);
-    return detectFormat(head) !== undefined;
-  });
-
-const detectFormat = (lines: readonly string[]): TraceFormat | undefined =>
-  FORMATS.find(({ matchesLine }) => lines.some(matchesLine));
-
-/** Yields the non-empty lines in batches. A server's log can have any number of lines before its first election. */
-function* detectionBatches(lines: readonly string[]): Generator<readonly string[], void> {
-  let batch: string[] = [];
-  for (const line of lines) {
-    if (line !== '') batch.push(line);
-    if (batch.length < DETECTION_LINES) continue;
-    yield batch;
-    batch = [];
-  }
-  yield batch;
-}
+  splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(
+    ({ lines }) => runGeneratorToEnd(detectFormat(lines)) !== undefined,
+  );

@@ -12,6 +12,7 @@ import {
   type TraceFileLocation,
   type TraceNodeState,
   type TraceStep,
+  type UnusedLine,
 } from './trace.js';
 
 export type { LogSuffixReplacement };
@@ -23,6 +24,9 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'log
   readonly request?: TraceStep['request'];
   readonly reply?: TraceStep['reply'];
   readonly command?: TraceStep['command'];
+  readonly earlierVote?: NodeId | undefined;
+  /** True if the file marks omitted lines since this server's previous step. */
+  readonly isAfterOmission?: boolean;
   readonly hasPanicked?: boolean;
   readonly countsFromZero?: boolean;
   /** The trace's ID for this incarnation of the server. Each `start` also begins a new one. */
@@ -57,6 +61,7 @@ export class TraceBuilder {
   readonly steps: TraceStep[] = [];
   readonly recordedFields: Set<TraceFieldName>;
   readonly unread: TraceFileLocation[] = [];
+  readonly unused: UnusedLine[] = [];
   /** The lines that were skipped because their incarnation had ended. */
   readonly skipped: Pick<TraceStep, 'node' | 'place'>[] = [];
   /** New names for servers in the file. */
@@ -113,7 +118,7 @@ export class TraceBuilder {
       at: parsed.at ?? line,
       node,
       incarnation,
-      isAfterGap,
+      isAfterGap: isAfterGap || parsed.isAfterOmission === true,
       event,
       peer: parsed.peer ?? null,
       request: parsed.request ?? null,
@@ -121,6 +126,7 @@ export class TraceBuilder {
       command: parsed.command ?? null,
       state,
       ...(parsed.logged && { logged: parsed.logged }),
+      ...(parsed.earlierVote !== undefined && { earlierVote: parsed.earlierVote }),
       ...(repeatsBoot && { repeatsBoot }),
       ...(parsed.hasPanicked === true && { hasPanicked: true }),
       ...(parsed.countsFromZero === true && { countsFromZero: true }),
@@ -131,6 +137,11 @@ export class TraceBuilder {
   addUnreadableLine(line: number): void {
     this.unread.push(this.#placeOf(line));
     this.#unreadLines.push(line);
+  }
+
+  /** Records a line about Raft that a log file's parser cannot use. */
+  addUnusedLine(line: number, reason?: Pick<UnusedLine, 'lacksAuthor'>): void {
+    this.unused.push({ ...this.#placeOf(line), ...reason });
   }
 
   #hasSeenBoot(node: NodeId, boot: string | undefined): boolean {

@@ -4,6 +4,7 @@ import type { TraceFormatName } from './trace.js';
 /** A file format that can be parsed as a trace. */
 export interface TraceFormat {
   readonly name: TraceFormatName;
+  /** True if a line shows that it has this format. Words that any program could print are not enough. */
   readonly matchesLine: (line: string) => boolean;
   /** Records the content of a file's lines. Yields before each line, so that long files can be read in parts. */
   readonly read: (

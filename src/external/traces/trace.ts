@@ -87,6 +87,12 @@ export interface TraceFileLocation {
   readonly item?: number;
 }
 
+/** A line about Raft in a log file that could not be used. */
+export interface UnusedLine extends TraceFileLocation {
+  /** True if its message is known, but the server that wrote it is not. */
+  readonly lacksAuthor?: true;
+}
+
 /** One line of a file: a server's action, and its state afterwards. */
 export interface TraceStep {
   readonly place: TraceFileLocation;
@@ -96,8 +102,8 @@ export interface TraceStep {
   /** Identifies the server's process. It changes each time the server starts. */
   readonly incarnation: string;
   /**
-   * True if the file has an unreadable line since this server's previous step, so one of the server's steps may be
-   * missing.
+   * True if the file has an unreadable line or marks omitted lines since this server's previous step, so one of the
+   * server's steps may be missing.
    */
   readonly isAfterGap: boolean;
   readonly event: TraceEventName;
@@ -116,6 +122,8 @@ export interface TraceStep {
   readonly countsFromZero?: true;
   /** Set for a line of a real server's log file, before which any number of lines may be missing. */
   readonly logged?: LoggedAct;
+  /** The vote that the server already had in this term, if a line about a granted vote gives it. */
+  readonly earlierVote?: NodeId;
   readonly state: TraceNodeState;
 }
 
@@ -186,6 +194,7 @@ export interface Trace {
   readonly recordedFields: ReadonlySet<TraceFieldName>;
   /** Lines that should have content but cannot be read. */
   readonly unread: readonly TraceFileLocation[];
+  readonly unused: readonly UnusedLine[];
   /** Lines that a server wrote after it had stopped or been replaced. They count in `lines`, but are not checked. */
   readonly skipped: readonly TraceFileLocation[];
 }

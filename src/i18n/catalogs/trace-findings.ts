@@ -1,3 +1,5 @@
+import type { TraceVerdict } from '../../external/judge/judge-trace.js';
+import type { Trace, TraceFileLocation } from '../../external/traces/trace.js';
 import {
   divergenceWithFileIndexes,
   violationWithFileIndexes,
@@ -63,3 +65,28 @@ export const formatTraceViolation = (
   formatPlace: FormatTraceLocation,
 ): string =>
   traceFindingWords[language].violation(violationWithFileIndexes(violation), formatPlace);
+
+/** Lists the lines of a log file that could not be used, and the steps that it cannot decide. */
+export function formatUncheckedLines(
+  { unused }: Pick<Trace, 'unused'>,
+  { unchecked }: Pick<TraceVerdict, 'unchecked'>,
+  language: Language,
+  formatLocation: (location: TraceFileLocation) => string,
+): readonly string[] {
+  const words = traceFindingWords[language];
+  const note = (format: typeof words.unused, places: readonly TraceFileLocation[]) =>
+    places[0] === undefined ? [] : [format(places.length, formatLocation(places[0]))];
+  return [
+    ...[...new Set(unchecked.map(({ what }) => what))].flatMap((kind) =>
+      note(
+        words.unchecked[kind],
+        unchecked.flatMap(({ what, step }) => (what === kind ? step.place : [])),
+      ),
+    ),
+    ...note(words.unused, unused),
+    ...note(
+      words.withoutAuthor,
+      unused.filter(({ lacksAuthor }) => lacksAuthor),
+    ),
+  ];
+}

@@ -60,6 +60,8 @@ export const enFileProblems = {
     empty: 'This file is empty.',
     unknown:
       'This is neither a saved run nor a known kind of trace. To record a trace, see the guide next to “Open your own run”.',
+    unidentified:
+      'This file mentions Raft, but nothing shows which program wrote it, so it was not checked. If it is from etcd or hashicorp/raft, keep each line whole. For your own Raft, see the guide next to “Open your own run”.',
     packed: 'This gzip file is damaged and cannot be unpacked.',
     damaged: 'This looks like a trace, but none of its lines can be read.',
     unanswered:

@@ -4,6 +4,7 @@ import type {
   UnnumberedRuleId,
 } from '../../external/judge/finding.js';
 import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
+import type { UncheckedStep } from '../../external/judge/unchecked-steps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
 import type {
@@ -55,12 +56,19 @@ export interface TraceFindingWords {
     sources: readonly TraceFormatName[],
   ) => string;
   readonly unread: (lines: number, first: string) => string;
+  /** Reports the lines about Raft that could not be used, and those among them whose author is unknown. */
+  readonly unused: (lines: number, first: string) => string;
+  readonly withoutAuthor: (lines: number, first: string) => string;
+  /** Reports the steps of one kind that the file cannot decide. */
+  readonly unchecked: Readonly<
+    Record<UncheckedStep['what'], (steps: number, first: string) => string>
+  >;
   /** Reports the lines that servers wrote after they had stopped. */
   readonly skipped: (lines: number, first: string) => string;
   /** Names the places at which a new cluster is assumed to begin. */
   readonly splits: (places: readonly string[]) => string;
-  /** Suggests a likely cause when a recording has unreadable lines and nothing in it can be checked. */
   readonly excerpt: string;
+  /** Suggests a likely cause when a recording has unreadable lines and nothing in it can be checked. */
   readonly overwritten: string;
   readonly noDisk: string;
   readonly suggestNoDisk: string;
@@ -302,6 +310,12 @@ const UNCHECKED: Readonly<Record<UncheckedAspect, string>> = {
   timers: 'election timers',
 };
 
+/** Formats a number of things with the place of the first: `2 lines, starting with line 7`. */
+const countFrom = (count: number, noun: string, first: string) =>
+  count === 1
+    ? `one ${noun} (${first})`
+    : `${count.toLocaleString('en')} ${noun}s, starting with ${first}`;
+
 export const enTraceFindings: TraceFindingWords = {
   findings,
   unnumberedRules: { 'persistent-state': 'Persistent state', 'rpc-results': 'Results of the RPCs' },
@@ -332,6 +346,20 @@ export const enTraceFindings: TraceFindingWords = {
     lines === 1
       ? `One line could not be read and was skipped: ${first}.`
       : `${lines} lines could not be read and were skipped, starting with ${first}.`,
+  unused: (lines, first) =>
+    lines === 1
+      ? `Not checked: one line about Raft that could not be used (${first}).`
+      : `Not checked: ${lines.toLocaleString('en')} lines about Raft that could not be used, starting with ${first}.`,
+  withoutAuthor: (lines, first) =>
+    `The file does not show which server wrote ${countFrom(lines, 'line', first)}. Use one file for each server.`,
+  unchecked: {
+    leader: (steps, first) =>
+      `Not checked: ${countFrom(steps, 'leader', first)}. The log does not give the term, so another server may have led the same term.`,
+    restart: (steps, first) =>
+      `Not checked: ${countFrom(steps, 'restart', first)}. The server restarts in a lower term, but etcd logs a term before saving it, and no line proves that it was saved. The other servers’ logs may show that.`,
+    vote: (steps, first) =>
+      `Not checked: ${countFrom(steps, 'vote', first)}. The server votes twice in one term, but it may have crashed before saving and sending the first vote. The first candidate’s log may show whether that vote arrived.`,
+  },
   skipped: (lines, first) =>
     lines === 1
       ? `Not checked: one step that a server recorded after it had stopped (${first}).`

@@ -52,6 +52,8 @@ export const zhFileProblems: FileProblemWords = {
     empty: '这个文件是空的。',
     unknown:
       '无法识别这个文件：它不是本页保存的运行记录，也不是本页支持的其他记录格式。记录方法见“打开你自己的运行记录”旁边的指南。',
+    unidentified:
+      '这个文件提到了 Raft，但看不出是哪个程序写的，所以没有检查。如果它来自 etcd 或 hashicorp/raft，请保留完整的行。如果是你自己的 Raft，记录方法见“打开你自己的运行记录”旁边的指南。',
     packed: '这个 gzip 文件已损坏，无法解压。',
     damaged: '这看起来是 Raft 的记录，但没有一行能读取。',
     unanswered:

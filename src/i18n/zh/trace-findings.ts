@@ -262,6 +262,18 @@ export const zhTraceFindings: TraceFindingWords = {
   gap: (of, record, sources) =>
     `未检查：${UNJUDGED[of]}。${sources.includes('own') ? `要检查这一项，请记录 ${list(record)}。` : '这类日志不包含相关信息。'}`,
   unread: (lines, first) => `有 ${lines} 行无法读取，已跳过。第一处：${first}。`,
+  unused: (lines, first) =>
+    `未检查：${lines.toLocaleString('en')} 行与 Raft 有关但无法使用的日志。第一处：${first}。`,
+  withoutAuthor: (lines, first) =>
+    `其中 ${lines.toLocaleString('en')} 行无法确定是哪台服务器写的。第一处：${first}。请为每台服务器各用一个文件。`,
+  unchecked: {
+    leader: (steps, first) =>
+      `未检查：${steps} 次当选。第一处：${first}。日志没有给出任期，所以同一任期可能还有另一个领导者。`,
+    restart: (steps, first) =>
+      `未检查：${steps} 次重启。第一处：${first}。服务器重启后任期变低，但 etcd 先打印任期再写入磁盘，而没有哪一行能证明它已写入。其他服务器的日志也许能证明。`,
+    vote: (steps, first) =>
+      `未检查：${steps} 次投票。第一处：${first}。服务器在一个任期内投了两次票，但它可能在保存并发出第一票之前就宕机了。第一个候选人的日志也许能表明那一票是否送达。`,
+  },
   skipped: (lines, first) =>
     `未检查：服务器停止之后才记录的 ${lines.toLocaleString('en')} 步。第一处：${first}。`,
   splits: (places) =>

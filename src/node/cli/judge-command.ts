@@ -5,6 +5,7 @@ import type { FormatTraceLocation } from '../../i18n/en/trace-findings.js';
 import {
   formatFindingWithRule,
   formatTraceViolation,
+  formatUncheckedLines,
   traceFindingWords,
 } from '../../i18n/catalogs/trace-findings.js';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
@@ -130,8 +131,12 @@ async function judgeFiles(
  * Lists every wrong step and every split by its line, and counts the lines that were not checked. With several files,
  * each is named.
  */
-function toJsonReport(trace: Trace, { findings }: TraceVerdict, names: readonly string[]) {
-  const { lines: steps, unread, skipped } = trace;
+function toJsonReport(
+  trace: Trace,
+  { findings, unchecked }: TraceVerdict,
+  names: readonly string[],
+) {
+  const { lines: steps, unread, unused, skipped } = trace;
   const locate = (location: TraceFileLocation) => ({
     ...(names.length > 1 && { file: names[location.file - 1] }),
     line: location.line,
@@ -151,6 +156,10 @@ function toJsonReport(trace: Trace, { findings }: TraceVerdict, names: readonly 
   return {
     steps,
     unread: unread.length,
+    ...(unused.length > 0 && { unused: unused.length }),
+    ...(unchecked.length > 0 && {
+      unchecked: unchecked.map(({ step, what }) => ({ ...locate(step.place), what })),
+    }),
     ...(skipped.length > 0 && { skipped: skipped.length }),
     ...(splits.length > 0 && { splits }),
     wrong,
@@ -168,6 +177,7 @@ function formatReport(
     violations,
     matchingBugs,
     gaps,
+    unchecked,
     comparedSteps,
     noDisk,
     hasEmptyRestart,
@@ -207,6 +217,7 @@ function formatReport(
   const wasNotChecked = comparedSteps === 0;
   if (findings.length === 0)
     lines.push(wasNotChecked ? words.tooLittleDetail(steps) : words.nothing(countKeptSteps(trace)));
+  lines.push(...formatUncheckedLines(trace, { unchecked }, language, formatLocation));
   const splits = splitLocationsOf(trace).map(formatLocation);
   if (splits.length > 0) lines.push(words.splits(splits));
   const [first] = unread;
@@ -239,6 +250,7 @@ again with empty state, as they do between tests. Servers that lose their state 
 weight of each wrong step. The weight is "promise" if the step can break a safety property, "time" if it only costs time,
 and "remark" if it is allowed but odd. "checked" is false if the run has too little detail for any check.
 "splits" lists where new clusters begin, and "skipped" counts the steps that servers recorded after they had stopped.
+"unused" counts the lines about Raft that could not be used, and "unchecked" lists the steps that a log cannot decide.
 --language zh prints the report in Chinese.
 DIR is the data directory of an etcd member, running or stopped, or a copy. The report says whether the logs of all named
 members agree, where they first differ, and what each member lacks. Values can be secret: they appear only with --values.

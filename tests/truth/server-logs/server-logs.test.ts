@@ -44,16 +44,19 @@ it.each([
   );
 });
 
+/** A member ID that is long enough to show that etcd wrote a line. */
+const A = 'aaaaaaaa';
+
 const vote = (candidate: string, index: number) =>
-  `aa [logterm: 2, index: 5000000, vote: 0] cast MsgVote for ${candidate} [logterm: 2, index: ${index}] at term 3`;
+  `${A} [logterm: 2, index: 5000000, vote: 0] cast MsgVote for ${candidate} [logterm: 2, index: ${index}] at term 3`;
 
 it.each([
   ['vote-given', vote('bb', 4e6)],
-  ['promise-broken', `${vote('bb', 5e6)}\n...\n${vote('cc', 5e6)}`],
-  ['promise-broken', 'aa became leader at term 3\nbb became leader at term 3'],
+  ['promise-broken', `${vote('bb', 5e6)}\n${vote('cc', 5e6)}`],
+  ['promise-broken', `${A} became leader at term 3\nbbbbbbbb became leader at term 3`],
   [
     'term-forgotten',
-    '10:00:00 aa became follower at term 3\n10:00:01 aa became follower at term 4\n10:00:09 newRaft aa [peers: [], term: 1, commit: 0, applied: 0, lastindex: 0, lastterm: 0]',
+    `10:00:00 ${A} became candidate at term 4\n10:00:01 ${A} became leader at term 4\n10:00:09 newRaft ${A} [peers: [], term: 1, commit: 0, applied: 0, lastindex: 0, lastterm: 0]`,
   ],
 ])('An excerpt still shows a fault that no gap explains: %s', (kind, text) => {
   expect(judgeTexts(text).findings).toMatchObject([{ divergence: { kind } }]);
@@ -85,17 +88,17 @@ it.each([
 });
 
 it.each([
-  ['closed etcd server', loggedText(['stops'], { node: 'aa' })],
+  ['closed etcd server', loggedText(['stops'], { node: A })],
   [
     vote('bb', 5e6).replace('cast MsgVote for', 'rejected MsgVote from'),
-    loggedText(['rejects', 'no-reason'], { node: 'aa', peer: 'bb', term: 3 }),
+    loggedText(['rejects', 'no-reason'], { node: A, peer: 'bb', term: 3 }),
   ],
 ])('A line of etcd is shown as it is: %s', (line, headline) => {
-  expect(headlinesOf(`aa became follower at term 3\n${line}`).at(-1)).toBe(headline);
+  expect(headlinesOf(`${A} became follower at term 3\n${line}`).at(-1)).toBe(headline);
 });
 
 it('A file with the newest line first is shown in the order of time', () => {
-  const lines = [1, 2, 3].map((n) => `10:00:0${n} aa became candidate at term ${n}`);
+  const lines = [1, 2, 3].map((n) => `10:00:0${n} ${A} became candidate at term ${n}`);
   expect(headlinesOf(lines.toReversed().join('\n'))).toEqual(headlinesOf(lines.join('\n')));
 });
 

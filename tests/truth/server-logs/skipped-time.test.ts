@@ -37,7 +37,9 @@ async function checkSkips(files: readonly string[]): Promise<number> {
 }
 
 it('says that no step is recorded only between a server’s repeated elections', async () => {
-  const lines = [1, 2, 3, 4, 5].map((n) => `10:00:${n}0 aa became candidate at term ${n}`);
+  const lines = [1, 2, 3, 4, 5].map(
+    (n) => `10:00:${n}0 I | raft: aa became candidate at term ${n}`,
+  );
   expect(await checkSkips([lines.join('\n')])).toBe(4);
 });
 

@@ -3,6 +3,7 @@ import type { FormatTraceLocation } from '../../../i18n/en/trace-findings.js';
 import {
   formatFindingWithRule,
   formatTraceViolation,
+  formatUncheckedLines,
   traceFindingWords,
 } from '../../../i18n/catalogs/trace-findings.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
@@ -64,6 +65,7 @@ function TraceReport({ run }: RunProps) {
   const { worstFinding, report } = run;
   const { verdict, trace } = report;
   const formatLocation = useTraceLocationFormatter(run);
+  const language = useAppState((state) => state.preferences.language);
   const [unread] = trace.unread;
   const [skipped] = trace.skipped;
   const splits = splitLocationsOf(trace).map((place) => formatLocation(place));
@@ -79,6 +81,11 @@ function TraceReport({ run }: RunProps) {
           {isUnjudged ? words.tooLittleDetail(trace.lines) : words.nothing(countKeptSteps(trace))}
         </p>
       )}
+      {formatUncheckedLines(trace, verdict, language, formatLocation).map((note) => (
+        <p key={note} className="note">
+          {note}
+        </p>
+      ))}
       {splits.length > 0 && <p className="note">{words.splits(splits)}</p>}
       <ViolationList run={run} />
       {FINDING_SEVERITIES.map((severity) => (

@@ -65,14 +65,39 @@ const MESSAGES = (
 export interface EtcdRaftMessage {
   readonly kind: (typeof MESSAGES)[number]['kind'];
   readonly values: Readonly<Record<string, string | undefined>>;
+  /** The text before the message, and the message itself. */
+  readonly prefix: string;
+  readonly text: string;
 }
 
 /** Finds a known message anywhere in a text. */
 export function findEtcdRaftMessage(text: string): EtcdRaftMessage | null {
   if (!/ term|quorum|voters=/.test(text)) return null;
   for (const { kind, pattern } of MESSAGES) {
-    const values = pattern.exec(text)?.groups;
-    if (values !== undefined) return { kind, values };
+    const found = pattern.exec(text);
+    if (found?.groups !== undefined)
+      return { kind, values: found.groups, prefix: text.slice(0, found.index), text: found[0] };
   }
   return null;
+}
+
+/** The prefixes of etcd's text formats, of etcd-raft's default logger, and of the library's messages about leaders. */
+const LOGGER =
+  /(?:raft\d{4}\/\S+ \S+ [A-Z]+:| [A-Z] \| [\w/]+:|\dT\S+ \w+ (?:[\w.-]+ )?\S+\.go:\d+|raft\.node:) $/;
+
+/** etcd's member IDs are hashes of 16 hexadecimal digits, which people sometimes shorten. */
+export const isLongMemberId = (id: string): boolean => id.length >= (/[a-f]/.test(id) ? 6 : 13);
+
+/** Words that only the library uses, unlike "became leader at term 1". */
+const LIBRARY_WORDS = /newRaft|Msg[A-Z]|\[logterm: |voters=|quorum is not active/;
+
+/** True if the ID is the end of a name, as in `Server 1` or `node-1`. The library's messages begin with the ID. */
+export const hasNameForId = ({ prefix }: EtcdRaftMessage): boolean =>
+  /(?:\w-|\b(?:server|node|peer|replica|member|follower|candidate|leader) #?)$/i.test(prefix);
+
+/** True if a line's format, member ID or wording shows that etcd's library wrote its message. */
+export function isWrittenByEtcd({ fields }: EtcdLogLine, message: EtcdRaftMessage): boolean {
+  const { prefix, text, values } = message;
+  if (LOGGER.test(prefix) || (prefix === '' && typeof fields['caller'] === 'string')) return true;
+  return !hasNameForId(message) && (isLongMemberId(values['id'] ?? '') || LIBRARY_WORDS.test(text));
 }

@@ -101,6 +101,7 @@ function decisionStep(values: Values, term: number): Step {
     logged: { ...logged, term },
     request: voteRequest(candidate, term, index, logTerm),
     reply: { term, voteGranted },
+    earlierVote: voteGranted ? (changes.votedFor ?? undefined) : undefined,
     changes: voteGranted ? { role: 'follower', votedFor: candidate } : changes,
     rewrites: logEndingAt(ownIndex, ownTerm),
   };

@@ -1,12 +1,16 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import {
   findEtcdRaftMessage,
+  hasNameForId,
+  isLongMemberId,
+  isWrittenByEtcd,
   parseEtcdLogLine,
   type EtcdLogLine,
   type EtcdRaftMessage,
 } from './etcd-server-lines.js';
 import { stepOfEtcdMessage } from './etcd-server-steps.js';
-import { withTimes } from '../log-line-times.js';
+import { withTimes, type NumberedMessage } from '../log-line-times.js';
+import { hasOmissionBetween, isAboutRaft } from '../log-line-topics.js';
 import { isDamagedJsonLine, parseServerName, stringifyValue } from '../parse-json-fields.js';
 import type { TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
@@ -35,32 +39,79 @@ const FIELDS = [
  */
 export const etcdServerLogFormat: TraceFormat = {
   name: 'etcd-server',
-  matchesLine: (line) => findEtcdRaftMessage(line.replaceAll(/\s+/g, ' ')) !== null,
+  matchesLine: (line) => {
+    if (findEtcdRaftMessage(line.replaceAll(/\s+/g, ' ')) === null) return false;
+    const logged = parseEtcdLogLine(line);
+    const message = findEtcdRaftMessage(logged.text);
+    return message !== null && isWrittenByEtcd(logged, message);
+  },
   *read(lines, builder, _options, originals) {
-    const all: (readonly [number, Line])[] = [];
+    const parsed: NumberedMessage<Line>[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
       if (line === '') continue;
       const logged = parseEtcdLogLine(line);
       if (logged.fields['msg'] === undefined && isDamagedJsonLine(line))
         builder.addUnreadableLine(i + 1);
-      else all.push([i + 1, { ...logged, message: findEtcdRaftMessage(logged.text) }]);
+      else parsed.push([i + 1, { ...logged, message: findEtcdRaftMessage(logged.text) }]);
     }
+    const all = withoutForeignMessages(parsed);
     for (const field of FIELDS) builder.recordedFields.add(field);
     const authors = new Set(all.flatMap(([, { message }]) => message?.values['id'] ?? []));
     const onlyAuthor = authors.size === 1 ? parseServerName([...authors][0]) : undefined;
     const parser = new EtcdLogParser(builder, onlyAuthor);
-    const timed = withTimes(all, originals);
+    const timed = withTimes(all, originals, follows);
     for (const [i, [number, line]] of timed.entries()) {
       const { role, term } = line.message?.values ?? {};
       const next = timed[i + 1]?.[1].message;
       // etcd logs "became follower" before it logs its start.
       const isStarting =
         role === 'follower' && next?.kind === 'start' && next.values['term'] === term;
-      if (!isStarting) parser.addLine(number, line);
+      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? number, number)) parser.markOmission();
+      if (isStarting) continue;
+      const isUnderstood = parser.addLine(number, line);
+      if (!isUnderstood && isAboutRaft(lines[number - 1] ?? '')) builder.addUnusedLine(number);
     }
   },
 };
+
+/** Removes the messages that another program printed in etcd's words. A short ID is plausible only among short IDs. */
+function withoutForeignMessages(
+  lines: readonly NumberedMessage<Line>[],
+): readonly NumberedMessage<Line>[] {
+  const hasShortIds = lines.some(
+    ([, line]) =>
+      line.message !== null &&
+      !isLongMemberId(line.message.values['id'] ?? '') &&
+      isWrittenByEtcd(line, line.message),
+  );
+  return lines.map(([number, line]) => {
+    const { message } = line;
+    const isKept =
+      message === null || isWrittenByEtcd(line, message) || (hasShortIds && !hasNameForId(message));
+    return [number, isKept ? line : { ...line, message: null }];
+  });
+}
+
+/** The order of a server's messages within one term. */
+const TERM_ORDER = [
+  'higher-term',
+  'follower',
+  'candidate',
+  'request',
+  'reply',
+  'decision',
+  'leader',
+];
+
+function follows({ message: first }: Line, { message: second }: Line): boolean {
+  if (first === null || second === null || first.values['id'] !== second.values['id']) return false;
+  const [a = -1, b = -1] = [first, second].map(({ kind, values }) =>
+    TERM_ORDER.indexOf(values['role'] ?? kind),
+  );
+  const rise = Number(second.values['term']) - Number(first.values['term']);
+  return rise > 0 || (rise === 0 && a >= 0 && a < b);
+}
 
 /** What is no longer known about a server once it is in another term. */
 const UNKNOWN_IN_NEW_TERM = { role: undefined, votedFor: undefined, log: undefined };
@@ -74,18 +125,26 @@ class EtcdLogParser {
   /** The name of the server that is about to start. */
   #name: unknown;
   #at = 0;
+  /** The servers that have had a step since the file last marked omitted lines; null if it has marked none. */
+  #seenSinceOmission: Set<NodeId> | null = null;
 
   constructor(builder: TraceBuilder, onlyAuthor: NodeId | undefined) {
     this.#builder = builder;
     this.#onlyAuthor = onlyAuthor;
   }
 
-  addLine(number: number, line: Line): void {
+  markOmission(): void {
+    this.#seenSinceOmission = new Set();
+  }
+
+  /** Returns false if the line's message is unknown. */
+  addLine(number: number, line: Line): boolean {
     const { at = 0, message } = line;
     if (at < this.#at) [this.#started, this.#name] = [undefined, undefined];
     this.#at = at;
-    if (message === null) this.#addProcessLine(number, line);
-    else this.#addRaftLine(number, line.at, message);
+    if (message === null) return this.#addProcessLine(number, line);
+    this.#addRaftLine(number, line.at, message);
+    return true;
   }
 
   #addRaftLine(number: number, at: number | undefined, message: EtcdRaftMessage): void {
@@ -108,24 +167,29 @@ class EtcdLogParser {
       at,
       peer,
       changes: { ...known, ...step.changes },
+      isAfterOmission: this.#seenSinceOmission?.has(node) === false,
     });
+    this.#seenSinceOmission?.add(node);
   }
 
   /** Reads a line from outside the Raft library. Most of these do not name their server. */
-  #addProcessLine(number: number, { at, text, fields }: Line): void {
+  #addProcessLine(number: number, { at, text, fields }: Line): boolean {
     const name = text.includes('starting an etcd server')
       ? fields['name']
       : /(?:^|: )name = (\S+)/.exec(text)?.[1];
     this.#name = name ?? this.#name;
     const node = parseServerName(fields['local-member-id']) ?? this.#onlyAuthor ?? this.#started;
-    if (node === undefined) return;
-    const attributes = `${text} ${stringifyValue(fields['local-member-attributes'])}`;
-    this.#setName(node, /\{Name:(\S+) /.exec(attributes)?.[1]);
-    if (text.includes('closed etcd server'))
-      this.#builder.addLine(number, { node, at, event: 'stop', logged: { act: 'stops' } });
+    const stops = text.includes('closed etcd server');
     const lost = /\bpeer (?:(\w+) )?became inactive/.exec(text);
     const peer = lost && parseServerName(fields['peer-id'] ?? lost[1]);
-    if (peer && peer !== node)
+    if (node !== undefined) {
+      const attributes = `${text} ${stringifyValue(fields['local-member-attributes'])}`;
+      this.#setName(node, /\{Name:(\S+) /.exec(attributes)?.[1]);
+    }
+    if (!stops && !peer) return name !== undefined;
+    if (node === undefined || node === peer)
+      this.#builder.addUnusedLine(number, { lacksAuthor: true });
+    else if (peer)
       this.#builder.addLine(number, {
         node,
         at,
@@ -133,6 +197,8 @@ class EtcdLogParser {
         event: 'other',
         logged: { act: 'cannot-reach' },
       });
+    else this.#builder.addLine(number, { node, at, event: 'stop', logged: { act: 'stops' } });
+    return true;
   }
 
   #setName(id: NodeId, value: unknown): void {

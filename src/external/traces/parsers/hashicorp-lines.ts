@@ -7,6 +7,8 @@ export interface LogMessage {
   readonly logger: string;
   readonly at: number | undefined;
   readonly kind: (typeof MESSAGES)[number][0];
+  /** The text before the message, and the message itself. */
+  readonly prefix: string;
   readonly text: string;
   readonly value: (key: string) => string | undefined;
 }
@@ -61,7 +63,7 @@ export function parseHashicorpLine(line: string): LogMessage | null {
     // `node-1.raft` becomes `node-1`.
     const logger = name.replace(/\.raft$/, '') || 'raft';
     const at = parseDateTime(typeof time === 'string' ? time : prefix);
-    return { logger, at, kind, text: found[0], value };
+    return { logger, at, kind, prefix, text: found[0], value };
   }
   return null;
 }

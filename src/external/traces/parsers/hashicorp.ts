@@ -4,53 +4,72 @@ import {
   isDamagedJsonLine,
   parseServerName,
 } from '../parse-json-fields.js';
-import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
+import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { withTimes } from '../log-line-times.js';
+import { withTimes, type NumberedMessage } from '../log-line-times.js';
+import { hasOmissionBetween, isAboutRaft } from '../log-line-topics.js';
+import { findAuthors } from './hashicorp-authors.js';
 import { parseHashicorpLine, peerOf, type LogMessage } from './hashicorp-lines.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
   name: 'hashicorp',
   matchesLine: (line) => {
-    // A course's log can use the same words, but lacks the library's level, logger and values.
-    if (
-      !/\[[A-Z]+\] +(?:\S+: ){0,2}entering |"@message"|raft: |Node at |\{Voter |quorum of nodes|request since/.test(
-        line,
-      )
-    )
-      return false;
-    const kind = parseHashicorpLine(line)?.kind;
-    return kind !== undefined && DISTINCTIVE_KINDS.has(kind);
+    if (!/\[[A-Z]+\] |raft: /.test(line) && !LIBRARY_WORDS.test(line)) return false;
+    const message = parseHashicorpLine(line);
+    if (message === null || !DISTINCTIVE_KINDS.has(message.kind)) return false;
+    const { prefix, text } = message;
+    const hasLevel = /\[[A-Z]+\] (?:\S+: ){0,2}$/.test(prefix);
+    const hasLogger = prefix.endsWith('raft: ');
+    const isRoleChange = text.startsWith('entering');
+    return (
+      LIBRARY_WORDS.test(line) ||
+      (hasLevel && (hasLogger || isRoleChange)) ||
+      (prefix.includes('raft: ') && LIBRARY_VALUES.test(line))
+    );
   },
   *read(lines, builder, _options, originals) {
-    const messages: (readonly [line: number, message: LogMessage])[] = [];
+    const parsed: NumberedMessage<LogMessage>[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
       const message = parseHashicorpLine(line);
-      if (message !== null) messages.push([i + 1, message]);
+      if (message !== null) parsed.push([i + 1, message]);
       else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
+      else if (isAboutRaft(line)) builder.addUnusedLine(i + 1);
     }
-    const authors = new AuthorResolver(builder);
-    for (const [, message] of messages) authors.learn(message);
-    const usesPreVote = messages.some(([, { text }]) => text.startsWith('pre-vot'));
-    const elections = new ElectionParser(usesPreVote);
-    let previous = 0;
-    for (const [line, message] of withTimes(messages, originals)) {
-      if (
-        originals
-          .slice(Math.min(previous, line), Math.max(previous, line))
-          .some((text) => OMISSION.test(text))
-      )
-        elections.forget();
-      previous = line;
-      const node = authors.authorOf(message);
-      if (node === undefined) continue;
-      const parsed = elections.parse(node, message);
-      if (parsed !== null) builder.addLine(line, { ...parsed, node, at: message.at });
+    const timed = withTimes(parsed, originals, follows);
+    const messages = timed.map(([, message]) => message);
+    const authors = withWinners(messages, findAuthors(messages, builder));
+    const elections = new ElectionParser(usesPreVote(messages, authors));
+    for (const [i, [line, message]] of timed.entries()) {
+      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? line, line)) elections.forget();
+      const node = authors[i];
+      if (node === undefined) builder.addUnusedLine(line, { lacksAuthor: true });
+      else {
+        const step = elections.parse(node, message);
+        if (step !== null) builder.addLine(line, { ...step, node, at: message.at });
+        else if (PEER_KINDS.has(message.kind) && !peerOf(message).id) builder.addUnusedLine(line);
+      }
     }
   },
 };
+
+/** Parts of a line that only this library writes, unlike "entering leader state". */
+const LIBRARY_WORDS =
+  /"@message"|Node at |\{Voter |quorum of nodes|request since (?:we have|our last|node is)/;
+
+/** The library's values, and the wording of its messages that have none. */
+const LIBRARY_VALUES =
+  /: [a-z-]+=|timeout from "|restarting election|[fF]ailed to | since |newer term/;
+
+/** The messages that mean nothing without the other server's name. */
+const PEER_KINDS: ReadonlySet<LogMessage['kind']> = new Set([
+  'asks',
+  'gets-vote',
+  'rejects',
+  'cannot-reach',
+  'finds-newer-term',
+] as const);
 
 const DISTINCTIVE_KINDS: ReadonlySet<LogMessage['kind']> = new Set([
   'follower',
@@ -63,65 +82,68 @@ const DISTINCTIVE_KINDS: ReadonlySet<LogMessage['kind']> = new Set([
   'finds-newer-term',
 ] as const);
 
-/** A line that stands for omitted lines. */
-const OMISSION = /^\W{0,9}(?:\.{3}|…|snip)/i;
+/** The messages that can come directly after each kind. */
+const NEXT_KINDS: Partial<Record<LogMessage['kind'], readonly LogMessage['kind'][]>> = {
+  start: ['follower'],
+  follower: ['times-out'],
+  'times-out': ['candidate'],
+  candidate: ['pre-vote', 'campaign', 'asks', 'gets-vote', 'won', 'leader'],
+  'gets-vote': ['won'],
+  won: ['leader'],
+  'cannot-reach': ['loses-quorum'],
+  'loses-quorum': ['follower'],
+  'finds-newer-term': ['follower'],
+};
 
-/**
- * Finds the author of a line. Vault, Consul and Nomad use the same logger name on all servers, so a server is
- * identified by its ID or address, as far as the file contains them.
- */
-class AuthorResolver {
-  readonly #builder: TraceBuilder;
-  /** Servers that use each logger, by address or ID. */
-  readonly #byLogger = new Map<string, Set<NodeId>>();
+const follows = (first: LogMessage, second: LogMessage): boolean =>
+  NEXT_KINDS[first.kind]?.includes(second.kind) === true;
 
-  constructor(builder: TraceBuilder) {
-    this.#builder = builder;
-  }
+const termOf = ({ value }: LogMessage) => parseNonNegativeInteger(value('term'));
 
-  learn(message: LogMessage): void {
-    const { logger, value } = message;
-    const self = namedAuthor(message);
-    const known = this.#byLogger.get(logger) ?? new Set();
-    this.#byLogger.set(logger, self === undefined ? known : known.add(self));
-    for (const { groups } of (value('servers') ?? '').matchAll(MEMBER)) {
-      this.#setName(groups?.['address'], groups?.['id']);
+type Authors = readonly (NodeId | undefined)[];
+
+/** Adds the authors of "election won", which names no server. The winner's next line is "entering leader state". */
+function withWinners(messages: readonly LogMessage[], authors: Authors): Authors {
+  const all = [...authors];
+  const candidacies = new Map<NodeId, number | undefined>();
+  let wins: number[] = [];
+  for (const [i, message] of messages.entries()) {
+    const { kind, at = 0 } = message;
+    const node = authors[i];
+    if (node === undefined) {
+      if (kind === 'won') wins.push(i);
+    } else if (kind === 'candidate') {
+      candidacies.set(node, termOf(message));
+    } else if (kind === 'leader') {
+      const term = candidacies.get(node);
+      candidacies.delete(node);
+      wins = wins.filter((win) => Math.abs(at - (messages[win]!.at ?? 0)) <= MAX_ELECTION_MS);
+      const terms = wins.map((win) => termOf(messages[win]!));
+      const isClear = new Set(terms).size === 1 && (terms[0] ?? Infinity) >= (term ?? 0);
+      const position = isClear ? 0 : terms.indexOf(term);
+      if (position >= 0) all[wins.splice(position, 1)[0]!] = node;
     }
-    const { address, id } = peerOf(message);
-    this.#setName(address, id);
   }
-
-  #setName(address: unknown, id: unknown): void {
-    const [from, to] = [parseServerName(address), parseServerName(id)];
-    if (from !== undefined && to !== undefined && from !== to) this.#builder.names.set(from, to);
-  }
-
-  /**
-   * Returns the server that wrote a line, or undefined if several servers share its logger and the line does not name
-   * one.
-   */
-  authorOf(message: LogMessage): NodeId | undefined {
-    const self = namedAuthor(message);
-    if (self !== undefined) return self;
-    const { logger } = message;
-    const { names } = this.#builder;
-    const known = [...(this.#byLogger.get(logger) ?? [])].map((name) => names.get(name) ?? name);
-    const [one, another] = new Set(known);
-    if (one !== undefined) return another === undefined ? one : undefined;
-    // Use the logger's name as the server's name. If it has no number, it may be shared, so add the builder's id in all
-    // files but the first.
-    const isFirst = this.#builder.id === 1 || /\d/.test(logger);
-    return isFirst ? (parseServerName(logger) ?? logger) : `${logger} ${this.#builder.id}`;
-  }
+  return all;
 }
 
-const MEMBER = /ID:(?<id>\S+) Address:(?<address>[^\s}]+)/g;
-
-/** The server that a line names as its author. */
-function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
-  if (/^(?:pre-)?voting for self$/.test(text)) return parseServerName(value('id'));
-  const self = value('node') ?? value('leader') ?? value('follower') ?? '';
-  return parseServerName(/^Node at (?<address>\S+) \[/.exec(self)?.groups?.['address']);
+/**
+ * True if a line mentions a server's own pre-vote, or a running server is a candidate for the same term twice. The
+ * default log level shows nothing else of a pre-vote that gets no replies.
+ */
+function usesPreVote(messages: readonly LogMessage[], authors: Authors): boolean {
+  const candidacies = new Map<NodeId | undefined, LogMessage>();
+  return messages.some((message, i) => {
+    const { kind, text, at } = message;
+    if (kind === 'start') candidacies.clear();
+    // Versions that put the term into the sentence have no pre-vote.
+    if (kind !== 'candidate' || text.includes('in term')) return text.startsWith('pre-vot');
+    const before = candidacies.get(authors[i]);
+    candidacies.set(authors[i], message);
+    if (before === undefined || authors[i] === undefined) return false;
+    const isCopy = at !== undefined && at === before.at;
+    return !isCopy && termOf(message) !== undefined && termOf(message) === termOf(before);
+  });
 }
 
 type Step = Omit<ParsedTraceLine, 'node' | 'at'>;
@@ -133,14 +155,19 @@ const MAX_ELECTION_MS = 1000;
 class ElectionParser {
   /** True if the servers use pre-vote, which is the default since hashicorp/raft 1.7. */
   readonly #usesPreVote: boolean;
-  /** The term for which each server is a candidate, when that was last logged, and whether the term has begun. */
+  /** The term for which each server is a candidate, when that was last logged, and whether it has begun or is won. */
   readonly #terms = new Map<
     NodeId,
-    { readonly term: number; readonly at: number; readonly hasBegun: boolean }
+    {
+      readonly term: number;
+      readonly at: number;
+      readonly hasBegun: boolean;
+      readonly isWon: boolean;
+    }
   >();
 
-  constructor(usesPreVote: boolean) {
-    this.#usesPreVote = usesPreVote;
+  constructor(hasPreVote: boolean) {
+    this.#usesPreVote = hasPreVote;
   }
 
   /** Forgets the open elections, because lines are missing. */
@@ -149,8 +176,8 @@ class ElectionParser {
   }
 
   parse(node: NodeId, message: LogMessage): Step | null {
-    const { at = 0, kind, text, value } = message;
-    const term = parseNonNegativeInteger(value('term'));
+    const { at = 0, kind, text } = message;
+    const term = termOf(message);
     const peer = parseServerName(peerOf(message).id);
     this.#trackElection(node, kind, term, at);
     switch (kind) {
@@ -190,10 +217,15 @@ class ElectionParser {
     const known = this.#terms.get(node);
     // A candidate logs its next term before starting it, and logs it again if nobody has replied.
     if (term !== undefined && ['candidate', 'campaign', 'gets-vote', 'won'].includes(kind))
-      this.#terms.set(node, { term, at, hasBegun: known?.term === term && known.hasBegun });
+      this.#terms.set(node, {
+        term,
+        at,
+        hasBegun: known?.term === term && known.hasBegun,
+        isWon: kind === 'won',
+      });
     else if (
       ['start', 'follower', 'candidate', 'times-out'].includes(kind) ||
-      Math.abs(at - (known?.at ?? at)) > MAX_ELECTION_MS
+      (known?.isWon === false && Math.abs(at - known.at) > MAX_ELECTION_MS)
     )
       this.#terms.delete(node);
   }

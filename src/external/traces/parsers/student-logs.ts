@@ -1,4 +1,5 @@
 import type { Role } from '../../../core/raft/node.js';
+import { isAboutRaft } from '../log-line-topics.js';
 import type { TraceNodeStateChanges } from '../trace-builder.js';
 import type { RoleChangeRegexes, TraceFormat } from '../trace-format.js';
 import type { TraceNodeState } from '../trace.js';
@@ -24,7 +25,10 @@ export const studentLogFormat: TraceFormat = {
     for (const [i, line] of lines.entries()) {
       yield;
       const groups = LINE.exec(line)?.groups;
-      if (groups === undefined) continue;
+      if (groups === undefined) {
+        if (isAboutRaft(line)) builder.addUnusedLine(i + 1);
+        continue;
+      }
       const { time = '', node = '', text = '' } = groups;
       const known = builder.stateOf(node);
       builder.addLine(i + 1, {

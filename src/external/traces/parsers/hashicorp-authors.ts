@@ -1,0 +1,113 @@
+/*
+ * Finds the server that wrote each line. Vault, Consul and Nomad use the same logger name on all servers, so a server is
+ * identified by its ID or address, which only some of its lines contain.
+ */
+import type { NodeId } from '../../../core/raft/node.js';
+import { MAX_REORDERING_MS, type FileStretch } from '../log-line-times.js';
+import { parseServerName } from '../parse-json-fields.js';
+import type { TraceBuilder } from '../trace-builder.js';
+import { peerOf, type LogMessage } from './hashicorp-lines.js';
+
+type PlacedMessage = LogMessage & FileStretch;
+
+/** What one logger's lines show in one section of the file. */
+interface Section {
+  /** The servers that name themselves. */
+  readonly authors: Set<NodeId>;
+  /** The servers that a line names as another server. */
+  readonly peers: Set<NodeId>;
+  from: number;
+  to: number;
+}
+
+const MEMBER = /ID:(?<id>\S+) Address:(?<address>[^\s}]+)/g;
+
+/** Returns the author of each message, or undefined if it is unknown. Passes the servers' IDs to the builder. */
+export function findAuthors(
+  messages: readonly PlacedMessage[],
+  builder: TraceBuilder,
+): readonly (NodeId | undefined)[] {
+  for (const message of messages) learnNames(message, builder.names);
+  const byLogger = new Map<string, Map<number, Section>>();
+  const resolve = (name: NodeId) => builder.names.get(name) ?? name;
+  const unit = hasParagraphPerServer(messages) ? 'paragraph' : 'section';
+  const sections = messages.map((message) => {
+    const { logger, at = 0 } = message;
+    const known = byLogger.get(logger) ?? new Map<number, Section>();
+    const section = known.get(message[unit]) ?? {
+      authors: new Set(),
+      peers: new Set(),
+      from: at,
+      to: at,
+    };
+    byLogger.set(logger, known.set(message[unit], section));
+    const [self, peer] = [namedAuthor(message), otherServerIn(message)];
+    if (self !== undefined) section.authors.add(resolve(self));
+    if (peer !== undefined) section.peers.add(resolve(peer));
+    section.to = at;
+    return section;
+  });
+  const owners = new Map(
+    [...byLogger].flatMap(([logger, known]) => {
+      // Use the logger's name if no server names itself. If it has no number, it may be shared, so add the builder's id
+      // in all files but the first.
+      const isFirst = builder.id === 1 || /\d/.test(logger);
+      const name = isFirst ? (parseServerName(logger) ?? logger) : `${logger} ${builder.id}`;
+      return findOwners([...known.values()], name);
+    }),
+  );
+  return messages.map((message, i) => namedAuthor(message) ?? owners.get(sections[i]!));
+}
+
+/** True if blank lines can separate servers, because no server names itself on both sides of one. */
+function hasParagraphPerServer(messages: readonly PlacedMessage[]): boolean {
+  const paragraphs = new Map<string, number>();
+  return messages.every((message) => {
+    const self = namedAuthor(message);
+    const key = `${message.section} ${self}`;
+    const before = paragraphs.get(key) ?? message.paragraph;
+    paragraphs.set(key, message.paragraph);
+    return self === undefined || before === message.paragraph;
+  });
+}
+
+/** Pairs each section of one logger with the server that wrote all its lines, if there is such a server. */
+function findOwners(
+  sections: readonly Section[],
+  loggerName: NodeId,
+): readonly (readonly [Section, NodeId | undefined])[] {
+  const named = sections.filter(({ authors }) => authors.size > 0);
+  const [first = loggerName, second] = new Set(named.flatMap(({ authors }) => [...authors]));
+  const interleaved = new Set(
+    named.flatMap(({ authors }) => (authors.size > 1 ? [...authors] : [])),
+  );
+  const overlapsNamed = ({ from, to }: Section) =>
+    named.some((one) => from + MAX_REORDERING_MS < one.to && one.from + MAX_REORDERING_MS < to);
+  return sections.map((section) => {
+    const [own] = section.authors;
+    const owner = own ?? (second === undefined && !overlapsNamed(section) ? first : undefined);
+    const isShared = owner === undefined || interleaved.has(owner) || section.peers.has(owner);
+    return [section, isShared ? undefined : owner];
+  });
+}
+
+function learnNames(message: LogMessage, names: Map<NodeId, NodeId>): void {
+  const members = [...(message.value('servers') ?? '').matchAll(MEMBER)];
+  for (const member of [...members.map(({ groups }) => groups), peerOf(message)]) {
+    const [from, to] = [parseServerName(member?.['address']), parseServerName(member?.['id'])];
+    if (from !== undefined && to !== undefined && from !== to) names.set(from, to);
+  }
+}
+
+/** The server that a line shows not to be its author. A candidate also logs its own vote as granted. */
+const otherServerIn = (message: LogMessage): NodeId | undefined =>
+  ['asks', 'rejects', 'cannot-reach', 'finds-newer-term'].includes(message.kind)
+    ? parseServerName(peerOf(message).id)
+    : undefined;
+
+/** The server that a line names as its author. In older versions, a follower's line also has the key `leader`. */
+function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
+  if (/^(?:pre-)?voting for self$/.test(text)) return parseServerName(value('id'));
+  const self = value('node') ?? value('follower') ?? value('leader') ?? '';
+  return parseServerName(/^Node at (?<address>\S+) \[/.exec(self)?.groups?.['address']);
+}
