@@ -76,6 +76,11 @@ describe('the format of a file', () => {
     });
   });
 
+  it('is that of a course even if more lines have only etcd’s wording', () => {
+    const prints = '1 received MsgVoteResp from 2 at term 1\n'.repeat(3);
+    expect(judge(prints + leaders)).toMatchObject({ unused: 3, wrong: [{ line: 5 }] });
+  });
+
   it('is not recognized in typed logs', () => {
     expect(looksLikeTrace('S1 (leader): 1 1 2\nS2: 1 1')).toBe(false);
   });

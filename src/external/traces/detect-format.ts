@@ -25,20 +25,25 @@ const LOG_FORMATS: readonly TraceFormat[] = [
 /** The number of lines that are searched between two yields. */
 const BATCH_LINES = 2000;
 
-/** Returns a recorder's format or else the log format that most lines have, or undefined if no line identifies one. */
+/**
+ * Returns a recorder's format or else the log format that most lines have, or undefined if no line identifies one. Lines
+ * with only a format's wording decide only if no layout does.
+ */
 export function* detectFormat(lines: readonly string[]): Generator<void, TraceFormat | undefined> {
-  const matches: TraceFormat[] = [];
+  const scores = LOG_FORMATS.map((format) => ({ format, layouts: 0, lines: 0 }));
   const filled = lines.filter((line) => line !== '');
   for (let from = 0; from < filled.length; from += BATCH_LINES) {
     const batch = filled.slice(from, from + BATCH_LINES);
     const recorder = RECORDER_FORMATS.find(({ matchesLine }) => batch.some(matchesLine));
     if (recorder !== undefined) return recorder;
     for (const line of batch) {
-      const format = LOG_FORMATS.find(({ matchesLine }) => matchesLine(line));
-      if (format !== undefined) matches.push(format);
+      const score = scores.find(({ format }) => format.matchesLine(line));
+      if (score === undefined) continue;
+      score.lines++;
+      if (score.format.layout?.test(line) ?? true) score.layouts++;
     }
     yield;
   }
-  const counts = LOG_FORMATS.map((format) => matches.filter((one) => one === format).length);
-  return matches.length === 0 ? undefined : LOG_FORMATS[counts.indexOf(Math.max(...counts))];
+  const ranked = scores.toSorted((a, b) => b.layouts - a.layouts || b.lines - a.lines);
+  return ranked.find(({ lines }) => lines > 0)?.format;
 }

@@ -6,6 +6,8 @@ export interface TraceFormat {
   readonly name: TraceFormatName;
   /** True if a line shows that it has this format. Words that any program could print are not enough. */
   readonly matchesLine: (line: string) => boolean;
+  /** For a format that is also recognized by its wording: matches the lines that have its layout too. */
+  readonly layout?: RegExp;
   /** Records the content of a file's lines. Yields before each line, so that long files can be read in parts. */
   readonly read: (
     lines: readonly string[],

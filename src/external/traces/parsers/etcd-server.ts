@@ -39,6 +39,7 @@ const FIELDS = [
  */
 export const etcdServerLogFormat: TraceFormat = {
   name: 'etcd-server',
+  layout: /"caller"|raft\d{4}\/| [A-Z] \| |\.go:\d+\t|\b[\da-f]{13,16}\b/,
   matchesLine: (line) => {
     if (findEtcdRaftMessage(line.replaceAll(/\s+/g, ' ')) === null) return false;
     const logged = parseEtcdLogLine(line);

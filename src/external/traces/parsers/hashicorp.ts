@@ -14,6 +14,7 @@ import { parseHashicorpLine, peerOf, type LogMessage } from './hashicorp-lines.j
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
   name: 'hashicorp',
+  layout: /\[[A-Z]+\] |"@message"/,
   matchesLine: (line) => {
     if (!/\[[A-Z]+\] |raft: /.test(line) && !LIBRARY_WORDS.test(line)) return false;
     const message = parseHashicorpLine(line);
