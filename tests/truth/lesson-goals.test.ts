@@ -7,7 +7,7 @@ import { listTurnNews, type TurnNews } from '../../src/teaching/scenarios/goal-t
 import { commandOfMove, endOfTurn, type GoalTurn } from '../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalFailure } from '../../src/teaching/scenarios/lesson-goals.js';
 import type { LessonGoalName } from '../../src/teaching/scenarios/scenario-names.js';
-import { GOAL_NAMES, PlayedGoal } from '../support/goal-attempts.js';
+import { GOAL_NAMES, PlayedGoal, parseMoves } from '../support/goal-attempts.js';
 import { SEED } from '../support/seed.js';
 import { READINGS, copies, leaders, logs, nodes } from './challenge-readings.js';
 
@@ -70,6 +70,13 @@ function isFailureTrue(failure: GoalFailure, end: World, history: readonly World
       return failure.count === 3 && logOf(end, 'S1').join() === 'SET a = 1,SET b = 2';
     case 'copiedToOthers':
       return logs(end).every((log) => log.length === 4) && leaders(end)[0]?.id === 'S1';
+    case 'heardHeartbeat':
+      return (
+        end.event.kind === 'message' &&
+        leaders(end).some(({ id, currentTerm }) => id === 'S1' && currentTerm === 1) &&
+        roleOf(nodeOf(end, 'S2')) === 'follower' &&
+        nodeOf(end, 'S2').currentTerm === 1
+      );
     case 'missedTermOne':
       return nodes(end).every(({ currentTerm }) => currentTerm > 0);
     case 'votersMovedOn':
@@ -103,7 +110,8 @@ function isNewsTrue(news: TurnNews, turn: GoalTurn): boolean {
       );
     case 'staysCutOff':
       return worlds.every(
-        ({ cuts }) => cuts.length > 0 && cuts.every((cut) => cut.includes(news.server)),
+        ({ cuts }) =>
+          cuts.filter((cut) => cut.includes(news.server)).length === 2 * (end.servers.length - 1),
       );
     case 'campaigns':
       return (
@@ -126,13 +134,20 @@ function isNewsTrue(news: TurnNews, turn: GoalTurn): boolean {
           ),
         ),
       );
+    case 'deleted':
+      return news.servers.every((id) => {
+        const lost = logOf(start, id).filter((command) => !logOf(end, id).includes(command));
+        return lost.join() === news.commands.join();
+      });
     case 'stored':
-      return news.servers.every(
-        (id) => logOf(end, id).includes(news.command) && !logOf(start, id).includes(news.command),
+      return news.servers.every((id) =>
+        news.commands.every(
+          (one) => logOf(end, id).includes(one) && !logOf(start, id).includes(one),
+        ),
       );
     default:
       return news.servers.every((id) => {
-        const index = logOf(end, id).indexOf(news.command) + 1;
+        const index = logOf(end, id).indexOf(news.commands[0]!) + 1;
         return nodeOf(start, id).commitIndex < index && index <= nodeOf(end, id).commitIndex;
       });
   }
@@ -143,6 +158,29 @@ function historyOf({ run, now }: PlayedGoal): readonly World[] {
   while (moments.length <= now.world.events) moments.push(run.next(0, moments.at(-1)!));
   return moments.map(({ world }) => world);
 }
+
+it('The goal lost-write names its first leader, and the entry that is replaced', () => {
+  const attempt = new PlayedGoal('lost-write');
+  expect(leaders(attempt.now.world).map(({ id }) => id)).toEqual(['S3']);
+  for (const move of LESSON_GOALS['lost-write'].solution) attempt.play(move);
+  expect(listTurnNews(attempt.turns.at(-1)!)).toContainEqual({
+    kind: 'deleted',
+    servers: ['S3'],
+    commands: ['SET x = 2'],
+  });
+});
+
+it('In make-figure-8, a cut-off server raises its term with each election, and asks again after a heal', () => {
+  const attempt = new PlayedGoal('make-figure-8');
+  const terms = parseMoves('cutOff S5, cutOff S4, elect S5, elect S5').map((move) => {
+    attempt.play(move);
+    return nodeOf(attempt.now.world, 'S5').currentTerm;
+  });
+  expect(terms).toEqual([3, 3, 4, 5]);
+  expect(attempt.now.world.cuts).toHaveLength(14);
+  attempt.play({ kind: 'heal' });
+  expect(leaders(attempt.now.world)).toMatchObject([{ id: 'S5', currentTerm: 5 }]);
+});
 
 it.each(GOAL_NAMES)('Everything that the goal %s says is true in random attempts', (name) => {
   const random = randomLcg(SEED);
@@ -168,7 +206,9 @@ it.each(GOAL_NAMES)('Everything that the goal %s says is true in random attempts
     while (outcome === null && made.length < 8) {
       const turn = attempt.play(chooseMove()!);
       ({ outcome } = turn);
-      const shown = outcome === null ? listTurnNews(turn) : [];
+      const shown = listTurnNews(turn).filter(
+        ({ kind }) => turn.outcome === null || kind === 'deleted',
+      );
       expect(
         shown.filter((news) => !isNewsTrue(news, turn)),
         `${name}: ${made.join()}`,

@@ -34,6 +34,8 @@ function describeFailure(failure: GoalFailure): string {
       return `S1 deleted ${failure.count} entries. The leader has a different entry at index 2, so S1 deleted its own entry 2 and all later ones.`;
     case 'copiedToOthers':
       return 'S1 became the leader, and a leader never deletes its own entries. Now all five servers have them.';
+    case 'heardHeartbeat':
+      return 'S1’s heartbeat reached S2, so S2 now follows S1 in term 1. Any election that S2 starts will have a higher term.';
     case 'missedTermOne':
       return 'S2 can no longer be a candidate in term 1. Every server has seen that term, so any new election has a higher one.';
     case 'votersMovedOn':
@@ -60,7 +62,7 @@ function describeNews(news: TurnNews): string {
     case 'refused':
       return `${formatList(news.servers)} refused to vote for ${news.candidate}.`;
     default:
-      return `${formatList(news.servers)} ${news.kind} ${commandInSentence(news.command)}.`;
+      return `${formatList(news.servers)} ${news.kind} ${formatList(news.commands.map((command) => commandInSentence(command)))}.`;
   }
 }
 
@@ -87,6 +89,7 @@ export const enLessonGoals = {
       heal: 'Heal the links',
       playOn: 'Play on',
     })[kind],
+  playsOn: 'Time moves on.',
   news: describeNews,
   solved: 'Goal reached!',
   shown: 'That is one solution.',
@@ -112,18 +115,18 @@ export const enLessonGoals = {
       rule: 'Only two of five servers have x = 2, so it was never committed. The other three are a majority, and S3’s log is the most up to date of theirs.',
     },
     'lost-write': {
-      goal: 'Get a leader to store a write. Then get another leader to replace that entry.',
+      goal: 'S3 leads at the start. Get a leader to store a write. Then get another leader to replace that entry.',
       rule: 'The entry was not committed, so a new leader could be elected without it. A follower replaces any entry that conflicts with its leader’s log.',
     },
     'delete-two': {
       rule: 'S1’s log matched the leader’s up to index 2. The leader’s new entry 3 conflicted with S1’s, so S1 deleted its own entry 3 and the one after it.',
     },
     'forgotten-vote': {
-      goal: 'These servers have a bug: they keep their votes only in memory. S1 won term 1 while S2 was down. Get a second leader elected in term 1.',
+      goal: 'These servers have a bug: they keep their votes only in memory. S1 won term 1 while S2 was down. Get S2 to win term 1, too. S1 may crash.',
       rule: 'A server forgot its vote in a crash, and voted again in term 1. Correct Raft writes the vote to disk before it replies, so a term has at most one leader.',
     },
     'make-figure-8': {
-      goal: 'S1 and S2 have x = 2, from term 2. S5 has x = 3, from term 3. Get x = 2 onto at least three servers, and then get every copy replaced.',
+      goal: 'S1 and S2 have x = 2, from term 2. S5 has x = 3, from term 3. Get x = 2 onto at least three servers, and then get every copy replaced. A cut-off server raises its term with each election, and asks for votes again once the links heal.',
       hint: 'Cut S5 off, and let S1 win. Don’t write anything. Before you heal the links, start S5’s election until its term is higher than S1’s.',
       rule: 'x = 2 reached a majority only after term 2, so those copies did not commit it. S5 could still win, because its last entry is from a later term.',
     },

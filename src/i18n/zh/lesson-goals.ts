@@ -2,7 +2,7 @@ import type { LessonGoalWords } from '../en/lesson-goals.js';
 import { commandInSentence } from '../short-command-formats.js';
 
 export const zhLessonGoals: LessonGoalWords = {
-  waits: '不用着急：每次操作之后，运行都会停下来等你。',
+  waits: '不用着急：每次操作之后，模拟都会暂停。',
   waitsForPlayOn: '不用着急：只有按“继续播放”，消息才会传送。',
   moves: '操作',
   rows: (write) => ({
@@ -22,6 +22,7 @@ export const zhLessonGoals: LessonGoalWords = {
       heal: '恢复链路',
       playOn: '继续播放',
     })[kind],
+  playsOn: '时间继续推进。',
   news(news) {
     switch (news.kind) {
       case 'won':
@@ -35,7 +36,7 @@ export const zhLessonGoals: LessonGoalWords = {
       case 'refused':
         return `${news.servers.join('、')} 拒绝投票给 ${news.candidate}。`;
       default:
-        return `${news.servers.join('、')} ${news.kind === 'stored' ? '存储' : '应用'}了 ${commandInSentence(news.command)}。`;
+        return `${news.servers.join('、')} ${{ deleted: '删除', stored: '存储', applied: '应用' }[news.kind]}了 ${news.commands.map((command) => commandInSentence(command)).join('、')}。`;
     }
   },
   solved: '目标达成！',
@@ -63,6 +64,8 @@ export const zhLessonGoals: LessonGoalWords = {
         return `S1 删除了 ${failure.count} 个条目。领导者在索引 2 的条目与 S1 的不同，所以 S1 删除了自己的条目 2 及之后的全部条目。`;
       case 'copiedToOthers':
         return 'S1 成了领导者，而领导者从不删除自己的条目。现在五台服务器都存有这些条目。';
+      case 'heardHeartbeat':
+        return 'S2 收到了 S1 的心跳，已在任期 1 跟随 S1。S2 再发起选举，任期只会更高。';
       case 'missedTermOne':
         return 'S2 无法再成为任期 1 的候选人。每台服务器都见过这个任期，所以新的选举只会属于更高的任期。';
       case 'votersMovedOn':
@@ -95,18 +98,18 @@ export const zhLessonGoals: LessonGoalWords = {
       rule: '五台里只有两台存有 x = 2，所以它从未提交。另外三台构成多数派，其中 S3 的日志最新。',
     },
     'lost-write': {
-      goal: '先让一个领导者存储一次写入，再让另一个领导者覆盖这个条目。',
+      goal: '开始时，S3 是领导者。先让一个领导者存储一次写入，再让另一个领导者覆盖这个条目。',
       rule: '这个条目没有提交，所以缺少它的服务器也能当选。跟随者的条目与领导者的日志冲突时，就会被覆盖。',
     },
     'delete-two': {
       rule: 'S1 的日志到索引 2 为止都与领导者的一致。领导者新的条目 3 与 S1 的冲突，所以 S1 删除了自己的条目 3 和它后面的条目。',
     },
     'forgotten-vote': {
-      goal: '这些服务器的代码有错：投票只保存在内存中。S1 在任期 1 当选时，S2 正宕机。请在任期 1 再选出一个领导者。',
+      goal: '这些服务器的代码有错：投票只保存在内存中。S1 在任期 1 当选时，S2 正宕机。请让 S2 也在任期 1 当选。S1 可以宕机。',
       rule: '一台服务器因宕机忘了自己的投票，在任期 1 又投了一次。正确的 Raft 先把投票写入磁盘再应答，所以一个任期最多只有一个领导者。',
     },
     'make-figure-8': {
-      goal: 'S1 和 S2 存有任期 2 的 x = 2，S5 存有任期 3 的 x = 3。先让至少三台服务器存有 x = 2，再让所有副本都被覆盖。',
+      goal: 'S1 和 S2 存有任期 2 的 x = 2，S5 存有任期 3 的 x = 3。先让至少三台服务器存有 x = 2，再让所有副本都被覆盖。被隔离的服务器每发起一次选举，任期就加一，并会在链路恢复后再次请求投票。',
       hint: '隔离 S5，让 S1 当选，不要写入。让 S5 反复发起选举，直到它的任期高于 S1，再恢复链路。',
       rule: 'x = 2 在任期 2 之后才复制到多数派，所以这些副本不能使它提交。S5 最后一个条目的任期更高，所以 S5 仍能当选。',
     },

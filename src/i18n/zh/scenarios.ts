@@ -357,7 +357,7 @@ export const zhScenarios: ScenarioWords = {
     },
     'leader-without-write': {
       title: '没有这次写入的领导者',
-      goal: 'S1 存储了 x = 2，把它复制给 S2，然后宕机了。S5 也已宕机。请选出一个没有 x = 2 的领导者。',
+      goal: 'S1 存储了 x = 2，把它复制给 S2，然后宕机了。S5 也已宕机。请让一台没有 x = 2 的服务器当选领导者。',
       hint: 'S2 不会投给日志比自己旧的候选人，所以缺少 x = 2 的三台服务器都要参加。其中哪一台能得到另外两台的票？',
     },
     'delete-two': {

@@ -1,6 +1,6 @@
 import { roleOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import { linkName, rulesOf, type World } from '../../core/simulation/world.js';
-import { endOfTurn, type GoalTurn } from './goal-turn.js';
+import { rulesOf, type World } from '../../core/simulation/world.js';
+import { endOfTurn, isCutOff, type GoalTurn } from './goal-turn.js';
 
 /** Something that happened in a turn. A lesson cannot use the run's headlines, because they need later lessons' words. */
 export type TurnNews =
@@ -15,9 +15,9 @@ export type TurnNews =
     }
   | { readonly kind: 'refused'; readonly servers: readonly NodeId[]; readonly candidate: NodeId }
   | {
-      readonly kind: 'stored' | 'applied';
+      readonly kind: 'deleted' | 'stored' | 'applied';
       readonly servers: readonly NodeId[];
-      readonly command: string;
+      readonly commands: readonly string[];
     };
 
 /** Lists how the servers' roles and logs differ after a turn. Of several new entries, it names the last. */
@@ -28,15 +28,21 @@ export function listTurnNews(turn: GoalTurn): readonly TurnNews[] {
     const old = before.servers[i]?.node;
     return status === 'up' && old !== undefined ? [{ old, node }] : [];
   });
-  const entryNews = (kind: 'stored' | 'applied', find: typeof newlyStored): readonly TurnNews[] => {
-    const commands = changes.map(({ old, node }) => find(old, node));
-    return [...new Set(commands)].flatMap((command) => {
-      const servers = changes.filter((_, i) => commands[i] === command).map(({ node }) => node.id);
-      return command === undefined ? [] : { kind, servers, command };
+  const entryNews = (
+    kind: 'deleted' | 'stored' | 'applied',
+    find: typeof newlyStored,
+  ): readonly TurnNews[] => {
+    const lists = changes.map(({ old, node }) => find(old, node));
+    const keys = lists.map((commands) => commands.join());
+    return lists.flatMap((commands, at) => {
+      const key = commands.join();
+      const servers = changes.filter((_, i) => keys[i] === key).map(({ node }) => node.id);
+      return commands.length > 0 && keys.indexOf(key) === at ? { kind, servers, commands } : [];
     });
   };
   return [
     ...changes.flatMap(({ old, node }) => roleNews(old, node, turn)),
+    ...entryNews('deleted', newlyDeleted),
     ...entryNews('stored', newlyStored),
     ...entryNews('applied', newlyApplied),
     // A phone may show only the logs, in which a cut cannot be seen.
@@ -46,16 +52,20 @@ export function listTurnNews(turn: GoalTurn): readonly TurnNews[] {
   ];
 }
 
-const isCutOff = (world: World, id: NodeId): boolean =>
-  world.servers.every((other) => other.id === id || world.cuts.includes(linkName(id, other.id)));
+const newlyDeleted = (old: RaftNode, { log }: RaftNode): readonly string[] =>
+  [...old.log]
+    .filter(({ term }, i) => !log.has(i + 1) || log.at(i + 1).term !== term)
+    .map(({ command }) => command);
 
-function newlyStored(old: RaftNode, { log }: RaftNode): string | undefined {
+function newlyStored(old: RaftNode, { log }: RaftNode): readonly string[] {
   const newest = [...log].at(-1)?.command;
-  return [...old.log].some(({ command }) => command === newest) ? undefined : newest;
+  return newest === undefined || [...old.log].some(({ command }) => command === newest)
+    ? []
+    : [newest];
 }
 
-const newlyApplied = (old: RaftNode, { log, lastApplied }: RaftNode): string | undefined =>
-  lastApplied > old.lastApplied ? log.at(lastApplied).command : undefined;
+const newlyApplied = (old: RaftNode, { log, lastApplied }: RaftNode): readonly string[] =>
+  lastApplied > old.lastApplied ? [log.at(lastApplied).command] : [];
 
 const countVotes = ({ servers }: World, { id, currentTerm }: RaftNode): number =>
   servers.filter(({ node }) => node.currentTerm === currentTerm && node.votedFor === id).length;

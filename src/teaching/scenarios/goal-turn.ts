@@ -4,10 +4,10 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
-import { roleOf } from '../../core/raft/node.js';
+import { roleOf, type NodeId } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
 import { isInFlight } from '../../core/simulation/exchange.js';
-import { findLeader, findServer, type World } from '../../core/simulation/world.js';
+import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
 import { CHALLENGE_GOALS } from './challenge-goals.js';
 import { judgeChallengeAttempt } from './challenge-verdict.js';
 import { ExpectationTracker } from './expectation-tracker.js';
@@ -31,13 +31,24 @@ const QUIET_MS = { heartbeats: 250, elections: 650 };
 
 export const endOfTurn = ({ moments }: GoalTurn): Moment => moments.at(-1) ?? moments[0];
 
-/** Returns the student's next write. Its value is new, so that every entry can be told from the others. */
-export function nextWriteOf({ world, calls }: Moment): string {
+export const isCutOff = (world: World, id: NodeId): boolean =>
+  world.servers.every((other) => other.id === id || world.cuts.includes(linkName(id, other.id)));
+
+function latestValueOf({ world, calls }: Moment): number {
   const values = world.servers.flatMap(({ node }) =>
     [...node.log].map(({ command }) => Number(/^SET x = (\d+)$/.exec(command)?.[1] ?? 0)),
   );
-  return `SET x = ${Math.max(calls.count, ...values) + 1}`;
+  return Math.max(calls.count, ...values);
 }
+
+/** Returns the student's next write. Its value is new, so that every entry can be told from the others. */
+export const nextWriteOf = (moment: Moment): string => `SET x = ${latestValueOf(moment) + 1}`;
+
+/** Returns the write that a button names: the next one, or the last one if the goal allows no more. */
+export const offeredWriteOf = (name: LessonGoalName, moment: Moment): string =>
+  LESSON_GOALS[name].forbids?.({ kind: 'write' }, moment) === true
+    ? `SET x = ${latestValueOf(moment)}`
+    : nextWriteOf(moment);
 
 export function commandOfMove(move: GoalMove, moment: Moment): SimulationCommand | null {
   switch (move.kind) {
@@ -47,8 +58,12 @@ export function commandOfMove(move: GoalMove, moment: Moment): SimulationCommand
       return { do: 'restart', node: move.server };
     case 'elect':
       return { do: 'time-out', node: move.server };
-    case 'cutOff':
-      return { do: 'partition', groups: [[move.server]] };
+    case 'cutOff': {
+      // A partition replaces the previous one, so it repeats the servers that are already cut off.
+      const { world } = moment;
+      const alone = world.servers.filter(({ id }) => id === move.server || isCutOff(world, id));
+      return { do: 'partition', groups: alone.map(({ id }) => [id]) };
+    }
     case 'heal':
       return { do: 'heal-all' };
     case 'write':
@@ -72,8 +87,7 @@ export function isMovePossible(name: LessonGoalName, move: GoalMove, moment: Mom
     restart: role === null,
     elect: role !== null && role !== 'leader',
     write: role === 'leader',
-    // A second partition would replace the first, and so reconnect a server without saying so.
-    cutOff: world.cuts.length === 0,
+    cutOff: move.server !== undefined && !isCutOff(world, move.server),
     heal: world.cuts.length > 0,
     playOn: true,
   }[move.kind];

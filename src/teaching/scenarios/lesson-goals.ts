@@ -28,6 +28,7 @@ export type GoalFailure =
         | 'twoCrashed'
         | 'appliedByAll'
         | 'copiedToOthers'
+        | 'heardHeartbeat'
         | 'missedTermOne'
         | 'votersMovedOn'
         | 'oldEntryCommitted'
@@ -132,7 +133,11 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
     moves: [...on('crash', ...THREE), ...on('restart', ...THREE), ...on('elect', ...THREE)],
     solution: [...on('crash', 'S1'), ...on('restart', 'S1', 'S2'), ...on('elect', 'S2')],
     findFailure({ world }) {
-      if (!world.servers.some(canStillRunInTermOne)) return { why: 'missedTermOne' };
+      const isHeartbeat = world.event.facts.some(
+        (fact) => fact.kind === 'append-accepted' && fact.node === 'S2' && fact.term === 1,
+      );
+      if (!world.servers.some(canStillRunInTermOne))
+        return { why: isHeartbeat ? 'heardHeartbeat' : 'missedTermOne' };
       return termOf(world, 'S1') > 1 && termOf(world, 'S3') > 1 ? { why: 'votersMovedOn' } : null;
     },
   },

@@ -4,6 +4,7 @@ import { goalOfferedBy } from '../../../src/app/features/lesson/goal-loader.js';
 import {
   continueSolution,
   makeGoalMove,
+  nextWriteLabel,
   openGoal,
 } from '../../../src/app/features/lesson/goal-runner.js';
 import {
@@ -15,6 +16,7 @@ import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.j
 import { loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
 import { loadBestChallengeScores } from '../../../src/app/features/scenarios/challenge-scores.js';
 import { partsHiddenByLesson } from '../../../src/app/store/modes/lesson-view.js';
+import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { lessonGoalOf, type Lecture } from '../../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
@@ -61,6 +63,7 @@ it.each(Object.keys(GOAL_BY_LESSON) as LessonWithGoal[])(
     const name = goalOfferedBy(raftarium.store.getState())!;
     const hidden = partsHiddenByLesson(raftarium.store.getState());
     openGoal(raftarium, name);
+    expect(visibleHighlight(raftarium.store.getState())).toBeNull();
     for (const move of LESSON_GOALS[name].solution) {
       expect(loadBestChallengeScores()).toEqual({});
       makeGoalMove(raftarium, move);
@@ -90,6 +93,16 @@ it('A goal carries out a shortcut’s command only if it offers that move', asyn
     { do: 'kill', node: 'S2' },
   ]);
   expect(turnOf(raftarium).move).toEqual({ kind: 'crash', server: 'S2' });
+});
+
+it('The button of a goal’s only write keeps its label', async () => {
+  const raftarium = await openLastStep('majority');
+  openGoal(raftarium, 'crash-the-most');
+  const label = () =>
+    nextWriteLabel(lessonGoalOf(raftarium.store.getState().tool)!, raftarium.playhead());
+  const before = label();
+  makeGoalMove(raftarium, { kind: 'write' });
+  expect(label()).toBe(before);
 });
 
 it('During a goal, the page saves the lesson, and Back returns to its run', async () => {

@@ -104,9 +104,12 @@ function TurnReport({
   const { gap } = useWords().facts.grammar;
   const knowsApplying = useAppState((state) => !partsHiddenByLesson(state).includes('commit'));
   const { move, moments, outcome } = turn;
-  const action = did(words.move(move, commandInSentence(nextWriteOf(moments[0])))) + fullStop;
+  const action =
+    move.kind === 'playOn'
+      ? words.playsOn
+      : did(words.move(move, commandInSentence(nextWriteOf(moments[0])))) + fullStop;
+  const news = listTurnNews(turn).filter(({ kind }) => knowsApplying || kind !== 'applied');
   if (!isOver || outcome === null) {
-    const news = listTurnNews(turn).filter(({ kind }) => knowsApplying || kind !== 'applied');
     // Separate paragraphs are announced separately, so the action is not read twice.
     return (
       <div className="seen goal-turn">
@@ -118,13 +121,18 @@ function TurnReport({
   }
   const isSolved = outcome.why === 'solved';
   const success = attempt.solutionMoves === null ? words.solved : words.shown;
+  const deletions = news.filter(({ kind }) => kind === 'deleted').map(words.news);
   return (
     <p className={isSolved ? 'seen goal-reached' : 'seen goal-missed'}>
       <b>
         {isSolved && <Check size="1em" strokeWidth={3} aria-hidden="true" />}
         {isSolved ? success : words.failed}
       </b>{' '}
-      {withNonBreakingPhrases(isSolved ? words.goals[attempt.name].rule : words.failure(outcome))}
+      {withNonBreakingPhrases(
+        isSolved
+          ? [...deletions, words.goals[attempt.name].rule].join(gap)
+          : words.failure(outcome),
+      )}
     </p>
   );
 }

@@ -10,7 +10,7 @@ import {
   commandOfMove,
   endOfTurn,
   isMovePossible,
-  nextWriteOf,
+  offeredWriteOf,
   planTurn,
 } from '../../../teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-goals.js';
@@ -68,11 +68,11 @@ export function canMakeMove(
   );
 }
 
-/** Returns the write that a move would send next, as a sentence shows it. */
+/** Returns the write that the buttons name, as a sentence shows it. */
 export const nextWriteLabel = (
-  { turn }: GoalAttempt,
+  { name, turn }: GoalAttempt,
   { moment }: Pick<AppState, 'moment'>,
-): string => commandInSentence(nextWriteOf(turn === null ? moment : endOfTurn(turn)));
+): string => commandInSentence(offeredWriteOf(name, turn === null ? moment : endOfTurn(turn)));
 
 /** Makes a move and plays its turn. If the previous turn is still playing, it skips to the end of that turn first. */
 export function makeGoalMove(raftarium: Raftarium, move: GoalMove): void {

@@ -5,7 +5,7 @@ import {
   type AnnotatedEvent,
   type DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
-import type { AppState } from '../state/app-state.js';
+import { lessonGoalOf, type AppState } from '../state/app-state.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
 import { currentStop, nextStop } from './scenario-stops.js';
@@ -59,6 +59,8 @@ export function visibleHighlight(state: AppState): Highlight | null {
   const { highlight, playing, viewpoint } = state;
   if (highlight === null || viewpoint !== null || !isExplained(state, highlight.latest))
     return null;
+  // Before a goal's first move, the latest event is only a part of its setup.
+  if (lessonGoalOf(state.tool)?.turn === null) return null;
   if (playing && state.isHighlightSkipped) return null;
   if (!playing || pausesForAnimations(state)) return highlight;
   const staysAtSpeed = highlight.latest.annotations.some(
