@@ -77,12 +77,6 @@ export const episodeNoteClaims: readonly Claim[] = [
       scene.is(node).candidacy !== null &&
       scene.is(node).leaderId !== leader,
   ),
-  claim(
-    'term-not-won',
-    (scene, { term }) =>
-      scene.history.leadersOf(term).length === 0 &&
-      !idsIn(scene).some((id) => leads(scene, id, term)),
-  ),
   claim('random-timeouts', (scene, { node, term }) => {
     const { history, after } = scene;
     const [min, max] = after.settings.electionTimeout;

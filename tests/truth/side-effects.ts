@@ -107,12 +107,21 @@ export const sideEffectClaims: readonly Claim[] = [
       entries.every(({ index, term }) => scene.isMarked(index, term)),
     ),
     // “Lost” is final, so no server that has the entry may be able to win.
-    claim(`older-${writes}-lost`, (scene, { entries }) =>
-      entries.every(
-        (entry) =>
-          !scene.isCommitted(entry.index, entry.term) &&
-          idsIn(scene).every((id) => !hasEntry(scene, id, entry) || !scene.couldWin(id)),
-      ),
+    claim(
+      `older-${writes}-lost`,
+      (scene, { entries }) =>
+        entries.every(
+          (entry) =>
+            !scene.isCommitted(entry.index, entry.term) &&
+            idsIn(scene).every((id) => !hasEntry(scene, id, entry) || !scene.couldWin(id)),
+        ) &&
+        entries.every((lost) =>
+          allEntries(scene).some(
+            ({ index, term }) =>
+              scene.isMarked(index, term) &&
+              (term > lost.term || (index === lost.index && term !== lost.term)),
+          ),
+        ),
     ),
   ]),
   claim(

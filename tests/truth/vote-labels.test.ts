@@ -165,9 +165,18 @@ describe('Equal situations get equal labels', () => {
     ]);
     expect([...labelsAt(moment).values()]).toEqual([
       words.votes.split,
-      words.votes.over,
+      words.votes.open,
       words.votes.unreachable,
     ]);
+  });
+
+  it('when a candidate crashes, and the others move on', () => {
+    const commands = [...timeOut('S1'), { do: 'kill', node: 'S1' } as const];
+    let moment = momentAfter(3, commands);
+    while (moment.votes.last()?.leader === null) moment = nextMoment(moment);
+    expect(labelsAt(moment).get(1)).toBe(words.votes.over);
+    const counted = moment.votes.at(1).ballots.filter(({ state }) => state === 'counted');
+    expect(counted.map(({ voter }) => voter)).toEqual(['S1']);
   });
 
   it('when servers crash only after the vote was split', () => {

@@ -63,6 +63,7 @@ export const basicSituationPhrases = {
   ],
   steady: (situation: SituationOf<'steady'>) => [
     phrase('is-leading', situation),
+    ...(situation.hasJustWon && situation.nodes > 1 ? [phrase('majority-voted', situation)] : []),
     phrase(situation.nodes === 1 ? 'only-node' : 'heartbeats', situation),
   ],
   'no-replies': (situation: SituationOf<'no-replies'>) => [

@@ -22,8 +22,6 @@ export function electionCausePhrase(cause: ElectionCause | SettingCausingElectio
       return phrase(cause.kind, cause);
     case 'random-timeouts':
       return phrase(cause.kind, cause);
-    case 'term-not-won':
-      return phrase(cause.kind, cause);
   }
 }
 

@@ -80,10 +80,10 @@ export const outcomePhrases = {
       ...disruptionPhrases(outcome),
       ...leftoverPhrases(outcome),
       ...deposedPhrases(outcome),
+      ...(isGuaranteed ? [phrase('majority-voted', outcome)] : []),
       ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),
       // With two leaders, the headline says which of them can commit instead.
       ...(outcome.deposed === null ? absentPhrases(outcome) : []),
-      ...(count === 0 && isGuaranteed ? [phrase('majority-voted', outcome)] : []),
       ...(isUnaware && pending === null && outcome.isCorrect
         ? [phrase('commit-unknown', { leader })]
         : []),

@@ -11,7 +11,10 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
   const conclusion = episode.phase === 'decided' ? episode.outcome : episode.situation;
   switch (conclusion.kind) {
     case 'no-majority':
-      return [phrase('too-few-run')];
+      return [
+        phrase('too-few-run'),
+        ...(conclusion.canRemoveOne ? [] : storedWritePhrases(action)),
+      ];
     case 'still-leads':
     case 'committing':
       // Omit "still leads" after a client request or a forced timeout, because its explanations assume a fault.
@@ -27,18 +30,21 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
     case 'replicating':
     case 'withheld':
       return episode.phase === 'waiting' && !episode.canAnyLead
-        ? [phrase('majority-not-connected'), blockedWritePhrase(action)]
+        ? [
+            phrase('majority-not-connected'),
+            storedWritePhrases(action)[0] ?? phrase('waits-for-links'),
+          ]
         : [];
     default:
       return [];
   }
 }
 
-/** Says what a missing majority means for the write that was just sent, or else for any new write. */
-const blockedWritePhrase = ({ request, repeats }: LatestAction) =>
+/** Says what a missing majority means for the write that was just sent, if a leader has stored it. */
+const storedWritePhrases = ({ request, repeats }: LatestAction) =>
   request?.key === null && request.takenBy !== null
-    ? phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })
-    : phrase('waits-for-links');
+    ? [phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })]
+    : [];
 
 /** Describes where a client's request is while no leader has accepted it. Returns null for any other action. */
 export function unacceptedRequestPhrase(action: LatestAction) {

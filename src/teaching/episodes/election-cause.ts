@@ -28,7 +28,6 @@ export type SettingCausingElections = { readonly min: number; readonly max: numb
 /** The reason why one election has begun, or is still undecided. */
 export type ElectionCause =
   | { readonly kind: 'timed-out-first'; readonly node: NodeId; readonly leader: NodeId }
-  | { readonly kind: 'term-not-won'; readonly term: number }
   /** `node` was the first server to time out after a split vote in `term`. */
   | { readonly kind: 'random-timeouts'; readonly node: NodeId; readonly term: number };
 
@@ -97,28 +96,11 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
   const start = facts.find((fact) => isViableElectionStart(world, fact));
   const candidate = start && findServer(world, start.node)?.node;
   if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
-  const { node, before: term } = start;
+  const { node } = start;
   const leader = connectedLeaderOf(world, node);
-  if (leader !== null)
-    return restoresContactWith(action.fact, node)
-      ? { kind: 'timed-out-first', node, leader }
-      : null;
-  const hasFailed = action.fact.kind === 'election-started' && hasFailedUnnoticed(moment, term);
-  return hasFailed ? { kind: 'term-not-won', term } : null;
-}
-
-/**
- * Returns true if a term ended with no winner and no split vote. Split votes are excluded because they get their own
- * headline.
- */
-function hasFailedUnnoticed({ votes, world, safety }: Moment, term: number): boolean {
-  const previous = votes.length > 1 ? votes.at(votes.length - 1) : null;
-  const { length: nodes } = world.servers;
-  return (
-    previous?.term === term &&
-    term > (safety.leaders.last()?.term ?? 0) &&
-    !isSplitVote(previous, nodes, rulesOf(world).majority(nodes))
-  );
+  return leader !== null && restoresContactWith(action.fact, node)
+    ? { kind: 'timed-out-first', node, leader }
+    : null;
 }
 
 /**

@@ -5,11 +5,15 @@
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
 import type { Moment } from '../../core/history/moment.js';
-import { isRefusedCandidate } from '../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
+import {
+  areCommitsSafe,
+  isCorrectFixedMemberCluster,
+  isEntryCommitted,
+} from '../explain/entry-status.js';
 import {
   isCausedByNonMembers,
   type ClusterSituation,
@@ -27,7 +31,6 @@ import { findLostElection, type CurrentLoss } from './lost-election.js';
 import {
   canAnyServerLead,
   findOpenQuestion,
-  findSplitVote,
   showsSplitVote,
   type OpenQuestion,
 } from './open-question.js';
@@ -225,20 +228,34 @@ function shownOpening(moment: Moment): OpenQuestion | null {
  * cluster is waiting.
  */
 export function findClosedEpisode(moment: Moment): ClosedEpisode {
-  const situation =
-    findSplitVote(moment.world) ??
-    classifySituation(
-      moment.world,
-      (index, entry) => isEntryCommitted(moment, index, entry) === true,
-    );
+  const situation = classifySituation(
+    moment.world,
+    (index, entry) => isEntryCommitted(moment, index, entry) === true,
+  );
   const canAnyLead = canAnyServerLead(moment.world);
-  const waiting = { phase: 'waiting', situation, canAnyLead } as const;
+  const waiting = {
+    phase: 'waiting',
+    situation: withRecentWin(moment, situation),
+    canAnyLead,
+  } as const;
   if (situation.kind === 'no-replies' || !canAnyLead) return waiting;
   const outcome =
     findRefusedCandidate(moment) ??
     findRequestOutcome(moment) ??
     (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
+}
+
+/** Marks a steady leader whose election is the latest news. A first election has no other conclusion. */
+function withRecentWin(moment: Moment, situation: ClusterSituation): ClusterSituation {
+  if (situation.kind !== 'steady' || !isCorrectFixedMemberCluster(moment)) return situation;
+  const action = findLastFact(moment, (_, timed) => isAction(timed));
+  for (const outcome of outcomesSince(moment.outcomes, (action?.event ?? 1) - 1)) {
+    if (outcome.kind === 'won-election' && outcome.term === situation.term)
+      return { ...situation, hasJustWon: 2 * outcome.voters.length > situation.nodes };
+    if (outcome.kind === 'committed-write') break;
+  }
+  return situation;
 }
 
 /** Returns the number of the event that brought about what the headline says between events. */

@@ -64,24 +64,6 @@ export const canAnyServerLead = (world: World): boolean =>
   world.servers.some(({ id, node }) => canLead(node) && isConnectedToMajority(world, id));
 
 /**
- * Returns the split vote among the servers that can elect a leader, if there is one. A server outside their majority
- * must not hide it by still leading an earlier term, or by having reached a later one.
- */
-export function findSplitVote(world: World): ClusterSituation | null {
-  if (world.cuts.length === 0) return null;
-  const majority = world.servers.filter(({ id }) => isConnectedToMajority(world, id));
-  const term = Math.max(...majority.map(({ node }) => node.currentTerm));
-  if (!majority.some(({ node }) => node.candidacy?.term === term)) return null;
-  const servers = world.servers.map((server) =>
-    majority.includes(server) || server.node.currentTerm === term
-      ? server
-      : { ...server, node: { ...server.node, leadership: null, currentTerm: 0 } },
-  );
-  const situation = classifySituation({ ...world, servers });
-  return situation.kind === 'split' ? situation : null;
-}
-
-/**
  * Returns the question that the headline asks about an ongoing election, write or the like. Returns null if the result
  * is already known, or if nothing can progress.
  */
@@ -120,7 +102,7 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
 
 /** True once a vote has been refused in a split vote, which can be certain before the diagram shows any refusal. */
 export function showsSplitVote(run: WorldWithFacts): boolean {
-  const situation = findSplitVote(run.world) ?? classifySituation(run.world);
+  const situation = classifySituation(run.world);
   return situation.kind === 'split' && hasRefusedVote(run, situation.term);
 }
 

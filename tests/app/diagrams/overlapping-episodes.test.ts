@@ -98,13 +98,6 @@ describe('When a user acts without waiting, the headline', () => {
       /older term.*deleted.*$/,
     ],
     [
-      'names a term without a winner',
-      88118,
-      'five servers',
-      '1000 kill S4, 1192 restart S4, 1255 time-out S5, 1276 partition S1,S3',
-      /Nobody has won term 2/,
-    ],
-    [
       'tells a win that a crash follows',
       88122,
       'five servers',

@@ -127,6 +127,13 @@ const DEMONSTRATIONS: Readonly<Record<string, (lecturer: Lecturer) => void>> = {
   },
 };
 
+/** What the stops must explain, for the demonstrations that are about more than a win. */
+const REASONS: Readonly<Record<string, RegExp>> = {
+  majority: /Too few servers.*S\d stored it, but cannot commit/,
+  repair: /A majority voted.*are lost: a later leader/,
+  partition: /A majority voted.*stuck.*is lost: a later leader/,
+};
+
 async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): Promise<string> {
   const lecturer = new Lecturer(seed);
   demonstrate(lecturer);
@@ -178,6 +185,9 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
         const headlines = clickThrough(page);
         expect(headlines.length).toBeLessThanOrEqual(name === 'partition' ? 12 : 8);
         expect(headlines.at(-1)?.split('|')[0]).not.toContain('?');
+        const text = headlines.join().replaceAll(/\s/g, ' ');
+        expect(text).toMatch(REASONS[name] ?? /A majority voted for S\d/);
+        expect(text.split('can commit new writes').length).toBeLessThanOrEqual(2);
         page.stepByStop(1);
       }
       const state = page.store.getState();

@@ -96,7 +96,7 @@ const ofSeveral =
   (check: EntryCheck): Check =>
   (sentence) => {
     const [, count] =
-      [...sentence.context.matchAll(/ (\d+) (?:older |other )?entries/g)].at(-1) ?? [];
+      [...sentence.context.matchAll(/ (\d+) (?:older |other |uncommitted )?entries/g)].at(-1) ?? [];
     return sentence.entries.filter((entry) => check(sentence, entry)).length >= Number(count);
   };
 

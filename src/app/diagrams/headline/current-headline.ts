@@ -30,7 +30,7 @@ import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
 import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
-import { findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
+import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
 /** The headline, the subject and the announcements all ask for the headline of the same state. */
 const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>();
@@ -90,12 +90,14 @@ function withClusterNotes(
   return { ...headline, why: joinSentences(words.facts, [headline.why || [], ...notes].flat()) };
 }
 
-/** Returns which of several leaders can commit. A step mentions that only if the step has changed it. */
+/** Returns which of several leaders can commit. Steps and episodes mention that only while it is news. */
 function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeaders> {
   const { moment, span, skipped, isAnimatingHighlight, highlight } = state;
   // The diagram reveals a winner before the text does.
   if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
   const rivals = skipped === null ? findRivalLeaders(moment) : null;
+  if (rivals !== null && (state.playing || state.keepsConclusion))
+    return areRivalsNews(moment, rivals.able) ? rivals : null;
   const before = span?.events[0]?.before;
   const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
   return isKnown ? null : rivals;

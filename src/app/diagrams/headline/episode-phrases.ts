@@ -80,7 +80,9 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
       ? { title, why: [...why, ...news] }
       : { title: [noOpCommittedPhrase(noOpCommitter)], why: [...title, ...why, ...news] };
   }
-  if (noOpCommitter === null) return { title, why: secondLinePhrases(report, why.slice(0, 1)) };
+  // A win is told with its votes, even if something else is more urgent.
+  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted');
+  if (noOpCommitter === null) return { title, why: secondLinePhrases(report, main) };
   const reason = why.slice(0, 1).filter(isLastingReason);
   return {
     title: [noOpCommittedPhrase(noOpCommitter)],

@@ -4,7 +4,7 @@ import type { TermVotes } from '../../../core/history/vote-history.js';
 import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasVotedFor } from '../../../core/simulation/initial-leader.js';
-import { rulesOf, type World } from '../../../core/simulation/world.js';
+import { findServer, rulesOf, type World } from '../../../core/simulation/world.js';
 
 /** A win that the run does not contain. `leader` is null if the servers no longer show who won. */
 export interface UnseenWin {
@@ -74,8 +74,16 @@ export function explainUnwonTerm(
     return { label: cause, losses: refused };
   }
   const isLatest = servers.every(({ node }) => node.currentTerm <= votes.term);
-  const haveAllLost = votes.ballots.every(({ candidate }) =>
-    losses.some((loss) => loss.candidate === candidate),
+  // A candidate can still win after another server has reached a later term.
+  const isCampaigning = (id: NodeId): boolean => {
+    const server = findServer(world, id);
+    const isRunning = server?.status === 'up' || server?.status === 'paused';
+    return isRunning && !server.unrecorded && server.node.candidacy?.term === votes.term;
+  };
+  const isOpen = votes.ballots.some(
+    ({ candidate }) =>
+      !losses.some((loss) => loss.candidate === candidate) &&
+      (isLatest || isCampaigning(candidate)),
   );
-  return { label: isLatest && !haveAllLost ? 'open' : 'over', losses };
+  return { label: isOpen ? 'open' : 'over', losses };
 }

@@ -9,7 +9,6 @@ export const enEpisodeNoteHeadlines = {
   'lossy-network': 'The network drops about {percent} % of the messages.',
   'timed-out-first': '{node} timed out before it heard from {leader}.',
   'random-timeouts': 'New random timeouts end a split vote: {node} timed out first.',
-  'term-not-won': 'Nobody has won term {term}.',
 
   'no-op-committed': '{leader} has committed its no-op.',
 

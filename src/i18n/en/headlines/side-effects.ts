@@ -16,8 +16,9 @@ export const enSideEffectHeadlines = {
   'conflicted-with-leader': '{count|It|They} conflicted with the leader’s log.',
   'older-write-committed': '{command} survived, and is committed.',
   'older-writes-committed': '{count} older entries survived, and are committed.',
-  'older-write-lost': '{command} is lost: it was never committed.',
-  'older-writes-lost': '{count} older entries are lost: they were never committed.',
+  'older-write-lost': '{command} is lost: a later leader committed an entry without it.',
+  'older-writes-lost':
+    '{count} uncommitted entries are lost: a later leader committed an entry without them.',
   'campaigns-in-vain': '{node} reaches no majority, so its election fails.',
   'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{nodes} {count|has|have} caught up.',

@@ -8,7 +8,6 @@ export const zhEpisodeNoteHeadlines = {
   'lossy-network': '网络会丢弃约 {percent}% 的消息。',
   'timed-out-first': '{node} 还没收到 {leader} 的消息就超时了。',
   'random-timeouts': '随机超时打破选票分裂：{node} 先超时。',
-  'term-not-won': '任期 {term} 无人当选。',
 
   'no-op-committed': '{leader} 已提交空操作',
 

@@ -23,6 +23,31 @@ export function classifySituation(
   world: World,
   isCommitted: (index: number, entry: Entry) => boolean = () => false,
 ): ClusterSituation {
+  return splitAmongMajority(world) ?? situationOfAllServers(world, isCommitted);
+}
+
+/**
+ * Returns the split vote among the servers that can elect a leader, if there is one. A server outside their majority
+ * must not hide it by still leading an earlier term, or by having reached a later one.
+ */
+function splitAmongMajority(world: World): ClusterSituation | null {
+  if (world.cuts.length === 0) return null;
+  const majority = world.servers.filter(({ id }) => isConnectedToMajority(world, id));
+  const term = Math.max(...majority.map(({ node }) => node.currentTerm));
+  if (!majority.some(({ node }) => node.candidacy?.term === term)) return null;
+  const servers = world.servers.map((server) =>
+    majority.includes(server) || server.node.currentTerm === term
+      ? server
+      : { ...server, node: { ...server.node, leadership: null, currentTerm: 0 } },
+  );
+  const situation = situationOfAllServers({ ...world, servers }, () => false);
+  return situation.kind === 'split' ? situation : null;
+}
+
+function situationOfAllServers(
+  world: World,
+  isCommitted: (index: number, entry: Entry) => boolean,
+): ClusterSituation {
   const unseen = findLeaderUnreachableFromPage(world);
   if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
   const special =

@@ -112,6 +112,8 @@ export type ClusterSituation =
   | (HasTerm & {
       readonly kind: 'steady';
       readonly leader: NodeId;
+      /** True if a majority has elected the leader since the last action. A world alone does not show this. */
+      readonly hasJustWon?: boolean;
       readonly nodes: number;
     })
   /** A majority hears the leader and starts no election, but too few replies can get back. */
