@@ -29,7 +29,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'appliedByAll':
       return 'All three have applied x = 1. A heartbeat told both followers that it is committed.';
     case 'keptByMajority':
-      return `${failure.server} won, and has copied x = 2 to a majority. Those servers refuse to vote for a candidate that lacks it.`;
+      return `${failure.server} won, and has copied x = 2 to a majority. Their logs are now more up to date than any log without it.`;
     case 'deletedTooMany':
       return `S1 deleted ${failure.count} entries. The leader has a different entry at index 2, so S1 deleted its own entry 2 and all later ones.`;
     case 'copiedToOthers':

@@ -59,7 +59,7 @@ export const zhLessonGoals: LessonGoalWords = {
       case 'appliedByAll':
         return '三台服务器都应用了 x = 1。两个跟随者都从心跳得知它已提交。';
       case 'keptByMajority':
-        return `${failure.server} 当选，并把 x = 2 复制到了多数派。这些服务器不会投票给缺少它的候选人。`;
+        return `${failure.server} 当选，并把 x = 2 复制到了多数派。这些服务器的日志现在比任何没有它的日志都新。`;
       case 'deletedTooMany':
         return `S1 删除了 ${failure.count} 个条目。领导者在索引 2 的条目与 S1 的不同，所以 S1 删除了自己的条目 2 及之后的全部条目。`;
       case 'copiedToOthers':
