@@ -1,3 +1,4 @@
+import { pairs } from 'd3';
 import type { Moment } from '../../core/history/moment.js';
 import type { Entry } from '../../core/raft/log.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
@@ -9,6 +10,12 @@ const MAX_ITEMS_SEARCHED = 200;
 
 /** What sets a command apart from ordinary words. It leaves out the entries that no client sends, such as a no-op. */
 const COMMAND_SIGN = /[=“]|\b(?:ADD|GET|DEL) /;
+
+/** False if the spelling occurs only inside a longer key or value, as `x = 2` does in `x = 20`. */
+function occursWhole(spelling: string, text: string): boolean {
+  const around = pairs(text.split(spelling));
+  return around.some(([before, after]) => !/\w$/.test(before) && !/^\w/.test(after));
+}
 
 /**
  * Finds the commands of the run that occur in a text, and maps each spelling to its command. It looks for the commands
@@ -27,7 +34,7 @@ export function commandsBySpelling(
       .filter((command) => text.includes(command.slice(command.lastIndexOf(' ') + 1)))
       .flatMap((command) =>
         [commandInSentence(command), command, shortCommand(command)]
-          .filter((spelling) => COMMAND_SIGN.test(spelling) && text.includes(spelling))
+          .filter((spelling) => COMMAND_SIGN.test(spelling) && occursWhole(spelling, text))
           .map((spelling) => [spelling, command] as const),
       ),
   );

@@ -22,6 +22,10 @@ it('A text discusses the entries whose commands it names', () => {
   expect(discussed.map((index) => log.at(index).command)).toEqual(['SET x = 3']);
 });
 
+it.each(['x = 30', 'max = 3'])('The command %s does not make x = 3 the subject', (command) => {
+  expect(logSubjectOf(`S1 now has ${command}.`, null, state).discussed).toEqual([]);
+});
+
 it.each([
   ['Its commitIndex is 1.', { hasCommitIndex: true, hasVotes: false }],
   ['S2 has set votedFor.', { hasCommitIndex: false, hasVotes: true }],

@@ -6,6 +6,8 @@ const NEW_TEXT = `${FEEDBACK}, .key-points, .member-result, .seen, .inherited-an
 /** A headline that waits for the user, and so must be in view even if that hides the feedback. */
 const URGENT_TEXT = '.headline-bar:not(.by-run, .by-broken)';
 
+const OPEN_FORM = '.lesson-summary details[open]';
+
 /** The room in px that is left around the text. */
 const MARGIN_PX = 8;
 
@@ -45,8 +47,9 @@ function scrollToNewText(column: HTMLElement): void {
     column.querySelector(selector)?.getBoundingClientRect(),
   );
   // If a question is so long that the verdict does not fit below it, the verdict matters more.
+  // So does an open form for handing in the result.
   const limit =
-    question && verdict && parts[0]?.matches(FEEDBACK)
+    question && verdict && parts[0]?.matches(FEEDBACK) && !column.querySelector(OPEN_FORM)
       ? Math.max(question.top - top, toBottom(verdict))
       : Infinity;
   const distance = Math.min(toBottom(last), toTop(first), limit);
