@@ -148,16 +148,16 @@ test('Each event happens at the time that its timer or message showed', async ({
   }
 });
 
-test('Five servers show their roles and countdowns beside a client without moving', async ({
+test('Among five servers, only the leader and its client have words, and no server moves', async ({
   app,
   page,
 }) => {
   const { roles, stage } = words.page;
   await app.open();
-  for (const { name, width, height, isPresenting, countdowns } of [
-    { name: 'a laptop', width: 1366, height: 625, isPresenting: false, countdowns: 4 },
-    { name: 'a phone', width: 390, height: 664, isPresenting: false, countdowns: 0 },
-    { name: 'a projector', width: 1280, height: 720, isPresenting: true, countdowns: 4 },
+  for (const { name, width, height, isPresenting } of [
+    { name: 'a laptop', width: 1366, height: 625, isPresenting: false },
+    { name: 'a phone', width: 390, height: 664, isPresenting: false },
+    { name: 'a projector', width: 1280, height: 720, isPresenting: true },
   ]) {
     await test.step(`On ${name}`, async () => {
       await page.setViewportSize({ width, height });
@@ -178,9 +178,9 @@ test('Five servers show their roles and countdowns beside a client without movin
       const shown = (text: string | RegExp) =>
         page.locator('.stage-box text').filter({ hasText: text, visible: true });
       await expect(page.locator('.stage .client .command')).toBeVisible();
-      await expect(shown(roles.follower)).toHaveCount(4);
+      await expect(shown(roles.follower)).toHaveCount(0);
       await expect(shown(roles.leader)).toHaveCount(1);
-      await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(countdowns);
+      await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(0);
       // The lease takes the place of the time until the next heartbeat.
       await expect(page.locator('.stage .lease')).toHaveText(/\d+ ms$/);
       await expect(shown(stage.heartbeatIn)).toHaveCount(0);
@@ -189,14 +189,17 @@ test('Five servers show their roles and countdowns beside a client without movin
   }
 });
 
-test('With seven servers, only the clicked one is labelled', async ({ app, page }) => {
+test('With seven servers, only the next to time out and the clicked one are labelled', async ({
+  app,
+  page,
+}) => {
   const { roles, stage } = words.page;
   await app.openPaused();
   await page.evaluate(`raftarium.dispatch({ do: 'cluster', nodes: 7, preset: 'figure-2' })`);
   const labels = page
     .locator('.stage-box text')
     .filter({ hasText: new RegExp(`${roles.follower}|${stage.electionIn}`) });
-  await expect(labels).toHaveCount(0);
-  await app.node('S4').click();
   await expect(labels).toHaveCount(2);
+  await app.node('S4').click();
+  await expect(labels).toHaveCount(4);
 });

@@ -205,7 +205,9 @@ test('A saved picture of a scenario shows what is on the screen', async ({ app, 
     await page.getByLabel(words.export.subject).selectOption('log');
     const svg = (await downloadWith(page, words.export.svg)).toString();
     const lines = svg.split('</text>').map((line) => line.replaceAll(/<[^>]*>/g, '').trim());
-    expect(lines).toEqual(expect.arrayContaining([words.page.log.match, words.page.log.next]));
+    expect(lines).toEqual(
+      expect.arrayContaining([words.page.log.stored, words.page.log.committed]),
+    );
   });
 });
 

@@ -109,7 +109,8 @@ test('Space-time takes the room of the logs, and holds a read together with the 
   await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2']] })");
   await lecture.timeOut('S3', 'election');
   await lecture.settle();
-  await lecture.write('guest = tom');
+  await lecture.send('guest = tom', 'S3');
+  await lecture.settle();
   await page.evaluate(
     "raftarium.dispatch({ do: 'request', to: 'S1', command: 'GET guest', read: 'local' })",
   );

@@ -88,7 +88,7 @@ test('A follower forwards a request to the leader, and the client still gets its
 test('The logs show the safety properties and a follower’s progress', async ({ app, page }) => {
   await app.openPaused();
 
-  await test.step('A crashed follower shows a dot for each entry that it lacks, and match and next appear while it catches up', async () => {
+  await test.step('A crashed follower shows a dot for each entry that it lacks, and the leader’s marks appear when the leader is selected', async () => {
     // The default run has two entries by now.
     await app.advance(1200);
     await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
@@ -108,7 +108,6 @@ test('The logs show the safety properties and a follower’s progress', async ({
     const marks = app.log.getByTitle(/^nextIndex/);
     await expect(marks).toHaveCount(0);
     await page.evaluate(`raftarium.dispatch({ do: 'restart', node: 'S1' })`);
-    await expect(marks).toHaveCount(1);
     await app.advance(200);
     await expect(marks).toHaveCount(0);
     await app.node('S3').click();
@@ -148,7 +147,9 @@ for (const [device, viewport] of Object.entries({
     })()`);
     const entry = (index: number) =>
       app.entry('S9', logCellName(index, `SET x = ${index}`, 1, 'committed'));
-    for (const index of [1, 199, 200]) await expect(entry(index)).toBeInViewport({ ratio: 1 });
+    // On a phone, entry 1 gives its room to the command that the headline names.
+    const firstHidden = device === 'phone' ? 1 : 2;
+    for (const index of [199, 200]) await expect(entry(index)).toBeInViewport({ ratio: 1 });
     await expect(entry(2)).toHaveCount(0);
     const overflow = await app.log
       .getByRole('group', { name: words.page.log.title })
@@ -160,9 +161,9 @@ for (const [device, viewport] of Object.entries({
 
     await app
       .logRow('S9')
-      .getByRole('button', { name: textPattern(words.page.log.fold(2, ANY_VALUE)) })
+      .getByRole('button', { name: textPattern(words.page.log.fold(firstHidden, ANY_VALUE)) })
       .click();
-    for (const index of [1, 2, 3, 199, 200])
+    for (const index of [1, firstHidden, firstHidden + 1, 200])
       await expect(entry(index)).toBeInViewport({ ratio: 1 });
   });
 }

@@ -120,8 +120,9 @@ function findBusiestTimes(name: ScenarioName): readonly number[] {
   };
   playScenario(scenario.value, [], sampleWorld, END_MS);
   const timeOfMax = (count: (world: World) => number) => {
+    // A challenge can have no event at all before the user acts.
     const counts = worlds.map(count);
-    return SAMPLE_INTERVAL_MS * counts.indexOf(Math.max(...counts));
+    return SAMPLE_INTERVAL_MS * Math.max(0, counts.indexOf(Math.max(...counts)));
   };
   return [
     timeOfMax(({ exchanges }) => exchanges.length),

@@ -173,7 +173,8 @@ export function measureDiagrams(page: Pick<Page, 'evaluate'>): Promise<DiagramPa
         const id = /#([\w-]+)/.exec(element.getAttribute('marker-end') ?? '')?.[1];
         if (length === 0 || id === undefined) return;
         const { x, y } = element.points.getItem(length - 1);
-        const end = new DOMPoint(x, y, 0, 0).matrixTransform(element.getScreenCTM()!);
+        const { a, d } = element.getScreenCTM()!;
+        const end = new DOMPoint(a * x, d * y);
         for (const child of document.querySelectorAll(`#${id} > *`))
           visit(child, opacity, clip, end);
       }

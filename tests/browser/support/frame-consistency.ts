@@ -59,7 +59,7 @@ export function recordFrames(): void {
         const one = countdowns.get(transformOf(disc));
         if (one === undefined) return 'none';
         const kind = one.querySelector('.arc') === null ? 'beads' : 'arc';
-        return `${kind} ${one.querySelector('.ms')?.textContent}`;
+        return `${kind} ${one.querySelector('.ms')?.textContent ?? ''}`.trim();
       }),
       logs: namesOf('.log-row'),
       commits: all('.log-row').map((row) => row.querySelector('.log-commit')?.textContent ?? ''),
@@ -148,10 +148,12 @@ function possibleCountdowns({ world }: Moment, i: number, from: number, to: numb
   if (timer === null) return ['none'];
   const [maxMs, minMs] = [remainingTimerMs(timer, from), remainingTimerMs(timer, to)];
   const kind = node.leadership === null ? 'arc' : 'beads';
-  return Array.from(
+  const withNumbers = Array.from(
     { length: maxMs - minMs + 1 },
     (_, less) => `${kind} ${formatMs(maxMs - less)}`,
   );
+  // Among more than three servers, only those in focus have a number beside their ring.
+  return world.servers.length > 3 ? [...withNumbers, kind] : withNumbers;
 }
 
 /** The moments after one, up to a time, that differ from it only in motion. */
