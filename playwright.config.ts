@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findChromium, findOtherBrowsers, launchOptions } from './scripts/browser.mjs';
 import type { OtherBrowser } from './tests/browser/support/webdriver-client.js';
@@ -15,7 +16,8 @@ export default defineConfig<object, { other: OtherBrowser }>({
   outputDir: 'test-results/browser',
   reporter: [['list'], ['json', { outputFile: 'test-results/browser.json' }]],
   fullyParallel: true,
-  workers: '100%',
+  // A test often waits for its page, so one more worker than cores keeps the cores busy.
+  workers: availableParallelism() + 1,
   forbidOnly: process.env['CI'] !== undefined,
   // Generous, for busy machines. The tests measure only simulated time, or the time of a fake clock.
   timeout: 180_000,
