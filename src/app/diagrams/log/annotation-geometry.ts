@@ -79,7 +79,7 @@ function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box 
     return { x: spans.vote.left + (spans.vote.width - width) / 2, width, ...vertical };
   }
   const index = Math.max(1, column);
-  if (index === 1 && logs[row]?.length === 0)
+  if (column === 0 && logs[row]?.length === 0)
     return {
       x: spans.cells.left,
       width: Math.min(columns.x(1), EMPTY_LOG_WIDTH_EM * em),
