@@ -252,7 +252,7 @@ export type LogParseNote =
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** A label's words, such as `our leader`, were taken to state a role. */
   | { readonly kind: 'read-as-leader' | 'read-as-crashed'; readonly text: string }
-  /** Every log starts with `text`, which was taken for index 0. */
+  /** Every log starts with `text`, which was read as index 0. */
   | { readonly kind: 'placeholder-skipped'; readonly text: string }
   /** The entries have no terms, and were all given term 1. */
   | { readonly kind: 'term-assumed' }

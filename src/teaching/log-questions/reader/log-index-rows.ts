@@ -27,7 +27,7 @@ function unlabelledIndexRows(rows: readonly Row[]): readonly Row[] {
   const found = areLogsNamed ? counting : counting.filter(isBare);
   const logs = rows.filter((row) => !found.includes(row));
   const isTableHeading = found.length === 1 && found[0] === rows[0];
-  // Between S1 and S3, a row without a name is the log of S2.
+  // Between S1 and S3, a row without a name is S2’s log.
   const last = logs.at(-1);
   const areCountedAsServers =
     last !== undefined && fitsPlace(last, rows.length - 1) && last === rows.at(-1);

@@ -52,7 +52,7 @@ export const mayChangeAnswers = (remark: string): boolean =>
   containsKeyword(String.raw`${FAILURE}|${LEADER}|leads|${TERM}[ :=]*\d+`, withoutMentions(remark));
 
 /**
- * Returns a note for each remark in a label: that it was skipped, as in `S1 (slow)`, or which role it was taken for, as
+ * Returns a note for each remark in a label: that it was skipped, as in `S1 (slow)`, or which role it gave, as
  * in `S1 (our leader)`. Throws for a remark that casts doubt on a role or gives other state, such as `(old leader)`.
  */
 export function notesForLabel(log: Row): readonly LogParseNote[] {
