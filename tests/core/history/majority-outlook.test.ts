@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import {
+  firstUncommittedOwnTermIndex,
   isMajorityOutOfReach,
   majorityOutlookOf,
   type MajorityOutlook,
@@ -134,4 +135,17 @@ it('A rejection by a follower whose log does not match is not a copy', () => {
     capabilities: ['no-op'],
   });
   expect(majorityOutlookOf(world, 'S1')).toBe('out-of-reach');
+});
+
+it('A refusal counts before its reply has reached the candidate', () => {
+  const { world } = playMoves([timeOut('S1'), 5]);
+  const outlooks = [['S2'], ['S2', 'S3']].map((refusedBy) =>
+    majorityOutlookOf(world, 'S1', { refusedBy }),
+  );
+  expect(outlooks).toEqual(['possible', 'refused']);
+});
+
+it('A write can succeed only through an entry from the leader’s own term', () => {
+  const { world } = playWithLeader([write(1), 10, timeOut('S2'), 20, write(2, 'S2')]);
+  expect(firstUncommittedOwnTermIndex(world.servers[1]!.node)).toBe(2);
 });
