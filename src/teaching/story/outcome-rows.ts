@@ -21,14 +21,16 @@ export function withOutcomeRows(
   outcomes: Iterable<RunOutcome>,
 ): readonly MainRow[] {
   const mergedElections = events.filter(({ kind, count }) => kind === 'election' && count > 1);
-  const told = new Set<string>();
+  const listedFailures = new Set<string>();
   /** Elections that share a row get one more row for each way in which they failed. */
   function isRepetition(outcome: StoryOutcome): boolean {
     if (outcome.kind !== 'lost-election' && outcome.kind !== 'split-election') return false;
     const merged = mergedElections.findLast(({ first }) => first.event <= outcome.event);
     if (merged === undefined || merged.event < outcome.event) return false;
     const key = `${merged.event} ${'reason' in outcome ? outcome.reason : outcome.kind}`;
-    return told.size === told.add(key).size;
+    const isListed = listedFailures.has(key);
+    listedFailures.add(key);
+    return isListed;
   }
   const rows: MainRow[] = [];
   const added = [...outcomes].filter(hasOwnRow).filter((outcome) => !isRepetition(outcome));

@@ -89,7 +89,7 @@ function candidateAt(moment: Moment, previous: Candidate | undefined): Candidate
 
 function addCandidate(chosen: Candidate[], next: Candidate): void {
   const previous = chosen.at(-1);
-  if (previous !== undefined && isToldBy(previous, next)) {
+  if (previous !== undefined && isContinuedBy(previous, next)) {
     chosen.pop();
     addCandidate(chosen, next);
   } else if (previous === undefined || !addsLittleTo(previous, next)) chosen.push(next);
@@ -102,7 +102,7 @@ const hasOnly = ({ outcomes }: Candidate, kind: RunOutcome['kind']): boolean =>
   outcomes.length > 0 && outcomes.every((outcome) => outcome.kind === kind);
 
 /** Returns whether a candidate needs no stop of its own, because the next one continues it. */
-function isToldBy(previous: Candidate, next: Candidate): boolean {
+function isContinuedBy(previous: Candidate, next: Candidate): boolean {
   const { action, isOpen, outcomes } = previous;
   if (next.action !== null)
     return action === next.action && outcomes.every(({ kind }) => has(next, kind));

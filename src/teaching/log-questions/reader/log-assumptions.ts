@@ -1,5 +1,4 @@
 /* Rewrites two habits of students' notes that need an assumption: a placeholder at index 0, and entries without terms. */
-import type { LogParseNote } from '../log-question.js';
 import { filledCellsOf, isBlank } from './log-entries.js';
 import {
   areConsecutiveNumbers,
@@ -47,6 +46,6 @@ export function withAssumedTerms(logs: readonly Row[]): RowsWithNotes {
   if (longest.length < 2 || !filled.every(hasOnlyNames)) return { rows: logs, notes: [] };
   const different = filled.find((log) => wordsOf(log).some((name, i) => name !== longest[i]));
   if (different) throw new LogParseError('no-terms', different);
-  const notes: readonly LogParseNote[] = [{ kind: 'term-assumed' }];
-  return { rows: logs.map((log) => (filled.includes(log) ? withTerms(log) : log)), notes };
+  const rows = logs.map((log) => (filled.includes(log) ? withTerms(log) : log));
+  return { rows, notes: [{ kind: 'term-assumed' }] };
 }
