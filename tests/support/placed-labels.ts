@@ -29,7 +29,11 @@ export function placedLabelsOf(
     tallies: visibleTallies(world, changes.highlight ?? null),
     serversWithClients: [],
     captionDetailOf: (id) =>
-      chooseCaptionDetail(findServer(world, id)!, world.servers.length, inFocus),
+      chooseCaptionDetail(findServer(world, id)!, geometry, {
+        inFocus,
+        competing: [],
+        highlighted: [],
+      }),
     hasCaptionNotes: false,
     ...changes,
   };

@@ -78,6 +78,17 @@ export function visibleClientRequests(
     .map((call) => toTrackedRequest(call, world, waiting.has(call.request.call)));
 }
 
+/** Returns the latest request to each of these servers that has had one. */
+export function latestRequestsAt(
+  { world, calls }: Moment,
+  nodes: readonly NodeId[],
+): readonly TrackedClientRequest[] {
+  return [...new Set(nodes)].flatMap((node) => {
+    const call = recentCalls(calls).findLast(({ request }) => request.node === node);
+    return call === undefined ? [] : toTrackedRequest(call, world, call.end === null);
+  });
+}
+
 /** Returns the client name and sequence number of the latest request, if it has this command and got no answer. */
 export function findUnansweredSession(
   moment: Moment,

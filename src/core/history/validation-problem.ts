@@ -35,6 +35,8 @@ export type ExpectedValueKind =
   | 'amount'
   | 'nodes'
   | 'page-part'
+  | 'diagram'
+  | 'picture-mark'
   | 'goal';
 
 /** Line and column in a text, both counted from 1. */

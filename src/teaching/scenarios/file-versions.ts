@@ -38,6 +38,14 @@ const DESCRIPTION_VERSIONS: readonly {
       description.outline?.fromEvents !== undefined ||
       (description.lesson?.parts ?? []).some(partNeedsVersion7),
   },
+  {
+    // A step or a stop that says what its picture needs
+    version: 11,
+    isNeededBy: ({ lesson, stops = [], end }) =>
+      [...(lesson?.parts ?? []).flatMap(({ steps }) => steps), ...stops, end].some(
+        (one) => one?.picture !== undefined,
+      ),
+  },
 ];
 
 export const fileVersionOfDescription = (description: Description): number =>

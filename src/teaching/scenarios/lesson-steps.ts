@@ -27,6 +27,7 @@ import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
 import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { highlightTargetValidator, type HighlightTarget } from './highlight-target.js';
+import { pictureNeedsValidator, type PictureNeeds } from './picture-needs.js';
 
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -69,6 +70,8 @@ export interface LessonStep {
   readonly say?: LocalizedText;
   /** What to highlight at the start of the step, before its action plays. Defaults to the most recent event. */
   readonly about?: HighlightTarget;
+  /** What the picture needs, from the step's question to its result. */
+  readonly picture?: PictureNeeds;
   /** Logs shown instead of the run's. */
   readonly figure?: readonly LogFigureRow[];
   /**
@@ -143,6 +146,7 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
     shows: enumValidator(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
     say: longText,
     about: highlightTargetValidator(nodes),
+    picture: pictureNeedsValidator(nodes),
     figure: listValidator(LESSON_LIMITS.rows, figureRow),
     bet: booleanValidator,
     ask: longText,

@@ -7,6 +7,7 @@ import { readResultOf, type ReadResult } from '../../core/history/read-results.j
 import type { NodeId } from '../../core/raft/node.js';
 import type { LocalizedText } from './lesson-steps.js';
 import type { HighlightTarget } from './highlight-target.js';
+import type { PictureNeeds } from './picture-needs.js';
 
 /** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
@@ -55,6 +56,7 @@ export interface StoryStop extends RunPoint {
   readonly title?: LocalizedText;
   readonly why?: LocalizedText;
   readonly about?: HighlightTarget;
+  readonly picture?: PictureNeeds;
   /** The event that was chosen as this stop. It is set only if the scenario's author wrote no stops. */
   readonly event?: StoryEvent;
   /** True if the headline at this stop, and on the way to it, is that of a playing run without stops. */

@@ -5,14 +5,13 @@ import {
   visibleClients,
 } from '../../../src/app/diagrams/stage/clients/use-visible-clients.js';
 import { listDrawnMessages } from '../../../src/app/diagrams/stage/messages/drawn-messages.js';
-import { drawnScaleOf } from '../../../src/app/diagrams/stage/messages/messages-in-flight.js';
+import type { World } from '../../../src/core/simulation/world.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
-import { findNextToTimeOut } from '../../../src/app/diagrams/stage/timer-display.js';
+import { findCompetingTimers } from '../../../src/app/diagrams/stage/timer-display.js';
 import {
   findQuotedRequest,
   subjectMessagesOf,
 } from '../../../src/app/diagrams/subject/message-subject.js';
-import { shownTextOf } from '../../../src/app/diagrams/subject/shown-text.js';
 import { subjectOf } from '../../../src/app/diagrams/subject/subject.js';
 import {
   activeLessonStep,
@@ -22,12 +21,17 @@ import {
 } from '../../../src/app/features/lesson/lesson-runner.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { en } from '../../../src/i18n/en/words.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
-import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { crash, isolate, playWithLeader, timeOut, write } from '../../support/short-runs.js';
+import {
+  crash,
+  isolate,
+  playWithLeader,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
 
 const FIVE = { nodes: 5 };
 
@@ -39,69 +43,126 @@ async function openStep(name: keyof typeof LESSON_LOADERS, step: number) {
   return page;
 }
 
-const detailsOf = (nodes: number, inFocus: string[]) =>
-  playWithLeader([crash('S2')], { nodes }).world.servers.map((server) =>
-    chooseCaptionDetail(server, nodes, inFocus),
+const stageOf = ({ servers }: World, size = { width: 700, height: 400 }) =>
+  layOutStage(
+    servers.map(({ id }) => id),
+    size,
+    14,
   );
+
+function detailsOf(
+  moves: Move[],
+  nodes: number,
+  reasons = {},
+  size?: { width: number; height: number },
+) {
+  const { world } = playWithLeader(moves, { nodes });
+  const all = { inFocus: [], highlighted: [], competing: findCompetingTimers(world), ...reasons };
+  return world.servers
+    .map((server) => chooseCaptionDetail(server, stageOf(world, size), all))
+    .join(' ');
+}
 
 describe('A caption', () => {
   it('is complete for each of three servers', () => {
-    expect(detailsOf(3, [])).toEqual(['full', 'full', 'full']);
+    expect(detailsOf([], 3)).toBe('full full full');
+    expect(detailsOf([crash('S1')], 3)).toBe('full full full');
   });
 
-  it('is left out for a plain follower among four servers, unless that server is in focus', () => {
-    expect(detailsOf(4, ['S4'])).toEqual(['role', 'full', 'none', 'full']);
-  });
-});
-
-describe('The timer that will start the next election', () => {
-  it('does not exist while the leader reaches every server', () => {
-    expect(findNextToTimeOut(playWithLeader([], FIVE).world)).toBeNull();
+  it('has a countdown for the leader of five servers, and for a follower only if it is in focus', () => {
+    expect(detailsOf([], 5, { inFocus: ['S4'], highlighted: ['S5'] })).toBe(
+      'full none none full role',
+    );
   });
 
-  it('does not exist while a candidate collects votes', () => {
-    const { world } = playWithLeader([crash('S1'), timeOut('S2')], FIVE);
-    expect(findNextToTimeOut(world)).toBeNull();
+  it('is the same short number for all followers without a leader, highlighted or not', () => {
+    expect(detailsOf([crash('S1')], 5, { highlighted: ['S3'] })).toBe('full time time time time');
   });
 
-  it('belongs to a server that is cut off from the leader', () => {
-    expect(findNextToTimeOut(playWithLeader([isolate('S4')], FIVE).world)).toBe('S4');
-  });
-
-  it.each([1, 2, 3])('belongs to the next candidate after a crash, with seed %i', (seed) => {
-    const origin = { ...FIVE, seed };
-    const { feed } = playWithLeader([crash('S1'), 9000], origin);
-    const [, next] = [...feed].filter(({ fact }) => fact.kind === 'election-started');
-    const node = findNextToTimeOut(playWithLeader([crash('S1')], origin).world);
-    expect(next?.fact).toMatchObject({ node });
+  it('shows the time left instead of the role on a small stage', () => {
+    expect(detailsOf([crash('S1')], 3, {}, { width: 390, height: 160 })).toBe('full time time');
   });
 });
 
-function drawnAfterWrite(isStopped: boolean) {
-  const { world } = playWithLeader([write(1)], FIVE);
-  const ids = world.servers.map(({ id }) => id);
-  const toS3 = world.exchanges.find(({ from, to }) => from === 'S1' && to === 'S3')!;
-  return listDrawnMessages(layOutStage(ids, { width: 700, height: 400 }, 14), world, {
+it.each<[string, Move[], string]>([
+  ['the leader reaches every server', [], ''],
+  ['a candidate collects votes', [crash('S1'), timeOut('S2')], ''],
+  ['a follower is cut off', [isolate('S4')], 'S4'],
+  ['the crashed leader’s last heartbeats are still in flight', [75, crash('S1')], 'S2,S3,S4,S5'],
+  ['a candidate reaches nobody', [crash('S1'), isolate('S2'), timeOut('S2')], 'S2,S3,S4,S5'],
+])('The competing timers follow from the present state when %s', (_, moves, ids) => {
+  expect(findCompetingTimers(playWithLeader(moves, FIVE).world).join()).toBe(ids);
+});
+
+/** Lists the followers whose message from or to S1 is pale. The subject is the request to `about`. */
+function paleAfter(moves: Move[], nodes: number, about?: string, isStopped = true) {
+  const { world } = playWithLeader(moves, { nodes });
+  const drawn = listDrawnMessages(stageOf(world), world, {
     step: null,
-    ofHighlight: [{ exchange: toS3.id, leg: 'request' }],
+    ofHighlight: world.exchanges.flatMap(({ id, to }) =>
+      to === about ? { exchange: id, leg: 'request' } : [],
+    ),
     selected: null,
     minFlightMs: 0,
     isStopped,
   });
+  expect(drawn).toHaveLength(nodes - 1);
+  return drawn.flatMap(({ part, exchange }) => (part === 'unrelated' ? exchange.to : []));
 }
 
-describe('A stopped picture', () => {
-  it('shrinks the messages that are not its subject', () => {
-    const [stopped, moving] = [drawnAfterWrite(true), drawnAfterWrite(false)];
-    const whole = stopped.filter((message) => drawnScaleOf(message) === 1);
-    expect(whole.map(({ to }) => to.id)).toEqual(['S3']);
-    expect(stopped.map(({ part }) => part)).toEqual([
-      'unrelated',
-      'effect',
-      'unrelated',
-      'unrelated',
-    ]);
-    expect(moving.map(({ part }) => part)).toEqual([null, null, null, null]);
+describe('In a stopped picture', () => {
+  it('routine heartbeats and their replies are pale, unless they are under discussion', () => {
+    expect(paleAfter([75], 3)).toEqual(['S2', 'S3']);
+    expect(paleAfter([85], 3)).toEqual(['S2', 'S3']);
+    expect(paleAfter([75], 3, 'S2')).toEqual(['S3']);
+  });
+
+  it('no other message between three servers is pale', () => {
+    expect(paleAfter([write(1)], 3, 'S3')).toEqual([]);
+    expect(paleAfter([isolate('S2'), write(1)], 3)).toEqual([]);
+    expect(paleAfter([write(1), 75], 3)).toEqual([]);
+  });
+
+  it('messages between five servers are pale only beside one that is under discussion', () => {
+    expect(paleAfter([write(1)], 5)).toEqual([]);
+    expect(paleAfter([write(1)], 5, 'S3')).toEqual(['S2', 'S4', 'S5']);
+  });
+
+  it('a message between five servers that is lost at a cut is pale, unless it is under discussion', () => {
+    expect(paleAfter([isolate('S2'), write(1)], 5)).toEqual(['S2']);
+    expect(paleAfter([isolate('S2'), write(1)], 5, 'S2')).not.toContain('S2');
+  });
+});
+
+it('No message is pale during playback', () => {
+  expect(paleAfter([75], 5, 'S3', false)).toEqual([]);
+});
+
+describe('The run’s own headline', () => {
+  function pageAfterWrite() {
+    const page = createRaftarium({ seed: 1, ...FIVE }, returningVisitorPreferences);
+    page.pause();
+    page.dispatch(timeOut('S1'));
+    page.seekBy(100);
+    page.dispatch(isolate('S4', 'S5'));
+    page.dispatch(write(1));
+    return page;
+  }
+
+  it('is about the copies of a write that get past a cut', () => {
+    const state = pageAfterWrite().store.getState();
+    const ids = subjectMessagesOf(state).map(({ exchange }) => exchange);
+    const discussed = state.moment.world.exchanges.filter(
+      ({ id, from }) => from === 'S1' && ids.includes(id),
+    );
+    expect(discussed.map(({ to }) => to).toSorted()).toEqual(['S2', 'S3']);
+  });
+
+  it('is about a committed write even when nothing is highlighted', () => {
+    const page = pageAfterWrite();
+    page.seekBy(60);
+    page.play();
+    expect(subjectOf({ ...page.store.getState(), highlight: null }).discussed).toEqual([1]);
   });
 });
 
@@ -116,7 +177,7 @@ function pageWithOldClient() {
 }
 
 const commandsOn = ({ store }: ReturnType<typeof pageWithOldClient>) =>
-  drawnClients(store.getState(), subjectOf(store.getState(), en)).map(({ command }) => command);
+  drawnClients(store.getState(), subjectOf(store.getState())).map(({ command }) => command);
 
 describe('A client that got no answer', () => {
   it('leaves the picture, and returns when its server is selected', () => {
@@ -147,12 +208,12 @@ describe('In a lesson', () => {
   });
 
   it('the result of a step is not part of the subject until it is displayed', async () => {
-    const page = await openStep('leader-dies', 4);
-    const { step, range, progress } = activeLessonStep(page.store.getState())!;
-    const result = textInFirstLanguage(step.seen!);
-    expect(shownTextOf(page.store.getState(), en)).not.toContain(result);
+    const page = await openStep('five-logs', 1);
+    const { range, progress } = activeLessonStep(page.store.getState())!;
+    const discussed = () => subjectOf({ ...page.store.getState(), highlight: null }).discussed;
+    expect(discussed()).toEqual([]);
     answerLessonQuestion(page, 0);
     seekOnBranch(page, progress.path, range.ends);
-    expect(shownTextOf(page.store.getState(), en)).toContain(result);
+    expect(discussed()).toEqual([3]);
   });
 });

@@ -32,7 +32,7 @@ import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
 import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
-/** The headline, the subject and the announcements all ask for the headline of the same state. */
+/** The headline and the announcements both ask for the headline of the same state. */
 const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>();
 
 /**

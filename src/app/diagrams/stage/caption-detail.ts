@@ -1,23 +1,37 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { roleOrStatusOf, type RaftServer } from '../../../core/server/raft-server.js';
-import { MAX_CAPTIONED_SERVERS } from './geometry.js';
+import { MAX_CAPTIONED_SERVERS, type StageGeometry } from './geometry.js';
 import type { NodeDecoration } from './node-disc.js';
 
-/** A caption is absent, has only the role, or also has a countdown or a note. */
-export type CaptionDetail = 'none' | 'role' | 'full';
+/** A caption is absent, has only the role, has only the time left, or has the role and a countdown or a note. */
+export type CaptionDetail = 'none' | 'role' | 'time' | 'full';
+
+/** The servers that have a reason for a longer caption. */
+export interface CaptionReasons {
+  /** The user, the author or an event asks for their whole caption. */
+  readonly inFocus: readonly (NodeId | null)[];
+  readonly competing: readonly NodeId[];
+  readonly highlighted: readonly NodeId[];
+}
 
 /**
- * Chooses how much a server's caption says. In a cluster of four or more, only the servers `inFocus` have a countdown,
- * and a plain follower has no caption.
+ * Chooses how much a server's caption says. In a cluster of four or more, the leader and the competing timers have a
+ * countdown, and a plain follower has no caption.
  */
 export function chooseCaptionDetail(
   server: RaftServer,
-  clusterSize: number,
-  inFocus: readonly (NodeId | null)[],
+  { spots, captionSize }: StageGeometry,
+  { inFocus, competing, highlighted }: CaptionReasons,
   { roleName, roleDetail, note }: NodeDecoration = {},
 ): CaptionDetail {
-  if (clusterSize <= MAX_CAPTIONED_SERVERS || inFocus.includes(server.id)) return 'full';
   // A server that is not running has no countdown, but may have a note that says why.
   if (server.status !== 'up' || note !== undefined) return 'full';
-  return roleOrStatusOf(server) !== 'follower' || roleName || roleDetail ? 'role' : 'none';
+  const role = roleOrStatusOf(server);
+  const isPlain = role === 'follower' && !roleName && !roleDetail;
+  const isWhole = spots.length <= MAX_CAPTIONED_SERVERS || inFocus.includes(server.id);
+  // A small stage has room for one line, and the number says more than "Follower".
+  if (competing.includes(server.id))
+    return isPlain && (!isWhole || captionSize === 'role') ? 'time' : 'full';
+  if (isWhole || role === 'leader') return 'full';
+  return isPlain && !highlighted.includes(server.id) ? 'none' : 'role';
 }

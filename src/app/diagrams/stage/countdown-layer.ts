@@ -187,11 +187,11 @@ function createCountdown(
   };
 }
 
-/** Appends "election in … ms", and returns a function that writes the number. */
+/** Appends "election in … ms", or only "… ms" in a caption of one line. Returns a function that writes the number. */
 function appendText(
   group: SvgGroupSelection,
   spot: NodePlacement,
-  { status, secondLineY }: CaptionLayout,
+  { role, status, secondLineY, hasStatus }: CaptionLayout,
   name: string,
   unit: string,
 ): (remaining: string) => void {
@@ -200,12 +200,14 @@ function appendText(
     .append('text')
     .classed('narrow', secondLineY !== null)
     .attr('x', x)
-    .attr('y', status.y - spot.y)
+    .attr('y', (hasStatus ? status : role).y - spot.y)
     .attr('text-anchor', status.textAnchor);
-  text.append('tspan').text(name);
   const rest = text.append('tspan');
-  if (secondLineY === null) rest.text(' ');
-  else rest.attr('x', x).attr('y', secondLineY - spot.y);
+  if (hasStatus) {
+    text.insert('tspan', 'tspan').text(name);
+    if (secondLineY === null) rest.text(' ');
+    else rest.attr('x', x).attr('y', secondLineY - spot.y);
+  }
   const number = elementOfD3Selection(rest.append('tspan').attr('class', 'ms'));
   rest.append('tspan').text(` ${unit}`);
   return skipUnchangedWrites((remaining: string) => writeText(number, remaining));

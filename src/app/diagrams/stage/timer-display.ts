@@ -1,9 +1,10 @@
-import { least, range, scaleLinear, type ScaleLinear } from 'd3';
+import { range, scaleLinear, type ScaleLinear } from 'd3';
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
-import type { World } from '../../../core/simulation/world.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
 import { formatMs } from '../../../i18n/format-ms.js';
@@ -50,27 +51,31 @@ export function findTimersOutlastingScenario(
 }
 
 /**
- * Returns the server whose timer will start the next election, or null if every timer is about to be reset. A leader,
- * a candidate that is collecting votes, and a request in flight all reset the timers of the servers that they reach.
+ * Returns the servers whose election timers compete: no leader reaches them, and nobody is asking for their votes. A
+ * candidate joins them once none of its requests or their replies is on its way.
  */
-export function findNextToTimeOut(world: World): NodeId | null {
-  const inFlight = world.exchanges.filter(
-    (one) => isInFlight(one) && one.lost === null && !one.held,
-  );
+export function findCompetingTimers(world: World): readonly NodeId[] {
+  const isAskingForVotes = ({ id, node }: RaftServer): boolean =>
+    node.candidacy !== null &&
+    world.exchanges.some(
+      (one) =>
+        one.from === id &&
+        isInFlight(one) &&
+        one.lost === null &&
+        findServer(world, one.to)?.status === 'up',
+    );
   const senders = world.servers.filter(
-    ({ id, node }) =>
-      node.leadership !== null ||
-      (node.candidacy !== null && inFlight.some(({ from }) => from === id)),
+    (server) => server.node.leadership !== null || isAskingForVotes(server),
   );
-  const reached = new Set([
-    ...senders.flatMap(({ id }) => nodesReachableFrom(world, id)),
-    ...inFlight.filter(({ phase }) => phase === 'request').map(({ to }) => to),
-  ]);
-  const waiting = world.servers.filter(
-    ({ id, status, node }) =>
-      status === 'up' && displayedTimerOf(node) !== null && !reached.has(id),
-  );
-  return least(waiting, ({ node }) => node.electionTimer?.deadline)?.id ?? null;
+  const isAddressed = ({ id, node }: RaftServer): boolean =>
+    senders.some(
+      (sender) =>
+        sender.node.currentTerm >= node.currentTerm &&
+        nodesReachableFrom(world, sender.id).includes(id),
+    );
+  return world.servers
+    .filter((one) => one.status === 'up' && displayedTimerOf(one.node) && !isAddressed(one))
+    .map(({ id }) => id);
 }
 
 /** The remaining time in whole ms. */

@@ -1,16 +1,14 @@
-import { max } from 'd3';
 import { factTrait } from '../../../core/history/fact-traits.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { World } from '../../../core/simulation/world.js';
 import {
   isTargetReferencedByText,
   type Annotation,
   type Highlight,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { commandsBySpelling, recentEntries } from '../../ui/commands-in-text.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { annotatedIndexesOf } from '../log/annotation-geometry.js';
+import type { TextSubject } from './headline-subject.js';
 
 /** The parts of the logs that a text is about. */
 export interface LogSubject {
@@ -24,39 +22,24 @@ export interface LogSubject {
   readonly hasCommitIndex: boolean;
 }
 
-/** How texts name the marks and columns. Lessons quote the labels of the marks before they introduce Figure 2. */
-const NAMES = {
-  nextIndex: /nextIndex|“next”|发送起点/,
-  matchIndex: /matchIndex|“match”|匹配位置/,
-  votes: /\bvot(?:e[ds]?|edFor|ing)\b|票/i,
-  commitIndex: /commitIndex/,
-} as const;
-
 export function logSubjectOf(
-  text: string,
+  { discussed, marks }: TextSubject,
   highlight: Highlight | null,
   state: AppState,
 ): LogSubject {
-  const { moment } = state;
-  const { world } = moment;
-  const commands = [...new Set(commandsBySpelling(text, moment).values())];
-  const entries = commands.length > 0 ? recentEntries(moment) : [];
-  const named = commands.flatMap(
-    (command) =>
-      max(entries, ({ entry, index }) => (entry.command === command ? index : null)) ?? [],
-  );
-  const markedBy = (name: RegExp) => (name.test(text) ? followersNamedIn(text, world) : []);
+  const { servers } = state.moment.world;
+  const all = servers.map(({ id }) => id);
   return {
     indexes: [...(highlight ? annotatedIndexesOf(highlight) : []), ...indexesOfCauses(state)],
-    discussed: [...new Set([...named, ...indexOfEvent(highlight)])],
+    discussed: [...new Set([...discussed, ...indexOfEvent(highlight)])],
     marked: {
-      nextIndex: [...followersBeingRepaired(highlight), ...markedBy(NAMES.nextIndex)],
-      matchIndex: markedBy(NAMES.matchIndex),
+      nextIndex: marks.includes('nextIndex') ? all : followersBeingRepaired(highlight),
+      matchIndex: marks.includes('matchIndex') ? all : [],
     },
     hasVotes:
-      NAMES.votes.test(text) ||
-      world.servers.some(({ status, node }) => status === 'up' && node.candidacy !== null),
-    hasCommitIndex: NAMES.commitIndex.test(text),
+      marks.includes('votes') ||
+      servers.some(({ status, node }) => status === 'up' && node.candidacy !== null),
+    hasCommitIndex: marks.includes('commitIndex'),
   };
 }
 
@@ -88,11 +71,3 @@ const isFailedConsistencyCheck = (annotation: Annotation): boolean =>
   annotation.passes === false &&
   typeof annotation.column === 'number' &&
   annotation.logEnds === undefined;
-
-/** A text that names no follower is about all of them. */
-function followersNamedIn(text: string, { servers }: World): readonly NodeId[] {
-  const followers = servers.filter(({ node }) => node.leadership === null).map(({ id }) => id);
-  const words = new Set(text.split(/[^\w-]+/));
-  const named = followers.filter((id) => words.has(id));
-  return named.length > 0 ? named : followers;
-}

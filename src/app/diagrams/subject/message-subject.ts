@@ -1,16 +1,53 @@
-import type { Exchange } from '../../../core/simulation/exchange.js';
+import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { MessageId } from '../../../teaching/annotations/annotation-types.js';
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
+import type { MessageRoute } from '../../../teaching/scenarios/picture-needs.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
+import { senderAndReceiver } from '../stage/messages/message-labels.js';
+import { pictureNeedsOf } from './authored-subject.js';
 
-/** Returns the messages that the text is about: the one in an open question, a quoted one, or the highlighted ones. */
+/**
+ * Returns the messages that the text is about: the one in an open question, those that the author has named, a quoted
+ * one, or the highlighted ones.
+ */
 export function subjectMessagesOf(state: AppState): readonly MessageId[] {
-  const asked = findMessageInQuestion(state) ?? findQuotedRequest(state);
-  if (asked === undefined)
-    return isAboutViolation(state) ? [] : (visibleHighlight(state)?.messages ?? []);
-  return [{ exchange: asked.id, leg: asked.phase === 'reply' ? 'reply' : 'request' }];
+  const asked = findMessageInQuestion(state);
+  if (asked !== undefined) return [idOf(asked)];
+  const routes = pictureNeedsOf(state).messages;
+  if (routes !== undefined) return findMessagesOn(routes, state.moment.world).map(idOf);
+  const quoted = findQuotedRequest(state);
+  if (quoted !== undefined) return [idOf(quoted)];
+  if (isAboutViolation(state)) return [];
+  return withoutCopiesLostAtCut(visibleHighlight(state)?.messages ?? [], state.moment.world);
+}
+
+const idOf = ({ id, phase }: Exchange): MessageId => ({
+  exchange: id,
+  leg: phase === 'reply' ? 'reply' : 'request',
+});
+
+function findMessagesOn(routes: readonly MessageRoute[], world: World): readonly Exchange[] {
+  return world.exchanges.filter((exchange) => {
+    const [sender, receiver] = senderAndReceiver(exchange);
+    return (
+      isInFlight(exchange) &&
+      routes.some(({ from = sender, to = receiver }) => from === sender && to === receiver)
+    );
+  });
+}
+
+/** Of several messages, a text is about those that arrive. It is about the lost ones only if none gets past a cut. */
+function withoutCopiesLostAtCut(
+  messages: readonly MessageId[],
+  { exchanges }: World,
+): readonly MessageId[] {
+  const others = messages.filter(
+    ({ exchange }) => !exchanges.some(({ id, lost }) => id === exchange && lost === 'cut'),
+  );
+  return others.length > 0 ? others : messages;
 }
 
 /** The text about a violation names two conflicting actions, and not the message that revealed the conflict. */

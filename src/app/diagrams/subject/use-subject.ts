@@ -1,7 +1,5 @@
 import { useMemo } from 'react';
-import type { Words } from '../../../i18n/en/words.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { hasSameHeadline } from '../headline/current-headline.js';
 import { subjectOf, type Subject } from './subject.js';
@@ -14,15 +12,14 @@ const hasSameSubject = (before: AppState, now: AppState): boolean =>
 
 /** Returns the subject. It keeps its identity while its content stays the same. */
 export function useSubject(): Subject {
-  const words = useWords();
-  return useDeepEqualSlice(useMemo(() => createSubjectSelector(words), [words]));
+  return useDeepEqualSlice(useMemo(() => createSubjectSelector(), []));
 }
 
-function createSubjectSelector(words: Words): (state: AppState) => Subject {
+function createSubjectSelector(): (state: AppState) => Subject {
   let last: { readonly state: AppState; readonly subject: Subject } | undefined;
   return (state) => {
     if (last === undefined || !hasSameSubject(last.state, state))
-      last = { state, subject: subjectOf(state, words) };
+      last = { state, subject: subjectOf(state) };
     return last.subject;
   };
 }

@@ -8,7 +8,7 @@ import { GoalCard } from './goal-loader.js';
 import { LessonCard } from './lesson-card.js';
 import { answerByPress, leaveStepIfItWaits } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
-import { pictureOfStep, showsRun, soleDiagramOf } from './step-picture.js';
+import { pictureOfStep, showsRun } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords } from './words.js';
 
@@ -42,8 +42,8 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const isCrowded = nodes >= CROWDED_SERVERS;
   const showsDiagrams =
     picture === 'diagrams' && view === 'cluster' && logView === 'logs' && panel === false;
-  const neededDiagram = followsStep ? soleDiagramOf(current.step) : goal && 'logs';
-  const soleDiagram = isCrowded && showsDiagrams ? neededDiagram : undefined;
+  const neededDiagram = goal && isCrowded ? 'logs' : current?.step.picture?.diagram;
+  const soleDiagram = showsDiagrams && !showsTools ? neededDiagram : undefined;
   return (
     <main
       className="lesson-page"

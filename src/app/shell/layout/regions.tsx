@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
@@ -53,10 +54,13 @@ export function layoutAttributes(
   // The row of log tabs is needed to return from Values, and to report a safety violation.
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
+  const showsOnlyDiagrams =
+    layout === 'story' && state.view === 'cluster' && state.logView === 'logs';
   return {
     'data-layout': layout,
     'data-view': state.view,
     'data-log-view': state.logView,
+    'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
     'data-tab': tab,
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),

@@ -3,17 +3,20 @@ import { reportEpisode, type EpisodeReport } from '../../../teaching/episodes/ep
 import { greetingStepOf, type GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from './app-state.js';
 
+/** The headline and both diagrams ask for the episode of the same state. */
+const reportCache = new WeakMap<AppState, EpisodeReport>();
+
 /**
  * Returns the episode, such as a write or an election, that the headline describes. If a message decides the episode,
  * the outcome is withheld until that message's animation ends. Any other command starts the next episode without such a delay.
  */
-export function currentEpisode({
-  moment,
-  highlight,
-  isAnimatingHighlight,
-}: AppState): EpisodeReport {
+export function currentEpisode(state: AppState): EpisodeReport {
+  const { moment, highlight, isAnimatingHighlight } = state;
   const isDeciding = isAnimatingHighlight && exchangeIdOfEvent(moment.world.event) !== null;
-  return reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
+  const report =
+    reportCache.get(state) ?? reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
+  reportCache.set(state, report);
+  return report;
 }
 
 /** Returns the current step of the first-visit introduction, or null if it is not shown. */

@@ -1,6 +1,7 @@
 import { ageOf } from '../../../../core/history/event-age.js';
 import {
   VISIBLE_AFTER_REPLY_MS,
+  latestRequestsAt,
   visibleClientRequests,
   type TrackedClientRequest,
   type TrackedClientResult,
@@ -9,6 +10,7 @@ import type { NodeId } from '../../../../core/raft/node.js';
 import { isAction, recentFacts } from '../../../../teaching/explain/recent-facts.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
+import { pictureNeedsOf } from '../../subject/authored-subject.js';
 import type { Subject } from '../../subject/subject.js';
 
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */
@@ -33,12 +35,12 @@ export function useDrawnClients(subject: Subject): readonly TrackedClientRequest
 
 /**
  * Lists the clients that wait, or whose request has just ended. The next action, other than a request, also ends their
- * stay. Any other visible client is drawn only if the text is about a client, or if the user has selected it or its
- * server, so that its request can still be retried.
+ * stay. Any other visible client is drawn only if the subject keeps it, or if the user has selected it or its
+ * server, so that its request can still be retried. A client that the author has named is drawn however old it is.
  */
 export function drawnClients(
   state: AppState,
-  { hasClient }: Subject,
+  { keepsClients }: Subject,
 ): readonly TrackedClientRequest[] {
   const { moment, selection } = state;
   const isSelected = (node: NodeId): boolean =>
@@ -49,9 +51,12 @@ export function drawnClients(
     ![...recentFacts(moment, end.event)].some(
       (timed) => isAction(timed) && timed.fact.kind !== 'client-asked',
     );
-  return visibleClients(state).filter(
-    ({ node, end }) => end === null || hasClient || isSelected(node) || hasJustEnded(end),
+  const usual = visibleClients(state).filter(
+    ({ node, end }) => end === null || keepsClients || isSelected(node) || hasJustEnded(end),
   );
+  const { clients = [] } = pictureNeedsOf(state);
+  const missing = clients.filter((id) => !usual.some(({ node }) => node === id));
+  return [...latestRequestsAt(moment, missing), ...usual];
 }
 
 /** A server's clients: first the newest, then those that wait, and then those that have their replies. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../core/raft/node.js';
-import { rulesOf, type World } from '../../../../core/simulation/world.js';
+import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type {
   Highlight,
@@ -65,14 +65,14 @@ export function stageLabelsOf(
 
 function captionLabel(
   id: NodeId,
-  { captionDetailOf, hasCaptionNotes }: StageLabelInputs,
+  { world, captionDetailOf, hasCaptionNotes }: StageLabelInputs,
   { captionSize }: StageGeometry,
 ): StageLabel {
   const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
   const forms = {
     wide: [wide, narrow, role],
     narrow: [narrow, role],
-    role: hasCaptionNotes ? [narrow, flat, role] : [role],
+    role: hasCaptionNotes || findServer(world, id)?.node.leadership ? [narrow, flat, role] : [role],
   }[captionSize];
   const detail = captionDetailOf(id);
   return {
@@ -80,7 +80,7 @@ function captionLabel(
     owner: { at: 'server', ids: [id] },
     forms,
     isAbsent: detail === 'none',
-    hasOneLine: detail === 'role',
+    hasOneLine: detail !== 'full',
   };
 }
 

@@ -9,21 +9,20 @@ import {
 } from '../../../../teaching/annotations/server-annotations.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import { hasOpenQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
-import { areElectionsScripted } from '../../../store/modes/lesson-view.js';
+import { areElectionsScripted, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
 import { isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
-import { useAppState, useWords } from '../../../ui/app-context.js';
+import { useWords } from '../../../ui/app-context.js';
 import { isLongCommand } from '../../../ui/shorten-command.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
 import type { Subject } from '../../subject/subject.js';
-import { chooseCaptionDetail } from '../caption-detail.js';
+import { chooseCaptionDetail, type CaptionDetail, type CaptionReasons } from '../caption-detail.js';
 import type { NodeDecoration } from '../node-disc.js';
 import { layOutCaption } from '../caption-layout.js';
 import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
 import { placeLabels, type PlacedLabel } from './label-placement.js';
 import type { MultilineStageLabel } from './note-forms.js';
 import { stageLabelsOf, type StageLabel, type StageLabelInputs } from './stage-labels.js';
-import { findNextToTimeOut, findTimersOutlastingScenario } from '../timer-display.js';
+import { findCompetingTimers, findTimersOutlastingScenario } from '../timer-display.js';
 import { useDrawnClients } from '../clients/use-visible-clients.js';
 
 interface StageLabels {
@@ -54,29 +53,30 @@ export function useStageLabels(
   const words = useWords();
   const allClients = useDrawnClients(scene.subject);
   const omitted = useDeepEqualSlice(omittedCountdowns);
-  // A small stage has no room for the number, and the role alone would say nothing.
-  const nextToTimeOut = useAppState((state) =>
-    geometry.captionSize === 'role' ? null : findEmphasizedTimer(state, omitted),
-  );
+  const competing = useDeepEqualSlice(shownCompetingTimers);
   const { world, highlight, subject, selected, pointed, decorationOf } = scene;
   const { tabs, em, captionSize } = geometry;
   const clients = nodeView === null ? allClients : [];
   const tallies = visibleTallies(world, highlight).filter(
     ({ node }) => nodeView === null || node === nodeView.knowledge.node,
   );
-  // A server's view is about what it knows of every other server.
-  const inFocus =
-    nodeView === null
-      ? [...subject.servers, selected, pointed, nextToTimeOut]
-      : world.servers.map(({ id }) => id);
+  const ids = world.servers.map(({ id }) => id);
+  const withEvent = ids.filter((id) => findServerEvent(highlight, id) !== null);
+  const reasons: CaptionReasons = {
+    // A server's view is about what it knows of every other server.
+    inFocus: nodeView !== null || subject.hasCountdowns ? ids : [...withEvent, selected, pointed],
+    competing: competing.filter((id) => !omitted.includes(id) && !withEvent.includes(id)),
+    highlighted: subject.servers,
+  };
+  function captionDetailOf(id: NodeId): CaptionDetail {
+    const server = findServer(world, id);
+    // A server that is not in the run yet belongs to the change that the user is editing.
+    if (server === undefined) return 'full';
+    return chooseCaptionDetail(server, geometry, reasons, decorationOf?.(server));
+  }
   const visible: StageLabelInputs = {
     ...scene,
-    captionDetailOf: (id) => {
-      const server = findServer(world, id);
-      // A server that is not in the run yet belongs to the change that the user is editing.
-      if (server === undefined) return 'full';
-      return chooseCaptionDetail(server, geometry.spots.length, inFocus, decorationOf?.(server));
-    },
+    captionDetailOf,
     hasCaptionNotes: nodeView !== null || decorationOf !== undefined,
     world: nodeView?.world ?? world,
     tallies,
@@ -90,16 +90,19 @@ export function useStageLabels(
     );
   const withCountdown = boxesOf('caption').filter(
     ([id, box]) =>
-      captionSize !== 'role' &&
-      layOutCaption(box, em).hasStatus &&
-      !omitted.includes(id) &&
-      findServerEvent(highlight, id) === null,
+      captionDetailOf(id) === 'time' ||
+      ((captionSize !== 'role' || findServer(world, id)?.node.leadership) &&
+        layOutCaption(box, em).hasStatus &&
+        !omitted.includes(id) &&
+        !withEvent.includes(id)),
   );
   return {
     notes: labels.filter((label) => 'className' in label),
     clients,
     clientBoxes: Object.fromEntries(boxesOf('client')),
-    captions: Object.fromEntries(boxesOf('caption')),
+    captions: Object.fromEntries(
+      boxesOf('caption').filter(([id]) => captionDetailOf(id) !== 'time'),
+    ),
     countdownCaptions: useDeepEqualValue(Object.fromEntries(withCountdown)),
     texts: useDeepEqualValue([
       ...labels.map(({ box }) => box),
@@ -108,11 +111,13 @@ export function useStageLabels(
   };
 }
 
-/** Returns the server whose timer will start the next election, unless it has no number or could answer a question. */
-function findEmphasizedTimer(state: AppState, omitted: readonly NodeId[]): NodeId | null {
-  if (hasOpenQuestion(state) || areElectionsScripted(state)) return null;
-  const id = findNextToTimeOut(state.moment.world);
-  return id === null || omitted.includes(id) ? null : id;
+/** Returns the competing timers, unless a lesson or a server's view hides the election timers. */
+function shownCompetingTimers(state: AppState): readonly NodeId[] {
+  const areHidden =
+    state.viewpoint !== null ||
+    areElectionsScripted(state) ||
+    partsHiddenByLesson(state).includes('elections');
+  return areHidden ? [] : findCompetingTimers(state.moment.world);
 }
 
 /** Returns the servers whose timers get an arc but no number. By hand, the numbers would never change. */

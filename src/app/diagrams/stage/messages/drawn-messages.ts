@@ -1,6 +1,7 @@
 import type { Exchange } from '../../../../core/simulation/exchange.js';
-import type { World } from '../../../../core/simulation/world.js';
-import type { StageGeometry } from '../geometry.js';
+import { findServer, type World } from '../../../../core/simulation/world.js';
+import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js';
+import { MAX_CAPTIONED_SERVERS, type StageGeometry } from '../geometry.js';
 import { mergeAlikeMessages } from './message-merging.js';
 import {
   isMessageWithId,
@@ -13,12 +14,7 @@ import {
   type MarkedMessages,
   type QueueState,
 } from './queued-messages.js';
-import {
-  createMessageRoleLookup,
-  findStepTriggerMessage,
-  isSameMessage,
-  type WorldsAroundStep,
-} from './step-messages.js';
+import { findStepTriggerMessage, isSameMessage, type WorldsAroundStep } from './step-messages.js';
 import {
   shownExchangeOf,
   type InitialDisks,
@@ -50,22 +46,47 @@ export function listDrawnMessages(
     cause === null
       ? current
       : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
-  const partOf = createPartLookup(filter);
   const shown = exchanges.map((exchange) => shownExchangeOf(exchange, disks));
-  const messages = stageMessagesOf(geometry, shown)
-    .filter(({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs)
-    .map((message) => ({ ...message, part: partOf(message.exchange) }));
-  return mergeAlikeMessages(messages, travelling ?? selected);
+  const messages = stageMessagesOf(geometry, shown).filter(
+    ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,
+  );
+  return mergeAlikeMessages(
+    filter.isStopped ? withParts(messages, world, filter) : messages,
+    travelling ?? selected,
+  );
 }
 
-function createPartLookup(filter: MessageFilter): (exchange: Exchange) => StageMessage['part'] {
-  const { step, ofHighlight, selected, isStopped, linesUp } = filter;
-  const roleInStep = createMessageRoleLookup(step);
-  return (exchange) => {
-    if (!isStopped) return null;
-    const isOfSubject = ofHighlight.some((id) => isMessageWithId(exchange, id));
-    const part = roleInStep(exchange) ?? (isOfSubject ? 'effect' : 'unrelated');
+/**
+ * Marks the messages of a stopped picture that are under discussion, and those that turn pale. Routine heartbeats turn
+ * pale in every cluster. In a large one, so do messages that are lost at a cut, and those beside a discussed message.
+ */
+function withParts(
+  messages: readonly StageMessage[],
+  world: World,
+  { step, ofHighlight, selected, linesUp }: MessageFilter,
+): readonly StageMessage[] {
+  const cause = step && findStepTriggerMessage(step);
+  function partInSubject({ exchange }: StageMessage): StageMessage['part'] {
+    if (cause !== null && isSameMessage(cause.exchange, exchange)) return 'cause';
+    return ofHighlight.some((id) => isMessageWithId(exchange, id)) ? 'effect' : null;
+  }
+  const hasSubject = messages.some((message) => partInSubject(message) !== null);
+  const isLarge = world.servers.length > MAX_CAPTIONED_SERVERS;
+  function isPale({ exchange }: StageMessage): boolean {
     // By hand, the user chooses among all messages, so none recedes.
-    return part === 'unrelated' && (linesUp || exchange.id === selected) ? null : part;
-  };
+    if (linesUp || exchange.id === selected) return false;
+    return (isLarge && (hasSubject || exchange.lost === 'cut')) || isRoutine(exchange, world);
+  }
+  return messages.map((message) => ({
+    ...message,
+    part: partInSubject(message) ?? (isPale(message) ? 'unrelated' : null),
+  }));
+}
+
+/** True for a heartbeat, or its reply, that tells nobody anything new. */
+function isRoutine(exchange: Exchange, world: World): boolean {
+  if (exchange.path !== '/append_entries' || exchange.request.entries.length > 0) return false;
+  if (exchange.lost !== null || findServer(world, exchange.to)?.status === 'down') return true;
+  const { text } = messageLabelPhrase(exchange, world);
+  return text === 'heartbeat' || text === 'received';
 }

@@ -1,0 +1,101 @@
+import { factTrait } from '../../../core/history/fact-traits.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { PanicCause } from '../../../core/server/panic-cause.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { findClientDisagreement } from '../../../teaching/episodes/client-disagreement.js';
+import {
+  conclusionOf,
+  findClosedEpisode,
+  type Episode,
+  type EpisodeReport,
+} from '../../../teaching/episodes/episode.js';
+import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
+import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
+import type { AppState } from '../../store/state/app-state.js';
+import { currentEpisode } from '../../store/state/current-episode.js';
+
+/** What a text needs in the picture, in addition to the highlight. */
+export interface TextSubject {
+  /** The indexes of the entries under discussion, which keep their commands. The most important is first. */
+  readonly discussed: readonly number[];
+  readonly marks: readonly PictureMark[];
+  /** True if a client that got no answer stays in the picture. */
+  readonly keepsClients: boolean;
+}
+
+/** Returns the subject of the run's own headline, from the span or the episode that the headline describes. */
+export function headlineSubjectOf(state: AppState): TextSubject {
+  const { playing, keepsConclusion, span, moment } = state;
+  if (playing || keepsConclusion) return subjectOfEpisode(currentEpisode(state), moment);
+  if (span === null)
+    return subjectOfEpisode(
+      { ...currentEpisode(state), episode: findClosedEpisode(moment) },
+      moment,
+    );
+  const facts = [
+    ...span.mainEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),
+    ...span.changes.flatMap((change) => change.facts),
+  ];
+  return {
+    discussed: facts.flatMap((fact) => factTrait(fact, 'entries')?.to ?? []),
+    marks: span.mainEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
+    keepsClients:
+      facts.some((fact) => fact.kind === 'client-answered') ||
+      findClientDisagreement(moment, facts) !== null,
+  };
+}
+
+const MARK_BY_PANIC: Partial<Record<PanicCause['during'], PictureMark>> = {
+  apply: 'commitIndex',
+  send: 'nextIndex',
+  'commit-check': 'matchIndex',
+};
+
+function markOfFact(fact: Fact): PictureMark | undefined {
+  if (fact.kind === 'panicked') return fact.cause && MARK_BY_PANIC[fact.cause.during];
+  if (fact.kind === 'read-taken' || fact.kind === 'commit-learned') return 'commitIndex';
+  return factTrait(fact, 'topic') === 'elections' ? 'votes' : undefined;
+}
+
+function subjectOfEpisode(
+  { episode, action, sideEffects, disagreement }: EpisodeReport,
+  { outcomes }: Moment,
+): TextSubject {
+  const abandoned = sideEffects.filter((effect) => effect.kind === 'client-gave-up');
+  const requests = [action?.request, ...abandoned];
+  const entries = [
+    ...entriesOf(episode),
+    ...outcomes.writes.filter(({ command }) => requests.some((one) => one?.command === command)),
+    ...sideEffects.flatMap(entriesOfEffect),
+    disagreement,
+  ];
+  return {
+    discussed: entries.flatMap((entry) => entry?.index ?? []),
+    marks: isElectionResult(episode) ? ['votes'] : [],
+    keepsClients: disagreement !== null || abandoned.length > 0,
+  };
+}
+
+function isElectionResult(episode: Episode): boolean {
+  if (episode.phase === 'open') return false;
+  const conclusion = conclusionOf(episode);
+  return conclusion.kind === 'steady'
+    ? conclusion.hasJustWon === true
+    : conclusion.kind === 'took-over' || conclusion.kind === 'lost-election';
+}
+
+type Entries = readonly ({ readonly index: number } | null)[];
+
+function entriesOf(episode: Episode): Entries {
+  const topic = episode.phase === 'open' ? episode.opening : conclusionOf(episode);
+  if ('index' in topic) return [topic];
+  if (!('pending' in topic)) return [];
+  const unmarked = topic.kind === 'still-leads' ? topic.unmarked : null;
+  return [topic.pending, unmarked, ...(topic.dropped?.writes ?? [])];
+}
+
+function entriesOfEffect(effect: SideEffect): Entries {
+  if (effect.kind === 'deleted') return effect.deletions.map(({ first }) => first);
+  if (effect.kind === 'older-writes') return [...effect.lost, ...effect.committed];
+  return 'index' in effect ? [effect] : [];
+}

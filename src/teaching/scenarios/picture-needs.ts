@@ -1,0 +1,44 @@
+import {
+  enumValidator,
+  listValidator,
+  optionalFieldsValidator,
+  type Validator,
+} from '../../core/history/json-validators.js';
+import { nodeIdsForSize } from '../../core/history/run-validators.js';
+import type { NodeId } from '../../core/raft/node.js';
+
+const DIAGRAMS = ['cluster', 'logs'] as const;
+const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
+
+export type DiagramName = (typeof DIAGRAMS)[number];
+
+/** A detail that the diagrams otherwise show only while the run draws attention to it. */
+export type PictureMark = (typeof MARKS)[number];
+
+/** The messages from one server to another. A missing end matches every server. */
+export interface MessageRoute {
+  readonly from?: NodeId;
+  readonly to?: NodeId;
+}
+
+/** The field `picture` of a lesson step or a scenario stop (docs/reference/scenarios.md). A missing field hides nothing. */
+export interface PictureNeeds {
+  /** The diagram that gets all the room on a phone. */
+  readonly diagram?: DiagramName;
+  /** The messages under discussion. */
+  readonly messages?: readonly MessageRoute[];
+  readonly marks?: readonly PictureMark[];
+  /** The servers whose latest client stays after its request has ended. */
+  readonly clients?: readonly NodeId[];
+}
+
+/** Creates a validator for `picture`. `nodes` is the size of the run's largest cluster. */
+export function pictureNeedsValidator(nodes: number): Validator<PictureNeeds> {
+  const node = enumValidator(nodeIdsForSize(nodes), 'node');
+  return optionalFieldsValidator({
+    diagram: enumValidator(DIAGRAMS, 'diagram'),
+    messages: listValidator(nodes * nodes, optionalFieldsValidator({ from: node, to: node })),
+    marks: listValidator(MARKS.length, enumValidator(MARKS, 'picture-mark')),
+    clients: listValidator(nodes, node),
+  });
+}
