@@ -19,7 +19,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '7cff5ffc' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: '47d16c77' } },
   allowPositionals: true,
 });
 
