@@ -151,12 +151,8 @@ export function drawMessageShape(
     case 'snapshot':
       drawSnapshot(group, glyph.text, glyph.term, size);
       break;
-    case 'stack':
-      group.classed('stacked', true);
-      for (const entry of glyph.entries) drawEntry(group, entry, -entry.x);
-      break;
     case 'row': {
-      for (const entry of glyph.entries) drawEntry(group, entry, 0);
+      for (const entry of glyph.entries) drawEntry(group, entry);
       const x = size.halfWidth - glyphTextWidth(glyph.more) / 2;
       if (glyph.more !== '') drawText(group, glyph.more, x).classed('more', true);
     }
@@ -186,12 +182,11 @@ function drawCount(
 function drawEntry(
   group: SvgGroupSelection,
   { text, term, isCommitted, x, size }: MessageGlyphLogEntry,
-  y: number,
 ): void {
   const entry = group
     .append('g')
     .attr('class', `carried ${termColorClass(term)} ${isCommitted ? 'committed' : ''}`)
-    .attr('transform', `translate(${x},${y})`);
+    .attr('transform', `translate(${x},0)`);
   drawRect(entry, size);
   const stripes = termStripes(term);
   if (stripes !== undefined) {

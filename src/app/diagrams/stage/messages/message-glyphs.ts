@@ -27,18 +27,11 @@ export type MessageGlyph = { readonly size: MessageShapeSize } & (
       readonly entries: readonly MessageGlyphLogEntry[];
       readonly more: string;
     }
-  /**
-   * Two stacked entries: the message's first entry on top of its last. The top entry's text is the total number of
-   * entries.
-   */
-  | { readonly kind: 'stack'; readonly entries: readonly MessageGlyphLogEntry[] }
 );
 
 export const GLYPH_BASE_TEXT_SIZE_PX = 14;
 const GLYPH_FONT_PX = 12.5;
 export const SNAPSHOT_SPINE_PX = 8;
-/** The offset between the entries of a stack. */
-const STACK_OFFSET_PX = 4;
 const ENTRY_PX = { halfHeight: 10, padding: 4.5, gap: 2 };
 /** Half the size of a square or circle with a sign. */
 const SIGN_PX = { whole: 12, compact: 9 };
@@ -55,7 +48,7 @@ export function isHeartbeat(exchange: Exchange): boolean {
 /** Returns true for a vote or pre-vote exchange. These messages are drawn as squares. */
 export const isVoteOrPreVoteExchange = ({ request }: Exchange): boolean => 'candidateId' in request;
 
-/** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its only entry would not fit. */
+/** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its first entry would not fit. */
 export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
   const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
   const signSize = sizeOf(half, half, isVoteOrPreVoteExchange(exchange) ? 4 : half);
@@ -91,21 +84,11 @@ const dot = (radius: number): MessageGlyph => ({
 });
 
 function entriesGlyph(request: AppendEntries, room: number): MessageGlyph {
-  const { length } = request.entries;
-  for (let count = Math.min(length, MAX_ENTRIES_IN_ROW); count > 0; count--) {
+  for (let count = Math.min(request.entries.length, MAX_ENTRIES_IN_ROW); count > 1; count--) {
     const row = rowOf(request, count, room);
-    if (length === 1 || 2 * row.size.halfWidth <= room) return row;
+    if (2 * row.size.halfWidth <= room) return row;
   }
-  const top = carriedEntry(request, 0, `${length}`);
-  const offset = STACK_OFFSET_PX / 2;
-  return {
-    kind: 'stack',
-    entries: [
-      { ...carriedEntry(request, length - 1, ''), size: top.size, x: offset },
-      { ...top, x: -offset },
-    ],
-    size: sizeOf(top.size.halfWidth + offset, top.size.halfHeight + offset, 3),
-  };
+  return rowOf(request, 1, room);
 }
 
 function rowOf(request: AppendEntries, count: number, room: number): MessageGlyph {

@@ -21,7 +21,7 @@ function entriesGlyph(commands: readonly string[], room: number, leaderCommit = 
 
 function textsOf(commands: readonly string[], room: number): readonly string[] {
   const glyph = entriesGlyph(commands, room);
-  const texts = [...glyph.entries.map(({ text }) => text), 'more' in glyph ? glyph.more : ''];
+  const texts = [...glyph.entries.map(({ text }) => text), glyph.more];
   return texts.filter((text) => text !== '');
 }
 
@@ -32,9 +32,12 @@ describe('A message with entries', () => {
     [100, ['x=1', 'y=2', 'z=3']],
     [90, ['x=1', 'y=2', '+1']],
     [50, ['x=1', '+2']],
-    [10, ['3']],
   ])('represents all of its entries within %d px', (room, texts) => {
     expect(textsOf(THREE, room)).toEqual(texts);
+  });
+
+  it('shows its first entry instead of a bare count when there is no room', () => {
+    expect(textsOf(THREE, 10)).toEqual(['x=1', '+2']);
   });
 
   it('shows its only entry however little room there is', () => {
