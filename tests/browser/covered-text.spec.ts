@@ -26,6 +26,10 @@ const TIMES_PER_RUN = 8;
 /** A run is paused this many ms after an event, when its messages are on their way. */
 const PAUSE_DELAY_MS = 4;
 
+/** A leader of three is cut off and gets a write, so its messages start beside the note "no majority". */
+const CUT_OFF_LEADER_RUN =
+  'RYm7CoAwEAR_JVy9RTYPTApLwV674_4gigj-vxEFtxjYGSVI7FdrL1Rr6JBDwIyYUj_RzKByChKRKyHLtLrNjY6C-CUOCN7_KXT1pFlQUIo9uwE';
+
 interface Subject {
   readonly hash: string;
   readonly visit: (app: RaftariumPage, camera: Camera) => Promise<void>;
@@ -35,12 +39,16 @@ const SUBJECTS: Readonly<Record<string, () => readonly Subject[] | Promise<reado
   'scenario stops': () =>
     SCENARIOS.map((name) => ({ hash: `#scenario=${name}`, visit: visitScenario })),
   'lesson steps': () => LESSONS.map((name) => ({ hash: `#lesson=${name}`, visit: visitLesson })),
-  'random moments': () => Promise.all(SEEDS.map(randomSubject)),
+  'random moments': () => Promise.all(SEEDS.map((seed) => randomSubject(seed, 5))),
+  'random moments of three servers': () => Promise.all(SEEDS.map((seed) => randomSubject(seed, 3))),
+  'the stops of a partition of three servers': () => [
+    { hash: `#class=run/Demo/${CUT_OFF_LEADER_RUN}`, visit: visitScenario },
+  ],
 };
 
 /** Pauses a random run soon after some of its events, and takes one step from each pause. */
-async function randomSubject(seed: number): Promise<Subject> {
-  const run = improviseRun(seed);
+async function randomSubject(seed: number, nodes: number): Promise<Subject> {
+  const run = improviseRun(seed, nodes);
   const eventTimes = run.facts.filter((fact) => factPriority(fact) > 0).map(({ at }) => at);
   const times = shuffler(randomLcg(seed))([...new Set(eventTimes)]).slice(0, TIMES_PER_RUN);
   return {

@@ -7,10 +7,10 @@ import { TestRun } from '../../support/test-run.js';
 
 const ROUNDS = 4;
 
-/** Plays five servers as a lecturer might. Each round has a write, a crash or a partition, more writes and a repair. */
-export function improviseRun(seed: number): TestRun {
+/** Plays a cluster as a lecturer might. Each round has a write, a crash or a partition, more writes and a repair. */
+export function improviseRun(seed: number, nodes: number = 5): TestRun {
   const random = randomLcg(seed);
-  const run = new TestRun({ seed, nodes: 5 }).untilLeader();
+  const run = new TestRun({ seed, nodes }).untilLeader();
   let writes = 0;
   const wait = (ms: number) => run.pass(Math.round(ms * (1 + random())));
   function write(): void {

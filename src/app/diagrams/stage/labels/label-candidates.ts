@@ -54,6 +54,12 @@ const WORD_EM: Size = { width: 5, height: 1.2 };
 /** The size of the rays that are drawn above a server's ring when its timer expires. */
 export const TIMEOUT_RAYS_SIZE_EM = { width: 1.6, height: 0.8 } as const;
 
+/** Returns the box that a server's rays fill when its timer expires. */
+export function timeoutRaysBoxOf({ x, y }: Point, { outerRadius, em }: StageGeometry): Box {
+  const middle = { x, y: y - outerRadius - (TIMEOUT_RAYS_SIZE_EM.height * em) / 2 };
+  return boxAround(middle, TIMEOUT_RAYS_SIZE_EM, em);
+}
+
 /** The places where a label clearly belongs to its owner, the cheapest first. They ignore other labels. */
 export function candidateLabelPositions(
   owner: LabelAnchor,
@@ -76,11 +82,7 @@ function besideServers(
   const isOutsideRing = createIsOutsideRing(geometry);
   const candidates: LabelCandidate[] = [];
   for (const spot of spots.filter(({ id }) => ids.includes(id))) {
-    const rays = boxAround(
-      { x: spot.x, y: spot.y - outerRadius - (TIMEOUT_RAYS_SIZE_EM.height * em) / 2 },
-      TIMEOUT_RAYS_SIZE_EM,
-      em,
-    );
+    const rays = timeoutRaysBoxOf(spot, geometry);
     const leadOf = (box: Box) => (distanceToNearest(others, box) - distanceToBox(box, spot)) / em;
     for (const box of boxesAround(spot, size, geometry)) {
       if (!isOnStage(box, geometry) || boxesCollide(box, rays)) continue;

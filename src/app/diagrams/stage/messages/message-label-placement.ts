@@ -1,6 +1,8 @@
 import { greatest, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
+import { timeoutRaysBoxOf } from '../labels/label-candidates.js';
+import { isVoteOrPreVoteExchange } from './message-glyphs.js';
 import { unitVector } from './message-lanes.js';
 import { placeMessages, flightProgressAt, type PlacedStageMessage } from './message-placement.js';
 import {
@@ -96,12 +98,29 @@ function sideOf({ lane }: StageMessage, turn: number): Point {
   return { x: x * cos - y * sin, y: x * sin + y * cos };
 }
 
+/** Adds the rays above each server that is asking for votes to the obstacles, so that they cross no label. */
+export function withTimeoutRays(
+  { geometry, texts }: StageObstacles,
+  placed: readonly PlacedStageMessage[],
+): StageObstacles {
+  const candidates = geometry.spots.filter(({ id }) =>
+    placed.some(
+      ({ message: { exchange } }) => exchange.from === id && isVoteOrPreVoteExchange(exchange),
+    ),
+  );
+  return {
+    geometry,
+    texts: [...texts, ...candidates.map((spot) => timeoutRaysBoxOf(spot, geometry))],
+  };
+}
+
 /** Places a label beside its message, and pushes it clear of everything else. `pushedEm` is how far it was pushed. */
 export function placeLabel(
   { message, text, side }: MovingMessageLabel,
   placed: readonly PlacedStageMessage[],
-  obstacles: StageObstacles,
+  stage: StageObstacles,
 ): PlacedMovingMessageLabel & { readonly pushedEm: number } {
+  const obstacles = withTimeoutRays(stage, placed);
   const { em, outerRadius } = obstacles.geometry;
   const own = (placed.find((one) => one.message === message) as PlacedStageMessage).box;
   const gap = SEPARATION_EM * em;
@@ -113,7 +132,7 @@ export function placeLabel(
     const { x, y } = box;
     for (let round = 0; round < ROUNDS; round++) {
       for (const other of others) pushApart(box, other, gap, 1, side);
-      pushOffObstacles(box, obstacles, outerRadius + gap, side);
+      pushOffObstacles(box, obstacles, outerRadius + gap, () => side);
     }
     return Math.hypot(box.x - x, box.y - y) / em;
   };

@@ -110,10 +110,7 @@ interface MessageBody {
   readonly message: StageMessage;
   readonly box: MovableBox;
   readonly weight: number;
-  /**
-   * The unit vector to the right of the message's direction of travel. The message passes any text on its link on this
-   * side.
-   */
+  /** The unit vector to the right of the message's direction of travel. */
   readonly right: Point;
 }
 
@@ -180,13 +177,19 @@ function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): vo
       }
     }
     for (const body of bodies) {
-      const { box, right } = body;
+      const { box } = body;
       const { x, y } = box;
-      pushOffObstacles(box, obstacles, disc + gap, right);
+      pushOffObstacles(box, obstacles, disc + gap, (text) => sideToPassText(body, text));
       pullToLink(body, em);
       isCrowded ||= Math.abs(box.x - x) + Math.abs(box.y - y) > TOLERANCE_PX;
     }
   }
+}
+
+/** Returns the side of a text on which a message's lane runs. On the other side, its trail would cross the text. */
+function sideToPassText({ message: { lane }, right }: MessageBody, text: Point): Point {
+  const isTextOnRight = (text.x - lane.from.x) * right.x + (text.y - lane.from.y) * right.y > 0;
+  return isTextOnRight ? { x: -right.x, y: -right.y } : right;
 }
 
 /** Keeps a message near its link, along which it may slide. */

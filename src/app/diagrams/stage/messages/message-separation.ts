@@ -55,16 +55,19 @@ export function pushApart(
 }
 
 /**
- * Moves a box off the texts, leaning towards `side`, and out of a circle with the given radius around each server. It
- * stays on the stage.
+ * Moves a box off the texts, leaning towards `sideOf` each text, and out of a circle with the given radius around each
+ * server. It stays on the stage.
  */
 export function pushOffObstacles(
   box: MovableBox,
   { geometry: { spots, width, height, em }, texts }: StageObstacles,
   radius: number,
-  side: Point,
+  sideOf: (text: MovableBox) => Point,
 ): void {
-  for (const text of texts) pushApart(box, movableBoxOf(text), SEPARATION_EM * em, 1, side);
+  for (const text of texts) {
+    const obstacle = movableBoxOf(text);
+    pushApart(box, obstacle, SEPARATION_EM * em, 1, sideOf(obstacle));
+  }
   for (const spot of spots) {
     const missing = radius - distanceToPoint(box, spot);
     if (missing <= 0) continue;

@@ -2,7 +2,7 @@ import { least, range, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
 import { findLowestCostBoxPosition, type PositionCost } from './cheapest-place.js';
-import { LABEL_LINE_HEIGHT_EM } from './message-label-placement.js';
+import { LABEL_LINE_HEIGHT_EM, withTimeoutRays } from './message-label-placement.js';
 import { laneLength, pointOnTrail } from './message-lanes.js';
 import type { PlacedStageMessage } from './message-placement.js';
 import {
@@ -47,8 +47,9 @@ const SECOND_LINE_COST = 1;
 export function placeStillLabels(
   groups: readonly (readonly MessageText[])[],
   placed: readonly PlacedStageMessage[],
-  obstacles: StageObstacles,
+  stage: StageObstacles,
 ): readonly StillLabel[] {
+  const obstacles = withTimeoutRays(stage, placed);
   const labels: StillLabel[] = [];
   for (const alternatives of groups) {
     const taken = labels.map(({ box }) => box);

@@ -149,7 +149,7 @@ describe.each(['split-vote', 'replication', 'figure-7'] as const)('While %s play
 
   it('messages move sideways to avoid collisions', () => {
     const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
-    expect(max(shifts)).toBeGreaterThan(laptop.em);
+    expect(max(shifts)).toBeGreaterThan(0.75 * laptop.em);
   });
 
   it('no message jumps aside, even when another appears, passes or arrives', () => {

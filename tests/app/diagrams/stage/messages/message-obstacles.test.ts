@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { timeoutRaysBoxOf } from '../../../../../src/app/diagrams/stage/labels/label-candidates.js';
+import { placeMessages } from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
+import {
+  gapBetween,
+  movableBoxOf,
+} from '../../../../../src/app/diagrams/stage/messages/message-separation.js';
+import { stageMessagesOf } from '../../../../../src/app/diagrams/stage/messages/messages-in-flight.js';
+import { placeStillLabels } from '../../../../../src/app/diagrams/stage/messages/still-label-placement.js';
+import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
+import { playMoves, timeOut } from '../../../../support/short-runs.js';
+
+const geometry = layOutStage(['S1', 'S2', 'S3'], { width: 850, height: 560 }, 14);
+const voteRequestsOf = (id: string) =>
+  stageMessagesOf(geometry, playMoves([timeOut(id)]).world.exchanges);
+
+it.each([-6, 6])(
+  'A message stays on its lane’s side of a text that is %i px off the lane',
+  (offset) => {
+    const messages = voteRequestsOf('S3').filter(({ to }) => to.id === 'S2');
+    const { x, y } = placeMessages(messages, () => 0.5, { geometry, texts: [] })[0]!.position;
+    const texts = [{ x: x - 50, y: y + offset - 10, width: 100, height: 20 }];
+    const { shift } = placeMessages(messages, () => 0.5, { geometry, texts })[0]!;
+    expect(Math.sign(shift.y)).toBe(-Math.sign(offset));
+  },
+);
+
+it('The label of a vote request keeps clear of the candidate’s rays', () => {
+  const messages = voteRequestsOf('S2');
+  const obstacles = { geometry, texts: [] };
+  const placed = placeMessages(messages, () => 0, obstacles);
+  const [label] = placeStillLabels(
+    [[{ message: messages[0]!, text: 'vote for me?' }]],
+    placed,
+    obstacles,
+  );
+  const rays = movableBoxOf(timeoutRaysBoxOf(geometry.spots[1]!, geometry));
+  expect(gapBetween(label!.box, rays)).toBeGreaterThanOrEqual(0);
+});
