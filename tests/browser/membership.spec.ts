@@ -96,8 +96,8 @@ test('A joint change keeps the ring layout, with a band and a count for each vot
     'Old set: S1 S2 S3 · 1 of 3 confirmed needs 2',
     'New set: S1 S4 S5 · 3 of 3 confirmed enough',
   ]);
-  // The two sides of the partition have outlines too.
-  await expect(page.locator('.server-band:not(:has(.band-edge))')).toHaveCount(2);
+  // The two sides of the partition have outlines too, and each has a part of the old set.
+  await expect(page.locator('.server-band:not(:has(.band-edge))')).toHaveCount(3);
   await expect(page.locator('.group-note')).toHaveCount(2);
   expect(await places()).toEqual(before);
 });

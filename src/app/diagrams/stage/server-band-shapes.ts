@@ -1,6 +1,12 @@
-import { pairs, range } from 'd3';
+import { least, pairs, range } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { NodePlacement, Point, StageGeometry } from './geometry.js';
+import {
+  distanceToBox,
+  type Box,
+  type NodePlacement,
+  type Point,
+  type StageGeometry,
+} from './geometry.js';
 import { linkCurveBetween, pointOnLane, unitVector } from './messages/message-lanes.js';
 
 /**
@@ -44,6 +50,40 @@ export function serverGroupOutlineOf(
   // visible.
   const bridges = links.slice(0, -1).map((points) => [...points, ...points.toReversed()]);
   return { ...shape, polygons: below.length === 0 ? [links.flat()] : bridges };
+}
+
+/** A note's box, and the line that joins it to a server of its band. */
+export interface BandTab {
+  readonly box: Box;
+  readonly stem: readonly [server: Point, note: Point];
+}
+
+/** A note clearly belongs to a group if it is this much nearer to the group than to any other server. */
+const CLEAR_LEAD_EM = 3;
+
+/** Joins a group's note to the group's nearest server. Returns null if the note clearly belongs to the group anyway. */
+export function findBandTab(
+  ids: readonly NodeId[],
+  box: Box,
+  { spots, em }: StageGeometry,
+): BandTab | null {
+  const distanceTo = (spot: Point): number => distanceToBox(box, spot);
+  const own = least(
+    spots.filter(({ id }) => ids.includes(id)),
+    distanceTo,
+  );
+  const other = least(
+    spots.filter(({ id }) => !ids.includes(id)),
+    distanceTo,
+  );
+  if (!own || !other || distanceTo(other) - distanceTo(own) >= CLEAR_LEAD_EM * em) return null;
+  // The stem ends inside the box, because the box has round corners.
+  const inside = (value: number, start: number, length: number): number =>
+    Math.max(start + em / 2, Math.min(value, start + length - em / 2));
+  return {
+    box,
+    stem: [own, { x: inside(own.x, box.x, box.width), y: inside(own.y, box.y, box.height) }],
+  };
 }
 
 /** Splits the given servers into runs of neighbours on the ring, each in clockwise order. */

@@ -16,6 +16,8 @@ export interface ServerGroup {
   readonly tone: 'cool' | 'warm' | 'broken';
   /** True for a side of a partition, which has an outline. */
   readonly isSide?: boolean;
+  /** True for a side that the user is still choosing. Only its band may cross the current partition. */
+  readonly isPlanned?: boolean;
   /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
   readonly forms: readonly NoteLayout[];
   /** The text for screen readers. */

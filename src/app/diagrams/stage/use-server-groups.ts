@@ -50,6 +50,7 @@ function useTintedGroups(world: World, voterSets: readonly ServerGroup[]): reado
     return planned.map((ids, i): ServerGroup => ({
       ids,
       tone: i % 2 === 0 ? 'cool' : 'warm',
+      isPlanned: true,
       forms: [],
       description: words.stage.groupInWords(String(i + 1), ids),
     }));

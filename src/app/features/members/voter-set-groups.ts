@@ -22,6 +22,8 @@ import type { MemberSelection } from './member-selection.js';
 import { useMembershipChangeWords } from './hooks.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 
+const MAX_LIST_OVERHANG_EM = 0.5;
+
 /**
  * Returns the old and the new set of voters, each labelled with a count of its servers. If the user is editing a draft
  * or answering a quiz, the counts are based on that selection (`choice`).
@@ -40,7 +42,9 @@ export function useVoterSetGroups(
       const title = name + words.counts.servers(set);
       const tone = i === 0 ? 'cool' : 'warm';
       if (hidesCounts) {
-        const forms = [title, name].map((text) => measureNoteLayout([plainLine(text)]));
+        const forms = [[title], [name, set.join(' ')], [name]].map((lines) =>
+          measureNoteLayout(lines.map(plainLine)),
+        );
         return { ids: set, tone, forms, description: title };
       }
       const [count, ending] = describeVoterSetCount(set, choice, moment, knowsCopies, words);
@@ -54,11 +58,16 @@ export function useVoterSetGroups(
           lines: ending === '' ? lines.slice(0, -1) : lines,
         };
       };
+      // A partition divides the set's band, so even a short form lists the servers if that takes little room.
+      const shortFormOf = (countLine: typeof strongLine) => {
+        const [listed, unlisted] = [formOf(title, countLine), formOf(name, countLine)];
+        return listed.width <= unlisted.width + MAX_LIST_OVERHANG_EM ? listed : unlisted;
+      };
       return {
         ids: set,
         tone,
         // Every form keeps the ending, because it may name the server that the count is about.
-        forms: [formOf(title, verdictLine), formOf(name, verdictLine), formOf(name, strongLine)],
+        forms: [formOf(title, verdictLine), shortFormOf(verdictLine), shortFormOf(strongLine)],
         description: `${title} · ${count} ${ending}`.trim(),
       };
     }),
