@@ -32,10 +32,10 @@ const LABEL_KINDS = {
 } as const;
 
 /**
- * The costs of covering a countdown, of touching the text of other servers, and of a tally covering its server's
- * clients.
+ * The costs of covering a countdown, of touching the text of other servers, of a tally covering its server's
+ * clients, and of a group's note hiding a leader's role.
  */
-const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
+const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5, leader: 100 } as const;
 /** The space between two labels, and the distance below which they read as one. */
 const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 
@@ -56,6 +56,8 @@ export interface LabelToPlace {
   readonly isAbsent?: boolean;
   /** True if only its first line is shown. The other lines reserve their position in the same way. */
   readonly hasOneLine?: boolean;
+  /** True for a leader's caption. A group's note moves away rather than hide it. */
+  readonly isOfLeader?: boolean;
 }
 
 export type PlacedLabel<Label extends LabelToPlace> = Label & {
@@ -81,7 +83,7 @@ const searchesByGeometry = new WeakMap<StageGeometry, Searches>();
 
 /**
  * Places all stationary labels of the stage. Each is nearer to its owner than to any other, and overlaps nothing, or else
- * it is shortened or left out. A label that appears can hide another, but never moves it.
+ * it is shortened or left out. A label that appears can hide another, but never moves it, unless it is a leader's role.
  */
 export function placeLabels<Label extends LabelToPlace>(
   labels: readonly Label[],
@@ -90,7 +92,12 @@ export function placeLabels<Label extends LabelToPlace>(
   const choices = choosePlaces(labels, geometry).map((choice) =>
     choice.label.hasOneLine ? { ...choice, box: choice.minBox } : choice,
   );
-  const priorityOf = ({ label }: Choice) => LABEL_KINDS[label.kind].priority;
+  // During an election, a leader's role outranks a group's note, because the tally already counts the votes.
+  const hasTally = labels.some(({ kind, isAbsent }) => kind === 'tally' && !isAbsent);
+  const priorityOf = ({ label }: Choice): number =>
+    hasTally && label.isOfLeader
+      ? LABEL_KINDS.group.priority + 0.5
+      : LABEL_KINDS[label.kind].priority;
   const shown: Choice<Label>[] = [];
   for (const choice of choices.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
     if (!choice.label.isAbsent && !shown.some(({ minBox }) => boxesCollide(minBox, choice.minBox)))
@@ -110,6 +117,9 @@ function choosePlaces<Label extends LabelToPlace>(
   const choices: Choice<Label>[] = [];
   let searches: Searches = searchesByGeometry.get(geometry) ?? (new Map() as Searches);
   searchesByGeometry.set(geometry, searches);
+  const leaders = labels
+    .flatMap(({ isOfLeader, owner }) => (isOfLeader ? owner.ids : []))
+    .join(' ');
   // Skip absent labels after the last visible label, because their reserved positions could affect no visible label.
   for (const label of inTurn.slice(0, inTurn.findLastIndex(({ isAbsent }) => !isAbsent) + 1)) {
     const { kind, owner, forms } = label;
@@ -117,6 +127,7 @@ function choosePlaces<Label extends LabelToPlace>(
       kind,
       owner.at,
       owner.ids,
+      kind === 'group' ? leaders : '',
       forms.map(({ width, height }) => `${width}×${height}`),
     ].join();
     const search = searches.get(key) ?? {
@@ -168,5 +179,6 @@ function costOfMeeting(label: LabelToPlace, box: Box, other: Choice, em: number)
   // This overlap is cheap, because a candidate rarely has clients.
   if (isSameOwner && label.kind === 'tally' && kind === 'client') return COSTS.sharing;
   const hidesIt = boxesCollide(box, other.minBox, GAP_EM * em);
+  if (hidesIt && label.kind === 'group' && other.label.isOfLeader) return COSTS.leader;
   return touchingCost + (hidesIt ? LABEL_KINDS[kind].covering : COSTS.countdown);
 }

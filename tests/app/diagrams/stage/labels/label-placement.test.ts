@@ -23,6 +23,7 @@ import {
 } from '../../../../../src/core/history/moment.js';
 import { visibleClientRequests } from '../../../../../src/core/history/tracked-client-requests.js';
 import { configurationOf } from '../../../../../src/core/raft/node.js';
+import { roleOrStatusOf } from '../../../../../src/core/server/raft-server.js';
 import { applyUserCommand } from '../../../../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../../../../src/core/simulation/command.js';
 import { createWorld, type World } from '../../../../../src/core/simulation/world.js';
@@ -129,6 +130,9 @@ function findBrokenRules(labels: readonly Label[], geometry: StageGeometry): rea
 const networkAndMembersOf = (world: World) =>
   JSON.stringify([
     findNetworkSides(world),
+    // A side's note makes room for a leader's role.
+    findNetworkSides(world).length > 0 &&
+      world.servers.map((one) => roleOrStatusOf(one) === 'leader'),
     world.cuts,
     world.oddities.links,
     world.oddities.clocks,
