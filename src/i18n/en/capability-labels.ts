@@ -5,6 +5,7 @@ export const enCapabilityLabels = {
   asking: (term: number) => `pre-vote for term ${term}`,
   handing: (id: string) => `hands over to ${id}`,
   lease: (ms: number) => (ms > 0 ? `lease ${formatMs(ms)} ms` : 'no lease'),
+  readIndex: (index: number) => `read index\u00A0${index}`,
   retry: (client: string, sequence: number) => `Retry ${client} #${sequence}`,
   read: 'How to read',
   ways: {

@@ -24,6 +24,7 @@ import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 import { useVoterSetGroups } from '../../members/voter-set-groups.js';
 import { ClusterDiagram } from '../../../diagrams/stage/cluster-diagram.js';
 import { membershipDecoration, capabilityDecoration } from './node-decoration.js';
+import { shownReadIndexes } from './shown-read-indexes.js';
 import { MajorityPairStage } from '../../members/majority-pair-quiz.js';
 
 /** The change of voters to draw. A single server's view shows none. */
@@ -48,6 +49,7 @@ export function CapabilityStage() {
   const change = useDeepEqualSlice((state) => changeToDraw(state, choice));
   const voterSets = useVoterSetGroups(change, choice);
   const pageWords = useWords();
+  const readIndexes = useDeepEqualSlice(({ moment }) => shownReadIndexes(moment.world));
   const runSize = world.servers.length;
   const size = choice?.kind === 'draft' ? choice.size : runSize;
   const draftServers = useMemo(() => placeholderServersForDraft(runSize, size), [runSize, size]);
@@ -58,7 +60,8 @@ export function CapabilityStage() {
       draftServers={draftServers}
       decorationOf={(server) => ({
         ...membershipDecoration(server, scene, words),
-        ...(choice === null && capabilityDecoration(world, server, capabilityWords, pageWords)),
+        ...(choice === null &&
+          capabilityDecoration(world, server, capabilityWords, pageWords, readIndexes[server.id])),
       })}
       voterSets={voterSets}
       onNodePress={choice ? (id) => toggleSelectedMember(raftarium, id) : undefined}

@@ -23,12 +23,13 @@ import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
 import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
 import { needsNewCluster } from '../../members/draft-plan.js';
 
-/** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
+/** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a read, a lease or CheckQuorum. */
 export function capabilityDecoration(
   world: World,
   server: RaftServer,
   words: CapabilityLabelWords,
   { roles }: Words,
+  readIndex: number | undefined,
 ): NodeDecoration {
   const { id, node, status } = server;
   if (!isServerRunning(server)) return {};
@@ -43,10 +44,11 @@ export function capabilityDecoration(
     isTimeoutNowSent || contact ? (
       <LeaderCrownGauge id={id} isEmpty={isTimeoutNowSent} />
     ) : undefined;
+  const readNote = readIndex === undefined ? undefined : words.readIndex(readIndex);
   const note: NodeDecoration['note'] =
     contact?.lease && status === 'up'
       ? (lines) => <LeaseCountdownText id={id} lines={lines} />
-      : undefined;
+      : readNote;
   if (transfer)
     return { crown, note, roleDetail: `→ ${transfer.to}`, ariaDetails: words.handing(transfer.to) };
   return { crown, note };
