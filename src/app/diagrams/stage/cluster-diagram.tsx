@@ -116,7 +116,7 @@ export function ClusterDiagram({
               role="group"
               aria-label={words.stage.label}
             >
-              <ServerGroupBackgrounds {...{ groups, unnamedSides, geometry }} />
+              <ServerGroupBackgrounds {...{ groups, unnamedSides, notes, geometry }} />
               <ServerSpotlights highlight={highlight} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry }} />}>
                 <layers.ClickableNetworkLinks

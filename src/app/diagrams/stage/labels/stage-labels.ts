@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../../core/raft/node.js';
-import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
+import { roleOrStatusOf } from '../../../../core/server/raft-server.js';
+import { rulesOf, type World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type {
   Highlight,
@@ -69,10 +70,11 @@ function captionLabel(
   { captionSize }: StageGeometry,
 ): StageLabel {
   const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
+  const isOfLeader = world.servers.some((one) => one.id === id && roleOrStatusOf(one) === 'leader');
   const forms = {
     wide: [wide, narrow, role],
     narrow: [narrow, role],
-    role: hasCaptionNotes || findServer(world, id)?.node.leadership ? [narrow, flat, role] : [role],
+    role: hasCaptionNotes || isOfLeader ? [narrow, flat, role] : [role],
   }[captionSize];
   const detail = captionDetailOf(id);
   return {
@@ -81,6 +83,7 @@ function captionLabel(
     forms,
     isAbsent: detail === 'none',
     hasOneLine: detail !== 'full',
+    isOfLeader,
   };
 }
 

@@ -88,11 +88,14 @@ export function useStageLabels(
     labels.flatMap(({ kind, owner, box }) =>
       kind === wanted ? owner.ids.map((id) => [id, box] as const) : [],
     );
+  const hasNote = (id: NodeId): boolean =>
+    nodeView === null && world.servers.some((one) => one.id === id && decorationOf?.(one).note);
   const withCountdown = boxesOf('caption').filter(
     ([id, box]) =>
       captionDetailOf(id) === 'time' ||
       ((captionSize !== 'role' || findServer(world, id)?.node.leadership) &&
         layOutCaption(box, em).hasStatus &&
+        !hasNote(id) &&
         !omitted.includes(id) &&
         !withEvent.includes(id)),
   );
