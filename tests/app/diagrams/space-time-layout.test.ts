@@ -151,6 +151,14 @@ describe('Labels in the space-time diagram', () => {
     }
   });
 
+  it('name only one heartbeat and one reply', () => {
+    const layout = layOutSpaceTime(['S1', 'S2', 'S3'], { width: 1366, height: 400 }, 14);
+    const texts = labelsOf(draw(runOf(3), layout, 'en', 820).picture).map(({ text }) => text);
+    const { heartbeat, reply } = spaceTimeWords.en.short;
+    for (const name of [heartbeat, reply])
+      expect(texts.filter((text) => text === name)).toHaveLength(1);
+  });
+
   it('are not clipped while the diagram scrolls left', () => {
     const layout = layOutSpaceTime(['S1', 'S2', 'S3'], { width: 700, height: 370 }, 14);
     const run = runOf(3);

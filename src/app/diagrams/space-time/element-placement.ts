@@ -24,6 +24,7 @@ import {
   isLaterCopy,
   placeEventLabel,
   placeEventMarkers,
+  placeLabelAlongLane,
   placeMainLabel,
 } from './event-placement.js';
 import { FONT_SIZE_EM, LABEL_PADDING_EM, LINE_HEIGHT_EM, type PlacedLabel } from './labels.js';
@@ -192,7 +193,10 @@ export function placeSpaceTimeElements(
       const label =
         labelled.has(key) || box.x + box.width < labelsLeft
           ? null
-          : (placeEventLabel(markers, i, text, layout, collisions, reachedX) ??
+          : ((kind === 'delete'
+              ? placeLabelAlongLane(event, box, text, layout, collisions, reachedX)
+              : null) ??
+            placeEventLabel(markers, i, text, layout, collisions, reachedX) ??
             placeMainLabel(event, box, text, layout, collisions, reachedX));
       if (label !== null) labelled.add(key);
       failureLabels.set(event, label);
@@ -215,6 +219,9 @@ export function placeSpaceTimeElements(
       placeMainLabel(event, box, labelOf(event), layout, collisions, reachedX),
     ]),
   );
+  const deletionLabels = [...failureLabels].flatMap(([{ kind }, label]) =>
+    kind === 'delete' ? (label ?? []) : [],
+  );
   const glyphs: (Point | null)[] = [];
   // A message that waited at a frozen server has two lines, and needs only one label.
   const cause = lines.find(({ part }) => part === 'cause')?.flight;
@@ -227,7 +234,7 @@ export function placeSpaceTimeElements(
     const glyph = hasGlyph ? placeGlyph(flight, line, layout, collisions) : null;
     glyphs.push(glyph);
     if (flight !== cause) continue;
-    const keepClear = [...markerBoxes];
+    const keepClear = [...markerBoxes, ...deletionLabels];
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
   }
@@ -254,17 +261,20 @@ export function placeSpaceTimeElements(
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
     const glyph = glyphs[i] ?? null;
-    // Label only one lost message. A partition's band has its own label.
-    const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
+    const name = shortMessageLabel(flight, words.spaceTime);
+    // Label only one lost message, one heartbeat and one reply to a heartbeat. A partition's band has its own label.
+    const isRoutine = flight.byHand === undefined && isDrawnAsPlainLine(flight.exchange);
+    const isRepeated =
+      (flight.lost || isRoutine) && flights.some(({ label }) => label?.text === name);
     // Among events chosen by hand, a message's name could be mistaken for that of another message or an event.
     const text =
       isRoutineDelivery(flight) ||
       endsAtBand ||
-      repeatsLoss ||
+      isRepeated ||
       part === 'unrelated' ||
       part === 'cause'
         ? ''
-        : shortMessageLabel(flight, words.spaceTime);
+        : name;
     const otherGlyphs = glyphs.filter((other) => other !== null).filter((other) => other !== glyph);
     const label =
       flight === cause

@@ -23,7 +23,7 @@ export function placeEventMarkers(
 ): readonly Marker[] {
   const last = new Map<string, Marker>();
   const positionOf = ({ at, event }: SpaceTimeNodeEvent): number => axis.positionOf(at, event);
-  return events.map((event) => {
+  const markers = events.map((event) => {
     const before = last.get(event.node);
     const marker = placeEventMarker(event, layout, x(positionOf(event)));
     if (event.kind === 'store' || event.kind === 'delete') return marker;
@@ -33,6 +33,31 @@ export function placeEventMarkers(
     last.set(event.node, moved);
     return moved;
   });
+  for (const [i, marker] of markers.entries())
+    if (marker.event.kind === 'delete') markers[i] = movedClearOf(markers, marker, layout);
+  return markers;
+}
+
+/** The distance between the centres of two markers that just touch, in px at full scale. */
+const MARKER_DISTANCE_PX = 22;
+
+/** Moves a marker that stands above its lane off the other markers: upwards if that is enough, or else sideways. */
+function movedClearOf(markers: readonly Marker[], marker: Marker, layout: SpaceTimeLayout): Marker {
+  const { event, point: own, box } = marker;
+  const distance = MARKER_DISTANCE_PX * layout.scale;
+  const raised = (nodeLaneY(layout, event.node) ?? 0) - distance - 0.5;
+  const isClear = ({ x, y }: Point): boolean =>
+    markers.every(
+      (other) =>
+        other === marker ||
+        Math.max(Math.abs(other.point.x - x), Math.abs(other.point.y - y)) >= distance,
+    );
+  const places = cross([0, 0.55, 1.1], [own.y, raised], (shift, y) => ({
+    x: own.x + shift * distance,
+    y,
+  }));
+  const point = places.find(isClear) ?? own;
+  return { event, point, box: boxCenteredAt(point, box.width, box.height) };
 }
 
 function movedTo(x: number, { event, point, box }: Marker): Marker {
@@ -139,6 +164,39 @@ export function placeMainLabel(
     .find((one) => collisions.isFree(one));
   if (label !== undefined) collisions.addBox(label);
   return label ?? null;
+}
+
+/** The distances from its marker at which a label along the lane is tried, in em. */
+const SIDE_GAPS_EM = [0.1, 0.7, 1.4, 2.1, 3];
+
+/**
+ * Places a label to the left or right of its marker, directly above the lane. This needs only one line of space, so it
+ * also works above the first lane and between close lanes. A place before `reachedX` is preferred.
+ */
+export function placeLabelAlongLane(
+  { node }: SpaceTimeNodeEvent,
+  marker: Box,
+  text: string,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+  reachedX: number,
+): PlacedLabel | null {
+  const { em, thick, thin, scale } = layout;
+  const [width, height] = [textWidth(text, FONT_SIZE_EM * em, 'bold'), LINE_HEIGHT_EM * em];
+  const lefts = SIDE_GAPS_EM.flatMap((gap) => [
+    marker.x - width - gap * em,
+    marker.x + marker.width + gap * em,
+  ]);
+  // The label clears the lane's markers if there is room, or else only the lane.
+  const tops = [13 * scale, thick / 2, thin / 2 + 1].map(
+    (lift) => (nodeLaneY(layout, node) ?? 0) - lift - height - 0.1,
+  );
+  const free = cross(lefts, tops, (x, y) => ({ x, y, width, height, text })).filter((place) =>
+    collisions.isFree(place),
+  );
+  const label = free.find(({ x }) => x + width <= reachedX) ?? free[0] ?? null;
+  if (label !== null) collisions.addBox(label);
+  return label;
 }
 
 /** True if an earlier event has stored the same entry. Its label names the command, so this one can be short. */
