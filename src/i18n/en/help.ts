@@ -163,6 +163,23 @@ export const enHelp = {
       title: 'Log',
       note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is hollow and dashed until this server learns that it is committed, and is then filled in. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Each also appears when the text is about it. Click a collapsed part of a long log to expand it.',
     },
+    laneEvents: {
+      title: 'Events in Space-time',
+      kinds: {
+        election: 'starts an election',
+        leader: 'becomes leader',
+        'step-down': 'steps down',
+        request: 'gets a client’s request',
+        store: 'stores an entry',
+        commit: 'commits entries',
+        delete: 'deletes entries',
+        crash: 'crashes',
+        restart: 'restarts',
+        refusal: 'refuses a vote, or rejects AppendEntries',
+        defeat: 'an election fails, or a write is stuck or lost',
+      },
+      negativeReply: 'a reply that says no',
+    },
     time: {
       title: 'Timeline and Space-time',
       band: { leaderless: 'no leader', election: 'an election', led: 'a term with a leader' },

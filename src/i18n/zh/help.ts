@@ -154,6 +154,23 @@ export const zhHelp: HelpWords = {
       title: '日志',
       note: '每行显示一台服务器的任期、投票和日志，行末是它的 commitIndex。条目里的 t2 表示任期 2。实心表示这台服务器知道该条目已提交；虚线空心的条目也可能已经提交。宕机服务器的那一行会变淡。文字讲到它们，或选中领导者时，跟随者那一行下方的横线表示 matchIndex，三角形表示 nextIndex。较长的日志会折叠，点击即可展开。',
     },
+    laneEvents: {
+      title: '时空图中的事件',
+      kinds: {
+        election: '发起选举',
+        leader: '当选领导者',
+        'step-down': '退位',
+        request: '收到客户端请求',
+        store: '存储条目',
+        commit: '提交条目',
+        delete: '删除条目',
+        crash: '宕机',
+        restart: '重启',
+        refusal: '拒绝投票，或拒绝 AppendEntries',
+        defeat: '选举失败，或写请求受阻、丢失',
+      },
+      negativeReply: '表示拒绝的应答',
+    },
     time: {
       title: '时间线与时空图',
       band: { leaderless: '没有领导者', election: '正在选举', led: '有领导者的任期' },

@@ -2,6 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SAMPLE_LOG_SERVERS } from '../../../src/app/features/help/legend-samples.js';
 import { positionTooltip } from '../../../src/app/features/help/tooltip-position.js';
+import { FAILURES } from '../../../src/app/diagrams/space-time/element-placement.js';
+import { LaneEventIcon } from '../../../src/app/diagrams/space-time/event-icons.js';
+import { enHelp } from '../../../src/i18n/en/help.js';
 import { Run } from '../../../src/core/history/run.js';
 import { capabilitySymbolsIn } from '../../../src/app/features/help/capability-symbols.js';
 
@@ -33,6 +36,14 @@ describe('The legend’s sample logs', () => {
       expect(leader?.leadership?.nextIndex[id]).toBe(log.length + 1);
     }
   });
+});
+
+it.each(FAILURES)('The legend explains the sign that Space-time draws for "%s"', (failure) => {
+  const { kinds } = enHelp.legend.laneEvents;
+  const signs = (Object.keys(kinds) as (keyof typeof kinds)[]).map((kind) =>
+    LaneEventIcon({ kind }),
+  );
+  expect(signs).toContain(LaneEventIcon({ kind: failure }));
 });
 
 describe('A tooltip', () => {

@@ -115,7 +115,7 @@ function FramedLabel({ label: { text, ...box } }: { readonly label: PlacedLabel 
   );
 }
 
-const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
+export const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
 
 function flightClassNames(
   { exchange, byHand }: MessageFlight,

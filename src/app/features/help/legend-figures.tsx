@@ -9,6 +9,9 @@ import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import type { RolePeriod } from '../../../core/history/timeline.js';
 import type { TermSegment } from '../../diagrams/timeline/term-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
+import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
+import { LaneEventIcon } from '../../diagrams/space-time/event-icons.js';
+import { ARROWHEAD_PATH } from '../../diagrams/space-time/message-arrows.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
 import { FrozenNodeMarker } from '../faults/frozen-marker.js';
 import { ClientQueue } from '../../diagrams/stage/clients/client-queues.js';
@@ -184,6 +187,35 @@ export function LegendLaneFigure({ role }: { readonly role: RolePeriod['role'] }
         window={[0, SAMPLE_SIZE_PX.width]}
         x={(time) => time}
       />
+    </svg>
+  );
+}
+
+export function LegendLaneEventFigure({ kind }: Pick<SpaceTimeNodeEvent, 'kind'>): Markup {
+  return (
+    <svg
+      className="lane-event t3"
+      viewBox="-14 -14 28 28"
+      width="1.7rem"
+      height="1.7rem"
+      aria-hidden="true"
+    >
+      <LaneEventIcon kind={kind} />
+    </svg>
+  );
+}
+
+export function LegendNegativeReplyFigure(): Markup {
+  return (
+    <svg
+      className="negative-sample"
+      viewBox="-52 -12 56 24"
+      width="4rem"
+      height="1.7rem"
+      aria-hidden="true"
+    >
+      <path className="trail" d="M-50,0H0" strokeWidth={1.6} strokeDasharray="2 3" />
+      <path className="arrow" d={ARROWHEAD_PATH} />
     </svg>
   );
 }

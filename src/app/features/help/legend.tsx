@@ -3,6 +3,7 @@ import { Suspense } from 'react';
 import type { HelpWords } from '../../../i18n/en/help.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { LogAxis } from '../../diagrams/log/log-axis.js';
@@ -20,7 +21,9 @@ import {
   LegendClientFigure,
   LegendLinkFigure,
   LegendElectionTimerFigure,
+  LegendLaneEventFigure,
   LegendLaneFigure,
+  LegendNegativeReplyFigure,
   LegendMessageFigure,
   LegendNodeFigure,
   LegendPartitionFigure,
@@ -56,6 +59,7 @@ export function SymbolLegend({ words }: Props) {
       <LogSection words={words} />
       <TermsSection words={words} />
       <TimelineSection words={words} />
+      <LaneEventsSection words={words} />
     </div>
   );
 }
@@ -242,6 +246,27 @@ function LogSection({ words }: Props) {
         </div>
       </div>
       <p className="note">{words.log.note}</p>
+    </section>
+  );
+}
+
+function LaneEventsSection({ words: { laneEvents } }: Props): Markup {
+  const kinds = Object.keys(laneEvents.kinds) as readonly (keyof typeof laneEvents.kinds)[];
+  return (
+    <section className="wide">
+      <h3>{laneEvents.title}</h3>
+      <ul className="legend-row muted legend-lane-events">
+        {kinds.map((kind) => (
+          <li key={kind}>
+            <LegendLaneEventFigure kind={kind} />
+            {laneEvents.kinds[kind]}
+          </li>
+        ))}
+        <li>
+          <LegendNegativeReplyFigure />
+          {laneEvents.negativeReply}
+        </li>
+      </ul>
     </section>
   );
 }
