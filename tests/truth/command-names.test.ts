@@ -82,7 +82,7 @@ it('A title marks each command as a whole, without quotation marks', () => {
 it('A command looks like a log entry only if a log has it in that term', () => {
   for (const { pieces, moment } of headlines) {
     const entries = moment.world.servers.flatMap(({ node }) => [...node.log]);
-    const asEntries = pieces.filter((piece) => isCommand(piece) && piece.object?.state !== null);
+    const asEntries = pieces.filter((piece) => isCommand(piece) && piece.object?.term !== null);
     for (const { text, object } of asEntries) {
       expect(entries).toContainEqual(
         expect.objectContaining({ command: longFormOf(text), term: object?.term }),

@@ -42,19 +42,25 @@ export function commandsBySpelling(
 
 /**
  * Returns the term and the state of the log entry that contains `command`. If the command is at several indexes, it
- * counts as committed only if every copy is committed. Returns null if no entry contains it, or if the sentence may be
- * about something else: an entry from another term, or a read that has no entry.
+ * counts as committed only if all of them are committed. The state is null if only some of the servers that have an
+ * entry know that it is committed. Returns null if no entry contains the command, or if the sentence may be about
+ * something else: an entry from another term, or a read that has no entry.
  */
 export function entryOfCommand(
   command: string,
   moment: Moment,
-): { readonly term: number; readonly state: 'stored' | 'committed' } | null {
+): { readonly term: number; readonly state: 'stored' | 'committed' | null } | null {
   const copies = recentEntries(moment).filter(({ entry }) => entry.command === command);
   const term = copies[0]?.entry.term;
   if (term === undefined || copies.some(({ entry }) => entry.term !== term)) return null;
   const indexes = new Set(copies.map(({ index }) => index));
   const requests = recentRequests(moment).filter((sent) => sent === command);
   if (command.startsWith('GET ') && requests.length > indexes.size) return null;
+  const known = new Set(
+    copies.filter(({ index, commitIndex }) => index <= commitIndex).map(({ index }) => index),
+  );
+  if (copies.some(({ index, commitIndex }) => index > commitIndex && known.has(index)))
+    return { term, state: null };
   // Check both sources, because the safety check does not track recordings, and a restart resets commitIndex.
   const committed = copies.filter(
     ({ index, entry, commitIndex }) =>

@@ -135,7 +135,6 @@ describe('The names in a lesson’s text', () => {
       'x = 1: 1 null',
       'x = 2: null null',
     ]);
-    expect(namesIn('S1, x = 1', state(), true)).toEqual(['S1: null null', 'x = 1: null null']);
     answerLessonQuestion(raftarium, 0);
     expect(namesIn(text, state())).toEqual([
       'S1: 1 leader',
@@ -147,6 +146,12 @@ describe('The names in a lesson’s text', () => {
 
   it('show no leader and no entry before the course has explained them', () => {
     expect(namesIn('S1 has x = 1', openStep('one-two', 1).state())).toEqual(['S1: 1 follower']);
+  });
+
+  it('show no commit state while only the leader knows of the commit', () => {
+    const { raftarium, state } = openStep('write', 4);
+    answerLessonQuestion(raftarium, 0);
+    expect(namesIn('x = 5', state())).toEqual(['x = 5: 1 null']);
   });
 
   it('show a committed entry as hollow while every log does', () => {

@@ -8,8 +8,8 @@ const [X1, X2] = [
   { term: 2, command: 'SET x = 2' },
 ];
 
-/** S1 has committed x = 1. y = 3 is in two terms. S3 is down. */
-function createMoment(): Moment {
+/** The first `informed` servers know that x = 1 is committed. y = 3 is in two terms. S3 is down. */
+function createMoment(informed = 3): Moment {
   const moment = createFirstMoment({ seed: 1, nodes: 3 });
   const logs = [
     [X1, X2, { term: 2, command: 'SET y = 3' }, { term: 2, command: 'ADD n 1' }],
@@ -23,7 +23,7 @@ function createMoment(): Moment {
       ...server.node,
       log: Log.of(logs[i]!),
       currentTerm: [2, 3, 1][i]!,
-      commitIndex: i === 0 ? 1 : 0,
+      commitIndex: i < informed ? 1 : 0,
     },
   }));
   return { ...moment, world: { ...moment.world, servers } };
@@ -57,6 +57,13 @@ describe('A sentence', () => {
     ['markup', '<b>S</b> $& \\d'],
   ])('stays plain for %s', (_, text) => {
     expect(splitTextAtObjectNames(text, createMoment())).toEqual([{ text, object: null }]);
+  });
+
+  it('claims no commit state while the servers’ copies of an entry differ', () => {
+    const states = [0, 1, 2, 3].map(
+      (informed) => splitTextAtObjectNames('x = 1', createMoment(informed))[0]?.object?.state,
+    );
+    expect(states).toEqual(['stored', null, null, 'committed']);
   });
 
   it('names an entry by the text of its cell', () => {
