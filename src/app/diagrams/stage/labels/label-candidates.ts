@@ -77,7 +77,7 @@ function besideServers(
   size: LabelSize,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
-  const { spots, outerRadius, em } = geometry;
+  const { spots, em } = geometry;
   const others = spots.filter(({ id }) => !ids.includes(id));
   const isOutsideRing = createIsOutsideRing(geometry);
   const candidates: LabelCandidate[] = [];
