@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef } from 'react';
+import type { Branch } from '../../../core/history/run-source.js';
 import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
 import type { SpaceTimeData } from '../../../teaching/explain/space-time-data.js';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
@@ -30,6 +31,9 @@ import { withEarlierMessagesUnrelated } from './earlier-messages.js';
 import { bendsWithin } from '../timeline/timeline-layout.js';
 
 interface DiagramProps {
+  /** The branch, as far as it may be shown. */
+  readonly branch: Branch;
+  readonly endsAtPlayhead: boolean;
   readonly layout: SpaceTimeLayout;
   readonly view: SpaceTimeView;
   /** The positions that are drawn, which reach past both edges. */
@@ -45,6 +49,8 @@ interface DiagramProps {
 
 /** Draws the lanes, messages and events that `SpaceTimeDiagram` has collected, and handles gestures on them. */
 export function DiagramBody({
+  branch,
+  endsAtPlayhead,
   layout,
   view,
   drawn,
@@ -57,7 +63,6 @@ export function DiagramBody({
   const { SpaceTimeCauseHighlights, SpaceTimeCauseNumbers, loadCauses } = useDiagramLayers();
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
-  const branch = useAppState((state) => state.branch);
   const selection = useAppState((state) => state.selection);
   const drawing = useRef<HTMLDivElement>(null);
   const past = useRef<HTMLDivElement>(null);
@@ -78,6 +83,7 @@ export function DiagramBody({
     view,
     renderTime,
     onRenderTime,
+    endsAtPlayhead,
   );
   const gestures = usePanZoomHandlers(raftarium, layout, view);
 

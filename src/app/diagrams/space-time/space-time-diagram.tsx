@@ -23,6 +23,7 @@ import {
 } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import { axisOf } from '../../../core/history/run-axis.js';
+import { hidesRecordedFuture } from '../timeline/hidden-future.js';
 import { playheadPosition } from '../timeline/time-window.js';
 import { spaceTimeViewOf } from './space-time-view.js';
 import { unfoldedRangesOf } from '../../store/playback/folds.js';
@@ -59,7 +60,15 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
     }),
     shallow,
   );
-  const { branch, timeWindow: zoomedWindow } = viewState;
+  const { branch: wholeBranch, timeWindow: zoomedWindow } = viewState;
+  const isOverview = isPicture && zoomedWindow !== null;
+  const earlyTip = useAppState((state) =>
+    !isOverview && hidesRecordedFuture(state) ? state.moment : null,
+  );
+  const branch = useMemo(
+    () => (earlyTip === null ? wholeBranch : { ...wholeBranch, tip: earlyTip }),
+    [earlyTip, wholeBranch],
+  );
   const showsCauses = useCausalChain() !== null;
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
@@ -68,9 +77,14 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
     const { events, settings } = state.moment.world;
     return axisOf(state.branch).hasSlot(events) ? 0 : settings.latency[1];
   });
-  const intervals = useMemo(() => clientIntervalsOf(branch), [branch]);
-  const clientLanes = useMemo(() => countClientLanes(intervals), [intervals]);
-  const pastFraction = pastFractionFor(intervals);
+  // The layout has room for hidden requests too, so that the lanes do not move when those appear.
+  const allIntervals = useMemo(() => clientIntervalsOf(wholeBranch), [wholeBranch]);
+  const intervals = useMemo(
+    () => (earlyTip === null ? allIntervals : clientIntervalsOf(branch)),
+    [allIntervals, branch, earlyTip],
+  );
+  const clientLanes = useMemo(() => countClientLanes(allIntervals), [allIntervals]);
+  const pastFraction = pastFractionFor(allIntervals);
   const layout = useMemo(
     () => ({ ...layOutSpaceTime(ids, size, textSize, clientLanes), latencyMs, pastFraction }),
     [ids, size, textSize, clientLanes, latencyMs, pastFraction],
@@ -116,9 +130,9 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
       <div className="space-time-box" ref={box}>
         {size.width > 0 && (
           <DiagramBody
-            {...{ view, drawn, traffic, intervals }}
+            {...{ branch, view, drawn, traffic, intervals, isOverview }}
             layout={grouped}
-            isOverview={isPicture && zoomedWindow !== null}
+            endsAtPlayhead={earlyTip !== null}
             renderTime={zoomedWindow === null ? renderTime : null}
             onRenderTime={setRenderTime}
           />

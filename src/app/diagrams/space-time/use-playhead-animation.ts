@@ -41,6 +41,7 @@ export function usePlayheadAnimation(
   { shown: drawnWindow, shownAt, folding }: SpaceTimeView,
   renderTime: number | null,
   onRenderTime: (renderTime: number) => void,
+  endsAtPlayhead: boolean,
 ): void {
   const { frames, raftarium } = useApp();
   const keepInView = useKeepPlayheadInView();
@@ -71,7 +72,8 @@ export function usePlayheadAnimation(
         Math.round((folding(at) - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
       const playheadX = Math.max(-20, Math.min(layout.width, xAt(position)));
       slideDrawing(-shift * pxPerMs);
-      const reachedX = xAt(Math.max(position, positionOf(branch.tip))) + shift * pxPerMs;
+      const reached = endsAtPlayhead ? position : Math.max(position, positionOf(branch.tip));
+      const reachedX = xAt(reached) + shift * pxPerMs;
       const end = Math.min(reachedX, 2 * layout.width) - PAST_CLIP_WIDTH_FACTOR * layout.width;
       slidePast(end);
       slideLanes(-end);
@@ -80,6 +82,7 @@ export function usePlayheadAnimation(
     });
   }, [
     drawnWindow,
+    endsAtPlayhead,
     folding,
     shownAt,
     frames,

@@ -9,6 +9,7 @@ import {
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
 import { MARKER_KIND_BY_EVENT, MARKER_KINDS_BY_PRIORITY, type MarkerKind } from './marker-kinds.js';
+import { isStopNameShown } from './hidden-future.js';
 import { timeTicks } from './time-ticks.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
@@ -106,7 +107,9 @@ export function placeTimelineStops(
     const [before = -Infinity, x = 0, after = Infinity] = [i - 1, i, i + 1].map(
       (at) => positions[at],
     );
-    const label = placeLabel(labelOf(item), x, labels, layout, [before + radius, after - radius]);
+    const label = isStopNameShown(item, current)
+      ? placeLabel(labelOf(item), x, labels, layout, [before + radius, after - radius])
+      : null;
     return { item, kind: 'stop', x, label };
   };
   const first = current !== undefined && visible.includes(current) ? place(current) : null;

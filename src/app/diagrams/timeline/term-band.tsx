@@ -6,6 +6,7 @@ import { useAppState, useWords } from '../../ui/app-context.js';
 import { revealedViolations } from '../../ui/use-story-items.js';
 import { termHueClass } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
+import { hidesFuture } from './hidden-future.js';
 import { SEGMENT_PADDING_EM, termSegmentLabels, type TermSegment } from './term-segments.js';
 import { revealedUntil } from './time-window.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
@@ -71,7 +72,9 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
     ),
   );
   const violationAt = useAppState((state) => {
-    const [violation] = revealedViolations(state);
+    const [violation] = hidesFuture(state)
+      ? state.moment.safety.violations
+      : revealedViolations(state);
     return violation ? axisOf(state.branch).positionOf(violation.at, violation.event) : null;
   });
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);

@@ -2,10 +2,11 @@
 import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { Branch } from '../../../core/history/run-source.js';
 import { playheadPositionOn } from '../../store/state/playhead.js';
-import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/state/app-state.js';
+import type { AppState, TimeWindow } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { activeStops } from '../../store/playback/scenario-stops.js';
 import { storyItemPosition } from '../../../teaching/scenarios/story-items.js';
+import { hidesFuture } from './hidden-future.js';
 import { timelineLengthFor } from './timeline-layout.js';
 import { timelineFolding, type Folding } from './folding.js';
 import { foldsOf, type Fold } from '../../store/playback/folds.js';
@@ -50,11 +51,9 @@ export function fullTimelineLength(
   return timelineLengthFor(folding(Math.max(reached, lastStop)), axis.standstills.length > 0);
 }
 
-/** The band shows the run up to this position. A lesson must not reveal what comes next. */
-export function revealedUntil({ branch, tool }: AppState, position: number): number {
-  return lessonProgressOf(tool) === undefined
-    ? Math.max(position, tipPositionOf(branch))
-    : position;
+/** The band shows the run up to this position. */
+export function revealedUntil(state: AppState, position: number): number {
+  return hidesFuture(state) ? position : Math.max(position, tipPositionOf(state.branch));
 }
 
 /** The folding that the timeline has once it is zoomed. */

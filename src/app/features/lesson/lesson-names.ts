@@ -1,3 +1,4 @@
+import { localizeText } from '../../../i18n/localized-text.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -11,24 +12,33 @@ import { activeLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 
 /**
  * Splits a lesson's text at the servers and entries that the picture shows. While a question is open, a name shows no
- * role and no commit, and the names in its options all look alike.
+ * role and no commit, and a command that is also in an option stays plain.
  */
-export function splitLessonText(
-  text: string,
-  state: AppState,
-  isOption = false,
-): readonly TextPiece[] {
+export function splitLessonText(text: string, state: AppState): readonly TextPiece[] {
   const current = activeLessonStep(state);
   // A test and a figure do not show the run.
   if (current === null || current.lesson.test || current.step.figure !== undefined)
     return [{ text, object: null }];
   const hidden = partsHiddenByLesson(state);
   const isAsking = current.phase === 'awaiting-answer';
+  const planned = plannedCommandsOf(current);
+  const offered = new Set(
+    (isAsking ? (current.step.answers ?? []) : [])
+      .flatMap(({ say }) =>
+        splitTextAtObjectNames(
+          localizeText(say, state.preferences.language),
+          state.moment,
+          planned,
+        ),
+      )
+      .flatMap(({ object }) => (object?.name.kind === 'entry' ? object.name.command : [])),
+  );
 
   function asTaught(object: NamedObject): NamedObject | null {
     const { name } = object;
     if (name.kind === 'term' || (name.kind === 'entry' && hidden.includes('log'))) return null;
-    if (isAsking && isOption) return { name, term: null, state: null };
+    // Only the run's commands can be recognized, so a box would tell them apart from invented options.
+    if (name.kind === 'entry' && offered.has(name.command)) return null;
     if (object.state === null || object.state === 'down') return object;
     if (isAsking) return { ...object, state: null };
     if (name.kind === 'server')
@@ -37,7 +47,7 @@ export function splitLessonText(
     return { ...object, state: isSolid && object.state === 'committed' ? 'committed' : 'stored' };
   }
 
-  return splitTextAtObjectNames(text, state.moment, plannedCommandsOf(current)).map((piece) => ({
+  return splitTextAtObjectNames(text, state.moment, planned).map((piece) => ({
     text: piece.text,
     object: piece.object && asTaught(piece.object),
   }));

@@ -7,13 +7,11 @@ import { splitLessonText } from './lesson-names.js';
 
 interface Props {
   readonly text: string;
-  /** True for one of a question's possible answers. */
-  readonly isOption?: boolean;
 }
 
 /** Renders a lesson's text with its servers and entries styled as in the picture. */
-export function LessonProse({ text, isOption }: Props): Markup {
-  const pieces = useDeepEqualSlice((state) => splitLessonText(text, state, isOption));
+export function LessonProse({ text }: Props): Markup {
+  const pieces = useDeepEqualSlice((state) => splitLessonText(text, state));
   return pieces.map(({ text: piece, object }, i) => (
     <Fragment key={[i, piece].join(' ')}>
       {object === null ? (

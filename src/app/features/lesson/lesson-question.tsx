@@ -3,6 +3,7 @@ import { useId, useRef } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { useOnSaveInOtherTab } from '../../ui/use-other-tab-save.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import {
@@ -62,7 +63,7 @@ export function LessonQuestion({
             judged.length > 0 && !chosen.right ? 'chosen-answer is-wrong' : 'chosen-answer'
           }
         >
-          <LessonProse text={localize(chosen.say)} isOption />
+          <LessonProse text={localize(chosen.say)} />
           <SpokenFullStop after={localize(chosen.say)} />
         </p>
       )}
@@ -82,7 +83,8 @@ export function LessonQuestion({
 
 /**
  * The possible answers, each with its number as a shortcut. After a skipped question, they stay until the outcome
- * is shown. In a test, the previous choice is marked.
+ * is shown. In a test, the previous choice is marked. The answers are plain text, because only names that occur in
+ * the run can be styled, which would give the right answer away.
  */
 function AnswerButtons({
   answers,
@@ -123,9 +125,7 @@ function AnswerButtons({
           <li key={localize(option.say)}>
             <button className="text-button" type="button" {...buttonProps(i)}>
               <i aria-hidden="true">{i + 1}</i>{' '}
-              <span>
-                <LessonProse text={localize(option.say)} isOption />
-              </span>
+              <span>{withNonBreakingPhrases(localize(option.say))}</span>
             </button>
             <SpokenFullStop after={localize(option.say)} />
           </li>
