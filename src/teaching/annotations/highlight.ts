@@ -8,6 +8,7 @@
 import { ageOf } from '../../core/history/event-age.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import type { Moment } from '../../core/history/moment.js';
+import { isRefusedVote } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
 import { findSentExchanges } from '../explain/find-exchange-of-event.js';
@@ -146,8 +147,12 @@ export function highlightOf(latest: RunEvent, recent: RecentEvents, world: World
     const first = events[0] ?? latest;
     if (event.after.events >= first.after.events) continue;
     const isSameTopic = topicOf(event) === topicOf(latest);
-    // Skip minor events and vote counts, which occur between the decisions of other voters.
-    const isInterlude = event.durationMs === 0 || event.fact.kind.endsWith('vote-counted');
+    // Skip minor events and vote counts, which occur between the decisions of other voters. The refusals
+    // of one candidate also belong together if another server has voted in between.
+    const isInterlude =
+      event.durationMs === 0 ||
+      event.fact.kind.endsWith('vote-counted') ||
+      (isRefusedVote(latest.fact) && event.fact.kind.endsWith('vote-granted'));
     if (!isSameTopic && isInterlude) continue;
     const isClose =
       ageAt(event, first) <= JOIN_MS && ageAt(event, latest) < ANNOTATION_LIFETIME_MS.annotation;

@@ -207,6 +207,14 @@ describe('In a lesson', () => {
     expect(subjectMessagesOf(state)).toEqual([{ exchange: quoted?.id, leg: 'request' }]);
   });
 
+  it('both refusals of a candidate are highlighted, although a vote came between them', async () => {
+    const page = await openStep('own-term', 11);
+    const { range, progress } = activeLessonStep(page.store.getState())!;
+    answerLessonQuestion(page, 0);
+    seekOnBranch(page, progress.path, range.ends);
+    expect(subjectOf(page.store.getState()).servers.toSorted()).toEqual(['S2', 'S3']);
+  });
+
   it('the result of a step is not part of the subject until it is displayed', async () => {
     const page = await openStep('five-logs', 1);
     const { range, progress } = activeLessonStep(page.store.getState())!;
