@@ -5,7 +5,7 @@ import { readingTimeMs } from '../../src/app/store/playback/stop-reading-time.js
 import type { Raftarium } from '../../src/app/store/store.js';
 import { visibleVerdicts } from '../../src/app/store/playback/visible-verdicts.js';
 import type { Words } from '../../src/i18n/en/words.js';
-import { formatPhrase } from '../../src/i18n/phrases.js';
+import { formatVerdict } from '../../src/i18n/format-verdict.js';
 
 const FRAME_MS = 50;
 
@@ -67,8 +67,11 @@ export class Reader {
       onPage.set(title, 'title');
       if (why !== undefined) onPage.set(why, 'why');
     }
-    for (const { phrase } of visibleVerdicts(state))
-      onPage.set(formatPhrase(this.#words.verdicts, phrase), 'verdict');
+    // Verdicts that differ only in the candidate's name are read as one.
+    for (const { phrase } of visibleVerdicts(state)) {
+      const values = { ...(phrase.values as object), candidate: 'Sn' };
+      onPage.set(formatVerdict(this.#words.verdicts, { ...phrase, values }), 'verdict');
+    }
     for (const shown of this.texts)
       if (shown.to === Infinity && !onPage.delete(shown.text)) shown.to = this.now;
     for (const [text, place] of onPage)

@@ -73,8 +73,10 @@ function replies(scene: Scene, field: string, value: boolean): boolean {
 
 const grants = (path: '/request_vote' | '/pre_vote') => (scene: Scene) =>
   scene.received(path, 'request') !== null && replies(scene, 'voteGranted', true);
-const refusesVote = (scene: Scene) =>
-  voteRequest(scene) !== undefined && replies(scene, 'voteGranted', false);
+const refuses =
+  (path: '/request_vote' | '/pre_vote') =>
+  (scene: Scene, { candidate }: { candidate: NodeId }) =>
+    scene.received(path, 'request')?.from === candidate && replies(scene, 'voteGranted', false);
 
 /** The last terms and the lengths of two logs: the candidate's as its request gives them, and then the voter's. */
 function logEnds(scene: Scene) {
@@ -203,6 +205,11 @@ function overwrites(scene: Scene): boolean {
   return sent?.term !== termIn(was, index) && isSameEntry(sent, entryIn(is, index));
 }
 
+function resolvesConflict(scene: Scene, from: number, to: number): boolean {
+  const deleted = deletedIndexes(scene);
+  return overwrites(scene) && deleted[0] === from && deleted.at(-1) === to;
+}
+
 const countsConfirmed = (scene: Scene, values: { node: NodeId; index: number }) =>
   countsCopies(scene, values.node, values, scene.holders(values.node, values.index));
 const countsNamed = (scene: Scene, { node, copies }: { node: NodeId; copies: Phrase }) =>
@@ -225,9 +232,13 @@ const electionClaims = [
   claim('vote', grants('/request_vote')),
   claim('would-vote-yes', grants('/pre_vote')),
   claim('would-vote', grants('/pre_vote')),
-  claim('votes-no', refusesVote),
-  claim('no-vote', refusesVote),
-  claim('would-not-vote', (scene) => scene.input?.path === '/pre_vote' && refusesVote(scene)),
+  claim(
+    'votes-no',
+    (scene, values) =>
+      refuses('/request_vote')(scene, values) || refuses('/pre_vote')(scene, values),
+  ),
+  claim('no-vote', refuses('/request_vote')),
+  claim('would-not-vote', refuses('/pre_vote')),
   claim(
     'not-behind',
     (scene, { candidate }) => isFrom(scene, candidate) && !isCandidateBehind(scene),
@@ -367,14 +378,20 @@ const logClaims = [
       scene.received('/append_entries', 'reply')?.reply.success === false,
   ),
   claim('deleted', (scene) => deletedIndexes(scene).length > 0 && !overwrites(scene)),
+  claim('overwritten', (scene, { from }) => resolvesConflict(scene, from, from)),
   claim(
-    'overwritten',
-    (scene, { from }) => overwrites(scene) && firstDeleted(scene).index === from,
+    'committed-overwritten',
+    (scene, { from }) => resolvesConflict(scene, from, from) && firstDeleted(scene).wasCommitted,
   ),
-  claim('committed-overwritten', (scene) => overwrites(scene) && firstDeleted(scene).wasCommitted),
-  claim('copies-left', (scene, { had, left }) => {
+  claim('tail-deleted', (scene, { from, to }) => from < to && resolvesConflict(scene, from, to)),
+  claim(
+    'committed-tail-deleted',
+    (scene, { from, to }) =>
+      from < to && resolvesConflict(scene, from, to) && firstDeleted(scene).wasCommitted,
+  ),
+  claim('copies-left', (scene, { from, had, left }) => {
     const deleted = firstDeleted(scene);
-    return deleted.had === had && deleted.left === left;
+    return deleted.index === from && deleted.had === had && deleted.left === left;
   }),
   claim(
     'committed',

@@ -32,37 +32,42 @@ function comparedLogEnds(fact: VoteDecision, own: LogEnd, sent: LogEnd) {
 
 function verdictOnLogs(fact: VoteDecision, { annotations }: AnnotatedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
+  const { candidate } = fact;
   const annotation = annotations.find((one) => one.kind === 'compare');
-  if (annotation?.logEnds === undefined) return [phrase(alone)];
-  const { own, candidate } = annotation.logEnds;
-  const compared = comparedLogEnds(fact, own, candidate);
-  const isBehind = (candidate.term - own.term || candidate.index - own.index) < 0;
+  if (annotation?.logEnds === undefined) return [phrase(alone, { candidate })];
+  const { own, candidate: sent } = annotation.logEnds;
+  const compared = comparedLogEnds(fact, own, sent);
+  const isBehind = (sent.term - own.term || sent.index - own.index) < 0;
   // Do not give the log comparison as the reason if both logs are empty, or if a buggy server voted contrary to it.
   if (compared.text === 'both-empty' || isBehind === annotation.passes)
-    return [phrase(alone), compared];
-  const behind = candidate.index === 0 ? 'log-empty' : 'log-behind';
-  return [phrase(withReason, { reason: phrase(isBehind ? behind : 'not-behind', fact) }), compared];
+    return [phrase(alone, { candidate }), compared];
+  const behind = sent.index === 0 ? 'log-empty' : 'log-behind';
+  return [
+    phrase(withReason, { candidate, reason: phrase(isBehind ? behind : 'not-behind', fact) }),
+    compared,
+  ];
 }
 
 function voteVerdict(fact: VoteDecision, event: AnnotatedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
+  const { candidate } = fact;
   // For a second vote in one term, cite the earlier vote. Comparing the logs would not show what is wrong.
   if (fact.kind === 'vote-granted' && fact.despite === 'already-voted' && fact.votedFor !== null)
-    return [phrase(alone), earlierVote(fact, fact.votedFor)];
+    return [phrase(alone, { candidate }), earlierVote(fact, fact.votedFor)];
   const refusal = 'reason' in fact ? fact : { reason: null };
   switch (refusal.reason) {
     case 'stale-term':
       return [
-        phrase(withReason, { reason: phrase('term-too-low', fact) }),
-        ...termComparisonPhrases(fact.candidate, refusal),
+        phrase(withReason, { candidate, reason: phrase('term-too-low', fact) }),
+        ...termComparisonPhrases(candidate, refusal),
       ];
     case 'already-voted':
       return [
-        phrase(withReason, { reason: phrase('already-voted') }),
+        phrase(withReason, { candidate, reason: phrase('already-voted') }),
         earlierVote(fact, refusal.votedFor),
       ];
     case 'has-leader':
-      return [phrase(withReason, { reason: phrase('has-leader') })];
+      return [phrase(withReason, { candidate, reason: phrase('has-leader') })];
     default:
       return verdictOnLogs(fact, event);
   }

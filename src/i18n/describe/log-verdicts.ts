@@ -64,8 +64,14 @@ function refusedVerdict(fact: FactOfKind<'append-refused'>) {
   return [verdict, phrase('entry-terms', { leader: fact.leader, own: ownTerm, sent: prevLogTerm })];
 }
 
+/** Several entries are called deleted, because the leader may have fewer entries to put in their place. */
+const CONFLICT_KEYS = {
+  one: { uncommitted: 'overwritten', committed: 'committed-overwritten' },
+  several: { uncommitted: 'tail-deleted', committed: 'committed-tail-deleted' },
+} as const;
+
 /**
- * Describes the deletion of an entry and how many copies remain. The count covers all struck-out copies that are
+ * Describes a deletion, and how many copies of its first entry remain. The count covers all struck-out copies that are
  * displayed.
  */
 function overwriteVerdict(
@@ -75,8 +81,10 @@ function overwriteVerdict(
 ) {
   const strike = event.annotations.find((annotation) => annotation.kind === 'strike');
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
+  const { from, to } = fact;
+  const keys = CONFLICT_KEYS[to > from ? 'several' : 'one'];
   const verdict = isConflict
-    ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten', fact)
+    ? phrase(strike?.wasCommitted ? keys.committed : keys.uncommitted, { from, to })
     : phrase('deleted');
   if (strike === undefined) return [verdict];
   const counts = [strike, ...highlight.struckOutEntries]
@@ -84,7 +92,7 @@ function overwriteVerdict(
     .map(({ copies }) => copies);
   const had = Math.max(...counts.map(({ before }) => before));
   const left = Math.min(...counts.map(({ after }) => after));
-  return [verdict, phrase('copies-left', { had, left })];
+  return [verdict, phrase('copies-left', { from, had, left })];
 }
 
 function committedVerdict(fact: FactOfKind<'committed'>, event: AnnotatedEvent) {

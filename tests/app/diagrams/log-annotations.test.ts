@@ -3,11 +3,27 @@ import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
 import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
 import { placeHighlight } from '../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
+import { layOutVerdicts } from '../../../src/app/diagrams/log/verdict-layout.js';
+import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
+import { enVerdicts } from '../../../src/i18n/en/verdicts.js';
+import { formatVerdict } from '../../../src/i18n/format-verdict.js';
+import { zhVerdicts } from '../../../src/i18n/zh/verdicts.js';
+import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
+import { highlightOfEvents } from '../../../src/teaching/annotations/highlight.js';
 import type {
   Highlight,
   QuorumCountAnnotation,
 } from '../../../src/teaching/annotations/annotation-types.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
+import {
+  heal,
+  isolate,
+  playMoves,
+  playWithLeader,
+  timeOut,
+  write,
+} from '../../support/short-runs.js';
 
 const { moment, highlight } = scenarioAt('figure-8', 685).store.getState();
 const { servers } = moment.world;
@@ -35,4 +51,64 @@ it.each([
   const counting: Highlight = { ...highlight!, latest, events: [latest] };
   const badges = placeHighlight(counting, geometry).events.flatMap((event) => event.badges);
   expect(badges.map((badge) => badge.sign)).toEqual([sign, sign]);
+});
+
+function nextHighlight(kind: string, before: Moment): Highlight {
+  const after = nextMoment(before);
+  const event = annotateEvent(before.world, after);
+  return event?.fact.kind === kind ? highlightOfEvents(event) : nextHighlight(kind, after);
+}
+
+/** S2 has voted for itself, and refuses S1. */
+const refusal = (): Highlight =>
+  nextHighlight('vote-refused', playMoves([timeOut('S1'), 1, timeOut('S2')]));
+
+it('highlights a ballot without a cross when its server refuses another candidate', () => {
+  expect(placeHighlight(refusal(), geometry).events).toMatchObject([{ spots: [{}], badges: [] }]);
+});
+
+it('names the refused candidate in both languages', () => {
+  const { phrase } = verdictsOf(refusal())[0]!;
+  for (const table of [enVerdicts, zhVerdicts])
+    expect(formatVerdict(table, phrase)).toContain('S1');
+});
+
+it.each([
+  [['S2'], /^\w+s /],
+  [['S2', 'S3'], /^\w+[^s] /],
+])('makes the verb under the logs agree with %j', (nodes, verb) => {
+  const { phrase, tone } = verdictsOf(refusal())[0]!;
+  const textsOf = (count: number) => ({
+    text: formatVerdict(enVerdicts, phrase, count),
+    compared: '',
+  });
+  const all = nodes.map((node) => ({ node, tone, ...textsOf(1), plural: textsOf(2) }));
+  expect(layOutVerdicts(all, geometry, span.width).below[0]?.text).toMatch(verb);
+});
+
+it.each([
+  [0, []],
+  [2, [write(1)]],
+])('draws %i boxes for a vote that is granted after the writes %j', (boxes, writes) => {
+  const vote = nextHighlight('vote-granted', playWithLeader([...writes, 30, timeOut('S2')]));
+  expect(placeHighlight(vote, geometry).events[0]?.spots).toHaveLength(boxes);
+});
+
+it.each([
+  [[1], 'overwritten'],
+  [[1, 2, 3], 'tail-deleted'],
+])('describes the deletion of the entries %j as %s', (lost, text) => {
+  const healed = playWithLeader([
+    isolate('S1'),
+    ...lost.map((value) => write(value)),
+    timeOut('S2'),
+    30,
+    write(9, 'S2'),
+    30,
+    heal,
+  ]);
+  expect(verdictsOf(nextHighlight('entries-deleted', healed))[0]?.phrase).toMatchObject({
+    text,
+    values: { from: 1, to: lost.length },
+  });
 });

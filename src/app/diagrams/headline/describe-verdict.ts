@@ -1,5 +1,5 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { formatPhrase } from '../../../i18n/phrases.js';
+import { formatVerdict } from '../../../i18n/format-verdict.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { worldAfterHeadlineEvent } from './current-headline.js';
@@ -15,5 +15,5 @@ export function describeVerdict(state: AppState, words: Words): string {
   // Skip safety violations, because their headline already names the two things that conflict.
   if (verdict === undefined || verdict.tone === 'violation') return '';
   const phrases = [verdict.phrase, verdict.compared ?? []].flat();
-  return words.headline.verdict(phrases.map((item) => formatPhrase(words.verdicts, item)));
+  return words.headline.verdict(phrases.map((item) => formatVerdict(words.verdicts, item)));
 }

@@ -120,7 +120,9 @@ function lineBetween(from: Box, to: Box): readonly Point[] {
 const comparedIndexesOf = ({ events }: Highlight): readonly number[] =>
   events.flatMap(({ annotations }) =>
     annotations.flatMap((annotation) =>
-      annotation.kind === 'compare' && typeof annotation.column === 'number'
+      annotation.kind === 'compare' &&
+      typeof annotation.column === 'number' &&
+      annotationSymbolPositions(annotation, []).signs.length > 0
         ? [annotation.column]
         : [],
     ),

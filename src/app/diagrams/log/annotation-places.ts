@@ -56,7 +56,12 @@ const ANNOTATION_PLACES: {
   land: drawnByRow,
   fill: drawnByRow,
   'next-index': drawnByRow,
-  compare({ node, column, other, passes }) {
+  compare({ node, column, other, passes, logEnds }) {
+    // The ballot is the reason for refusing another candidate. A cross would make the ballot itself look invalid.
+    if (column === 'vote') return { signs: [], spots: [{ node, column }], columns: [column] };
+    // Two empty logs have nothing to point at.
+    if (passes && logEnds?.own.index === 0 && logEnds.candidate.index === 0)
+      return { signs: [], columns: [] };
     const verdict = passes ? 'tick' : 'cross';
     const own: CheckSymbolPosition = { node, column, sign: passes === null ? 'dot' : verdict };
     return other === null

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import { formatPhrase } from '../../../i18n/phrases.js';
+import type { Verdict } from '../../../i18n/describe/verdicts.js';
+import { formatVerdict } from '../../../i18n/format-verdict.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { useWords } from '../../ui/app-context.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
@@ -10,12 +11,16 @@ import type { VerdictBelowRows, VerdictInRow, VerdictText } from './verdict-layo
 
 export function useVerdictTexts(): readonly VerdictText[] {
   const { verdicts } = useWords();
+  const textsOf = ({ phrase, compared }: Verdict, servers: number) => ({
+    text: formatVerdict(verdicts, phrase, servers),
+    compared: compared === undefined ? '' : formatVerdict(verdicts, compared, servers),
+  });
   return useDeepEqualSlice((state) => [
-    ...visibleVerdicts(state).map(({ node, tone, phrase, compared }) => ({
-      node,
-      tone,
-      text: formatPhrase(verdicts, phrase),
-      compared: compared === undefined ? '' : formatPhrase(verdicts, compared),
+    ...visibleVerdicts(state).map((verdict) => ({
+      node: verdict.node,
+      tone: verdict.tone,
+      ...textsOf(verdict, 1),
+      plural: textsOf(verdict, 2),
     })),
     ...indexVariableLabels(state),
   ]);

@@ -7,6 +7,8 @@ import type { LogGeometry } from './annotation-geometry.js';
 export interface VerdictText extends Pick<Verdict, 'node' | 'tone'> {
   readonly text: string;
   readonly compared: string;
+  /** The texts to show if several servers share the verdict. */
+  readonly plural?: Pick<VerdictText, 'text' | 'compared'>;
 }
 
 export interface VerdictInRow extends VerdictText {
@@ -62,7 +64,8 @@ function chooseBelow(
   const chosen = distinct.findLast(({ tone }) => tone !== 'plain') ?? distinct.at(-1);
   if (chosen === undefined) return [];
   const sharing = new Set(all.filter((one) => isSameText(one, chosen)).map(({ node }) => node));
-  return [{ ...chosen, nodes: logs.map(({ node }) => node).filter((node) => sharing.has(node)) }];
+  const nodes = logs.map(({ node }) => node).filter((node) => sharing.has(node));
+  return [{ ...chosen, ...(nodes.length > 1 && chosen.plural), nodes }];
 }
 
 /**

@@ -71,7 +71,7 @@ it(
     )
       raftarium.tick(20, clock);
     raftarium.seekEvent(ends);
-    expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toEqual({
+    expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toMatchObject({
       had: 3,
       left: 1,
     });
