@@ -122,3 +122,16 @@ test('The verdict appears after the headline only when the logs are hidden', asy
     await expect(verdict).toBeVisible({ visible });
   }
 });
+
+test('A row says "cut off" only when the cluster is hidden', async ({ app, page }) => {
+  const row = page
+    .getByRole('listitem', { name: /cut off/ })
+    .and(page.locator('.log-row'))
+    .first();
+  for (const parts of ['log', 'stage,log']) {
+    await app.open(`/scenario/minority-leader/?play=no&parts=${parts}`);
+    await app.advance(700 - (await app.time()));
+    await expect(row).toBeVisible();
+    await expect(row.locator('.log-cut-off')).toBeVisible({ visible: parts === 'log' });
+  }
+});

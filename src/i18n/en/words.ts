@@ -283,8 +283,9 @@ export const en = {
     noEntry: 'none',
     deleted: 'deleted',
     contentsUnknown: 'The file does not say what is in the logs.',
-    row: (id: string, role: string, entries: number) =>
-      `${id}, ${role}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}`,
+    cutOff: 'cut off',
+    row: (id: string, role: string, entries: number, isCutOff?: boolean) =>
+      `${id}, ${role}${isCutOff ? ', cut off' : ''}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}`,
     committedUpTo: (index: number) =>
       index === 0 ? 'knows of no commit' : `committed up to ${index}`,
     /** Labels a log entry with its server, for screen reader users, who cannot see its row. */

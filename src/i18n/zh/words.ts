@@ -264,8 +264,9 @@ export const zh: Words = {
     noEntry: '无',
     deleted: '已删除',
     contentsUnknown: '文件中没有日志内容。',
-    row: (id, role, entries) =>
-      `${id}，${role}：${entries === 0 ? '没有条目' : `${entries} 个条目`}`,
+    cutOff: '被隔离',
+    row: (id, role, entries, isCutOff) =>
+      `${id}，${role}${isCutOff ? '，被隔离' : ''}：${entries === 0 ? '没有条目' : `${entries} 个条目`}`,
     committedUpTo: (index) => (index === 0 ? '还不知道有条目已提交' : `已提交到索引 ${index}`),
     cellOf: (node, cell) => `${node}，${cell}`,
     cell: (index, command, term, state) => `索引 ${index}：${command}，任期 ${term}，${state}`,

@@ -8,7 +8,7 @@ import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
 
 interface Props extends LessonAids {
   readonly columns: LogColumns;
-  /** The length of the longest log. Later columns have no number. */
+  /** The last index in use. Later columns have no number. */
   readonly length?: number;
   /** Receives the element that is as wide as the cells of a row. */
   readonly trackRef?: Ref<HTMLDivElement>;

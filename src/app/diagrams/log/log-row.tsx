@@ -1,10 +1,5 @@
 import { memo, Suspense } from 'react';
-import {
-  isServerRunning,
-  roleOrStatusOf,
-  isFieldKnown,
-  type RaftServer,
-} from '../../../core/server/raft-server.js';
+import { isServerRunning, roleOrStatusOf, isFieldKnown } from '../../../core/server/raft-server.js';
 import type {
   AnnotatedEvent,
   DeletionAnnotation,
@@ -39,6 +34,7 @@ interface Props extends LogRowProps, LessonAids {
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
   readonly canHang?: boolean;
+  readonly isCutOff?: boolean;
   readonly isSpotted?: boolean;
   /** The event being animated, if it moves something in this row. */
   readonly moving?: AnnotatedEvent | undefined;
@@ -60,6 +56,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   } = props;
   const {
     length,
+    isCutOff = false,
     isSpotted = false,
     moving,
     strike,
@@ -91,6 +88,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     : [];
   function renderMissing({ from }: IndexRange) {
     if (from <= log.length + behind) return null;
+    if (from > length && from === marks?.next) return <i className="log-slot" />;
     if (introducesLogs)
       return from <= Math.max(length, INTRODUCED_SLOTS) && <i className="log-slot" />;
     return from <= length && <i className="missing-dot" />;
@@ -99,10 +97,10 @@ export const LogRow = memo(function LogRow(props: Props) {
     <li
       ref={motion}
       className={`log-row ${role} ${classes.filter(Boolean).join(' ')}`}
-      aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start)}
+      aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start, isCutOff)}
     >
       <RowHeading
-        {...{ server, memoryOnly, introducesLogs, showsValues }}
+        {...{ server, isCutOff, memoryOnly, introducesLogs, showsValues }}
         isTermKnown={!unrecorded.has('currentTerm') && isFieldKnown(server, 'currentTerm')}
         isVoteKnown={!unrecorded.has('votedFor') && isFieldKnown(server, 'votedFor')}
       />
@@ -167,10 +165,11 @@ export function RowHeading({
   server,
   isTermKnown,
   isVoteKnown,
+  isCutOff = false,
   memoryOnly,
   introducesLogs,
   showsValues,
-}: Pick<Props, 'server' | 'memoryOnly' | keyof LessonAids> & {
+}: Pick<Props, 'server' | 'isCutOff' | 'memoryOnly' | keyof LessonAids> & {
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
 }): Markup {
@@ -183,7 +182,7 @@ export function RowHeading({
   const isPointed = pointed?.kind === 'term' && pointed.term === currentTerm;
   return (
     <>
-      <ServerName server={server} />
+      <ServerName server={server} isCutOff={isCutOff} />
       <span className="log-label">{roleNameOf(server, words)}</span>
       {showsValues && <AppliedValues server={server} />}
       {introducesLogs ? (
@@ -207,7 +206,8 @@ export function RowHeading({
 }
 
 /** A server's role and name. The active tool may handle a click on it; keyboard users press the server's disc. */
-export function ServerName({ server }: { readonly server: RaftServer }) {
+export function ServerName({ server, isCutOff }: Pick<Props, 'server' | 'isCutOff'>) {
+  const { log } = useWords();
   const { raftarium } = useApp();
   return (
     <div
@@ -217,6 +217,7 @@ export function ServerName({ server }: { readonly server: RaftServer }) {
     >
       <RoleIcon role={roleOrStatusOf(server)} />
       <b translate="no">{server.id}</b>
+      {isCutOff && <small className="log-cut-off">{log.cutOff}</small>}
     </div>
   );
 }

@@ -29,7 +29,7 @@ import { shownEntryOf, type InitialDisks } from '../../../core/history/placehold
 export interface LogPanelContent {
   readonly servers: readonly RaftServer[];
   readonly initialDisks: InitialDisks;
-  /** The indexes that the current event or its causes are about. */
+  /** The indexes that the current event, its causes or a leader's marks point at. */
   readonly mentioned: readonly number[];
   /** The indexes of the entries under discussion, the most important first. */
   readonly discussed: readonly number[];
@@ -46,47 +46,64 @@ export interface LogPanelSpace extends CellHeight {
   readonly isPicture: boolean;
 }
 
+/** Returns the last index that needs a column. A mark or a deleted entry can lie beyond the end of every log. */
+export const lastShownIndexOf = ({ servers, mentioned, strikes }: LogPanelContent): number =>
+  Math.max(
+    0,
+    ...servers.map(({ node }) => node.log.length),
+    ...mentioned,
+    ...strikes.map(({ index, following }) => index + following.length),
+  );
+
 /**
  * Lays out the log panel's columns. They are equally wide, as in the paper's figures, unless a command that could be
- * visible is long, a discussed entry needs more room, or a deleted entry stands beside its replacement.
+ * visible is long, a discussed or conflicting entry needs more room, or a deleted entry stands beside its replacement.
  */
 export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpace): LogColumns {
   const { servers, mentioned, strikes, opened } = content;
   const { width, em, isPicture } = space;
   const struck = strikes.map(({ index }) => index);
-  const landmarks = findImportantLogIndexes(servers, [
-    ...mentioned,
-    ...content.discussed,
-    ...struck,
-  ]);
-  const { length, pinned } = landmarks;
+  const stored = findImportantLogIndexes(servers, [...mentioned, ...content.discussed, ...struck]);
+  const { length, pinned } = stored;
+  const landmarks = { ...stored, length: lastShownIndexOf(content) };
   const expanded = opened === null ? [] : [opened, opened + 1];
   const newest = range(Math.max(0, length - MEASURED_ENTRIES) + 1, length + 1);
-  const indexes = [...new Set([...expanded, ...pinned, ...newest])].toSorted((a, b) => a - b);
+  const pastEnd = range(length + 1, Math.min(landmarks.length, length + MEASURED_ENTRIES) + 1);
+  const indexes = [...new Set([...expanded, ...pinned, ...newest, ...pastEnd])].toSorted(
+    (a, b) => a - b,
+  );
   const textsAt = (index: number) =>
     [...storedAt(content, index), ...deletedAt(strikes, index)].map((one) =>
       cellCommandOf(one, index),
     );
-  const discussed = content.discussed.filter((index) => textsAt(index).some((text) => text !== ''));
+  const hasCommand = (index: number) => textsAt(index).some((text) => text !== '');
+  const discussed = content.discussed.filter(hasCommand);
+  const disputed = indexes.filter((index) => textsAt(index).length > 1);
   const hasLongCommands = indexes.some((index) => textsAt(index).some(isLongCommand));
   if (!hasLongCommands) {
     const minCellEm = isPicture ? cellWidthForCommands(servers, space) : undefined;
     const even = widenReplaced(
       layOutColumns(landmarks, width, em, opened, minCellEm),
       length,
-      strikes,
+      content,
       width,
     );
-    const needed = discussed.map(
-      (index) => [index, measureColumn(content, index, space, false).entry * em] as const,
-    );
-    const columns = widenDiscussed(even, new Map(needed), space);
-    if (columns !== null) return columns;
+    const neededAt = (index: number) => measureColumn(content, index, space, false).entry * em;
+    const widen = (wanted: readonly number[]) =>
+      widenAsNeeded(even, new Map(wanted.map((index) => [index, neededAt(index)])), space);
     // A figure whose entries have only terms is recognizable only whole.
-    if (textsAt(1).includes('')) return even;
+    if (textsAt(1).includes('')) return widen(discussed) ?? even;
+    const conflicting = [...disputed, ...pastEnd].filter(hasCommand);
+    // Logs that fit whole, but only with their terms, are not collapsed for a conflict. They read like Figure 7.
+    const isOverview = even.ranges.every(
+      (one) =>
+        one.from === one.to &&
+        (!hasCommand(one.to) || indexRangePixelBounds(even, one).width < neededAt(one.to)),
+    );
+    const columns = widen([...discussed, ...conflicting]) ?? (isOverview ? widen(discussed) : null);
+    if (columns !== null) return columns;
   }
 
-  const disputed = indexes.filter((index) => textsAt(index).length > 1);
   const withCommands = newest.filter((index) =>
     storedAt(content, index).some(({ command }) => command !== NO_OP_COMMAND),
   );
@@ -96,10 +113,8 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     ...withCommands.slice(-2).toReversed(),
     ...disputed,
     ...mentioned,
-    length + 1,
+    ...pastEnd,
   ].filter((index) => textsAt(index).length > 0);
-  // An entry that was deleted after the end of all logs needs a column too.
-  const drawnLength = featured.includes(length + 1) ? length + 1 : length;
   function fit(isSideBySide: boolean): LogColumns {
     const measured = new Map<number, CellWidths>();
     function widthsAt(index: number): CellWidths {
@@ -108,7 +123,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
       return widths;
     }
     return layOutFittedColumns(
-      { ...landmarks, length: drawnLength, pinned: [...pinned, ...expanded] },
+      { ...landmarks, pinned: [...pinned, ...expanded] },
       { featured, discussed, widthsAt },
       width,
       em,
@@ -130,14 +145,15 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
 function widenReplaced(
   columns: LogColumns,
   length: number,
-  strikes: readonly DeletionAnnotation[],
+  content: LogPanelContent,
   width: number,
 ): LogColumns {
   const isReplaced = ({ from, to }: IndexRange) =>
-    from === to && to <= length && deletedAt(strikes, to).length > 0;
+    from === to && to <= length && deletedAt(content.strikes, to).length > 0;
   const count = columns.ranges.filter(isReplaced).length;
   // One empty column stays, for the next entry.
-  if (count === 0 || columns.ranges.filter(({ from }) => from > length).length <= count)
+  const lastKept = Math.max(length + 1, lastShownIndexOf(content));
+  if (count === 0 || columns.ranges.filter(({ from }) => from > lastKept).length < count)
     return columns;
   return placeColumns(
     columns.ranges.slice(0, -count),
@@ -150,7 +166,7 @@ function widenReplaced(
  * Gives some indexes the widths in px that they need, and narrows the other columns evenly. Returns null if a cell
  * would become too narrow to press, so that older entries must be collapsed instead.
  */
-function widenDiscussed(
+function widenAsNeeded(
   columns: LogColumns,
   needed: ReadonlyMap<number, number>,
   { width, em }: LogPanelSpace,
@@ -161,7 +177,7 @@ function widenDiscussed(
     return columns;
   const others = columns.ranges.filter((one) => neededBy(one) === undefined);
   const scale = (width - sum(columns.ranges, neededBy)) / sum(others, widthOf);
-  if (others.some((one) => scale * widthOf(one) < CELL_WIDTH_EM.min * em)) return null;
+  if (scale < 0 || others.some((one) => scale * widthOf(one) < CELL_WIDTH_EM.min * em)) return null;
   return placeColumns(columns.ranges, (one) => neededBy(one) ?? scale * widthOf(one), width);
 }
 

@@ -37,7 +37,7 @@ export function MissingEntriesLabel({
   );
 }
 
-/** In em: the offset of the nextIndex triangle after the end of the longest log, and that of its name. */
+/** In em: the offset of the nextIndex triangle if its index has no column, and that of its name. */
 const [PAST_END_EM, NAME_OFFSET_EM] = [0.7, 0.7];
 
 interface MatchAndNextProps extends FollowerProps {
@@ -62,7 +62,7 @@ export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
   const isPointed = (kind: 'nextIndex' | 'matchIndex'): boolean =>
     pointed?.kind === kind && pointed.leader === leader && pointed.follower === follower;
   const xOf = (index: number) =>
-    index > length
+    index > length && columns.ranges.every(({ to }) => to < index)
       ? columns.x(length) + PAST_END_EM * em
       : (columns.x(index - 1) + columns.x(index)) / 2;
   const nextName = words.markOf(words.next, follower);

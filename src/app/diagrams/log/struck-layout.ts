@@ -41,15 +41,18 @@ export function widthsWithStruckEntry(
   command: string,
   isSideBySide: boolean,
 ): CellWidths {
-  if (!isLongCommand(command) && !isSideBySide) return widths;
   const widen = (widthEm: number, text: string) =>
     isSideBySide
       ? 2 * Math.max(widthEm, widthEmOf(text))
       : Math.max(widthEm, widthEmOf(text) + ROOM_EM.gaps);
+  const shortest = isLongCommand(command) || isSideBySide ? shortestCommand(command) : command;
   return {
-    value: widen(widths.value, shortestCommand(command)),
-    command: widen(widths.command, shortestCommand(command)),
-    entry: widen(widths.entry, isLongCommand(command) ? command : `${command} t10`),
+    value: widen(widths.value, shortest),
+    command: widen(widths.command, shortest),
+    entry: widen(
+      widths.entry,
+      isLongCommand(command) || !isSideBySide ? command : `${command} t10`,
+    ),
   };
 }
 
