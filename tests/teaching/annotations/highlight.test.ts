@@ -110,7 +110,7 @@ describe('A highlight', () => {
     expect(highlight?.highlightedServers).toEqual(['S2', 'S3']);
     expect(highlight && verdictsOf(highlight)[0]?.compared).toEqual({
       text: 'copies-left',
-      values: { had: 3, left: 1 },
+      values: { from: 2, had: 3, left: 1 },
     });
   });
 

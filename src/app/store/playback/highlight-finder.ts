@@ -5,7 +5,7 @@ import type { VoteRefusal } from '../../../core/history/outcomes/outcome-types.j
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
-import { formatPhrase } from '../../../i18n/phrases.js';
+import { formatVerdict } from '../../../i18n/format-verdict.js';
 import {
   highlightAt,
   highlightDurationMs,
@@ -56,12 +56,17 @@ const NEW_VERDICT_MS = 1300;
 
 /**
  * Formats a highlight's verdicts for comparison. English is enough, because verdicts that are equal in English are
- * equal in every language.
+ * equal in every language. The refused candidate is left out, so that a split vote does not pause for each rival.
  */
 const verdictTextsOf = (highlight: Highlight | null): readonly string[] =>
   highlight === null
     ? []
-    : verdictsOf(highlight).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
+    : verdictsOf(highlight).map(({ phrase }) =>
+        formatVerdict(enVerdicts, {
+          ...phrase,
+          values: { ...(phrase.values as object), candidate: '' },
+        }),
+      );
 
 /** Returns whether a moment's event produces a verdict text that was not already displayed beside some server's log. */
 function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
