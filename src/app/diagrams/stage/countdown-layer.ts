@@ -191,14 +191,14 @@ function createCountdown(
 function appendText(
   group: SvgGroupSelection,
   spot: NodePlacement,
-  { role, status, secondLineY, hasStatus }: CaptionLayout,
+  { role, status, secondLineY, hasStatus, isNarrow }: CaptionLayout,
   name: string,
   unit: string,
 ): (remaining: string) => void {
   const x = status.x - spot.x;
   const text = group
     .append('text')
-    .classed('narrow', secondLineY !== null)
+    .classed('narrow', isNarrow)
     .attr('x', x)
     .attr('y', (hasStatus ? status : role).y - spot.y)
     .attr('text-anchor', status.textAnchor);
