@@ -138,17 +138,17 @@ it('No message is pale during playback', () => {
   expect(paleAfter([75], 5, 'S3', false)).toEqual([]);
 });
 
-describe('The run’s own headline', () => {
-  function pageAfterWrite() {
-    const page = createRaftarium({ seed: 1, ...FIVE }, returningVisitorPreferences);
-    page.pause();
-    page.dispatch(timeOut('S1'));
-    page.seekBy(100);
-    page.dispatch(isolate('S4', 'S5'));
-    page.dispatch(write(1));
-    return page;
-  }
+function pageAfterWrite() {
+  const page = createRaftarium({ seed: 1, ...FIVE }, returningVisitorPreferences);
+  page.pause();
+  page.dispatch(timeOut('S1'));
+  page.seekBy(100);
+  page.dispatch(isolate('S4', 'S5'));
+  page.dispatch(write(1));
+  return page;
+}
 
+describe('The run’s own headline', () => {
   it('is about the copies of a write that get past a cut', () => {
     const state = pageAfterWrite().store.getState();
     const ids = subjectMessagesOf(state).map(({ exchange }) => exchange);

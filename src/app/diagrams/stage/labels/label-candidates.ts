@@ -72,6 +72,24 @@ export function candidateLabelPositions(
   return search(owner, size, geometry).toSorted((a, b) => a.cost - b.cost);
 }
 
+/** Extends a label's box to each size that fits beside the servers. Its first line stays in place. */
+export function enlargedBoxes(
+  box: LabelBox,
+  sizes: readonly Size[],
+  geometry: StageGeometry,
+): readonly LabelBox[] {
+  const { em, spots, outerRadius } = geometry;
+  const share = { start: 0, middle: 0.5, end: 1 }[box.anchor];
+  return sizes
+    .map(({ width, height }) => ({
+      ...box,
+      x: box.x - share * (width * em - box.width),
+      width: width * em,
+      height: height * em,
+    }))
+    .filter((one) => isOnStage(one, geometry) && isClearOf(spots, one, outerRadius));
+}
+
 function besideServers(
   { ids }: LabelAnchor,
   size: LabelSize,

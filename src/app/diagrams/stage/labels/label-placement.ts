@@ -10,6 +10,7 @@ import { sum } from 'd3';
 import { boxesCollide, type Box, type LabelBox, type StageGeometry } from '../geometry.js';
 import {
   candidateLabelPositions,
+  enlargedBoxes,
   type LabelCandidate,
   type LabelAnchor,
   type LabelSize,
@@ -56,6 +57,8 @@ export interface LabelToPlace {
   readonly isAbsent?: boolean;
   /** True if only its first line is shown. The other lines reserve their position in the same way. */
   readonly hasOneLine?: boolean;
+  /** Larger sizes that the label takes if the room is free. They reserve nothing, so they move no other label. */
+  readonly growsTo?: readonly LabelSize[];
   /** True for a leader's caption. A group's note moves away rather than hide it. */
   readonly isOfLeader?: boolean;
 }
@@ -103,9 +106,12 @@ export function placeLabels<Label extends LabelToPlace>(
     if (!choice.label.isAbsent && !shown.some(({ minBox }) => boxesCollide(minBox, choice.minBox)))
       shown.push(choice);
   }
-  return shown.map(({ label, box, minBox, formIndex }) => {
-    const isCovered = shown.some((other) => other.label !== label && boxesCollide(other.box, box));
-    return { ...label, formIndex, box: isCovered ? minBox : box };
+  const boxes = shown.map(({ box }) => box);
+  return shown.map(({ label, box, minBox, formIndex }, i) => {
+    const isFree = (one: Box) => boxes.every((other, j) => j === i || !boxesCollide(other, one));
+    const enlarged = enlargedBoxes(box, label.growsTo ?? [], geometry).find(isFree);
+    if (enlarged !== undefined) boxes[i] = enlarged;
+    return { ...label, formIndex, box: enlarged ?? (isFree(box) ? box : minBox) };
   });
 }
 

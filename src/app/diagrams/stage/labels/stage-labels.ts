@@ -74,7 +74,7 @@ function captionLabel(
   const forms = {
     wide: [wide, narrow, role],
     narrow: [narrow, role],
-    role: hasCaptionNotes || isOfLeader ? [narrow, flat, role] : [role],
+    role: hasCaptionNotes ? [narrow, flat, role] : [role],
   }[captionSize];
   const detail = captionDetailOf(id);
   return {
@@ -84,6 +84,7 @@ function captionLabel(
     isAbsent: detail === 'none',
     hasOneLine: detail !== 'full',
     isOfLeader,
+    ...(isOfLeader && forms.length === 1 && { growsTo: [narrow, flat] }),
   };
 }
 

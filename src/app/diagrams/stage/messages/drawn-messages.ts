@@ -14,7 +14,12 @@ import {
   type MarkedMessages,
   type QueueState,
 } from './queued-messages.js';
-import { findStepTriggerMessage, isSameMessage, type WorldsAroundStep } from './step-messages.js';
+import {
+  createMessageRoleLookup,
+  findStepTriggerMessage,
+  isSameMessage,
+  type WorldsAroundStep,
+} from './step-messages.js';
 import {
   shownExchangeOf,
   type InitialDisks,
@@ -65,13 +70,14 @@ function withParts(
   world: World,
   { step, ofHighlight, selected, linesUp }: MessageFilter,
 ): readonly StageMessage[] {
-  const cause = step && findStepTriggerMessage(step);
+  const roleInStep = createMessageRoleLookup(step);
+  const isLarge = world.servers.length > MAX_CAPTIONED_SERVERS;
   function partInSubject({ exchange }: StageMessage): StageMessage['part'] {
-    if (cause !== null && isSameMessage(cause.exchange, exchange)) return 'cause';
+    const role = roleInStep(exchange);
+    if (role === 'cause' || (role === 'effect' && exchange.lost !== 'cut')) return role;
     return ofHighlight.some((id) => isMessageWithId(exchange, id)) ? 'effect' : null;
   }
   const hasSubject = messages.some((message) => partInSubject(message) !== null);
-  const isLarge = world.servers.length > MAX_CAPTIONED_SERVERS;
   function isPale({ exchange }: StageMessage): boolean {
     // By hand, the user chooses among all messages, so none recedes.
     if (linesUp || exchange.id === selected) return false;

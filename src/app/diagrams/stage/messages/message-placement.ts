@@ -90,7 +90,8 @@ export function placeMessages(
     const right = { x: -y, y: x };
     return { message, along, isGone, onLane, start, box: { ...start }, weight, right };
   });
-  if (messages.some(({ part }) => part === 'cause')) separateAroundCause(bodies, obstacles);
+  const cause = messages.find(({ part }) => part === 'cause');
+  if (cause !== undefined) separateAroundCause(cause, bodies, obstacles);
   else separate(bodies, obstacles);
   return bodies.map(({ message, along, isGone, onLane, start, box }) => {
     const shift = { x: box.x - start.x, y: box.y - start.y };
@@ -119,10 +120,16 @@ interface MessageBody {
  * sent message takes the nearest free position, because pushing would trap it between the arrived message and the
  * server.
  */
-function separateAroundCause(bodies: readonly MessageBody[], obstacles: StageObstacles): void {
-  const settled = bodies.filter(({ message }) => message.part !== 'effect');
+function separateAroundCause(
+  cause: StageMessage,
+  bodies: readonly MessageBody[],
+  obstacles: StageObstacles,
+): void {
+  const isNew = ({ message }: MessageBody): boolean =>
+    message !== cause && (message.part === 'effect' || message.sentAt === cause.arrivesAt);
+  const settled = bodies.filter((body) => !isNew(body));
   separate(settled, obstacles);
-  for (const body of bodies.filter(({ message }) => message.part === 'effect')) {
+  for (const body of bodies.filter(isNew)) {
     Object.assign(body.box, nearestFreePlace(body, settled, obstacles));
     settled.push(body);
   }
