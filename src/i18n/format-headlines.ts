@@ -1,7 +1,7 @@
 import type { ClusterSituation } from '../teaching/explain/situations/situation-types.js';
 import type { CurrentLoss } from '../teaching/episodes/lost-election.js';
-import type { Outcome } from '../teaching/episodes/outcome.js';
-import type { RequestOutcome } from '../teaching/episodes/request-outcome.js';
+import type { ClusterResult } from '../teaching/episodes/cluster-result.js';
+import type { RequestResult } from '../teaching/episodes/request-result.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
 import type { EventSummary } from '../teaching/explain/event-summary.js';
 import type { Fact } from '../core/simulation/facts.js';
@@ -137,10 +137,10 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 
 /** Returns the headline phrases for an outcome: the title, then its reasons. */
 export function outcomeHeadlinePhrases(
-  outcome: Outcome | RequestOutcome | CurrentLoss,
+  outcome: ClusterResult | RequestResult | CurrentLoss,
 ): readonly Phrase[] {
   const choose = byOutcomeKind[outcome.kind] as (
-    outcome: Outcome | RequestOutcome | CurrentLoss,
+    outcome: ClusterResult | RequestResult | CurrentLoss,
   ) => readonly Phrase[];
   return choose(outcome);
 }

@@ -1,7 +1,7 @@
 import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
-import { findOutcome } from '../../src/teaching/episodes/outcome.js';
+import { findClusterResult } from '../../src/teaching/episodes/cluster-result.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
-import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
+import { findRequestResult } from '../../src/teaching/episodes/request-result.js';
 import { findLatestAction } from '../../src/teaching/episodes/latest-action.js';
 import { findRecentReads } from '../../src/teaching/episodes/recent-reads.js';
 import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.js';
@@ -150,7 +150,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     claims: outcomeClaims,
     texts: enHeadlines,
     textsOf({ moment }) {
-      const outcome = moment && findOutcome(moment);
+      const outcome = moment && findClusterResult(moment);
       return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
     },
   },
@@ -160,7 +160,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     texts: enHeadlines,
     textsOf({ moment }) {
       if (moment === null) return [];
-      const outcome = findRequestOutcome(moment);
+      const outcome = findRequestResult(moment);
       const reads = latestReadPhrases(findRecentReads(moment, findLatestAction(moment)));
       return outcome === null ? [reads] : [outcomeHeadlinePhrases(outcome), reads];
     },

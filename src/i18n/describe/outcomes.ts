@@ -1,19 +1,19 @@
 import type { LostElection } from '../../core/history/outcomes/outcome-types.js';
 import type { CurrentLoss } from '../../teaching/episodes/lost-election.js';
-import type { Outcome } from '../../teaching/episodes/outcome.js';
+import type { ClusterResult } from '../../teaching/episodes/cluster-result.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
 import { firstEntryPlaceholderValues } from './side-effects.js';
 
-type OutcomeOf<Kind extends Outcome['kind']> = Extract<Outcome, { kind: Kind }>;
+type ResultOf<Kind extends ClusterResult['kind']> = Extract<ClusterResult, { kind: Kind }>;
 
-const withCounts = <O extends Outcome>(outcome: O) => ({
+const withCounts = <O extends ClusterResult>(outcome: O) => ({
   ...outcome,
   up: outcome.present.length,
   nodes: outcome.present.length + outcome.absent.length,
 });
 
-function droppedPhrases({ leader, dropped }: Outcome) {
+function droppedPhrases({ leader, dropped }: ClusterResult) {
   if (dropped === null) return [];
   const { writes, contender } = dropped;
   const values = { leader, ...firstEntryPlaceholderValues(writes) };
@@ -23,10 +23,10 @@ function droppedPhrases({ leader, dropped }: Outcome) {
   ];
 }
 
-const leftoverPhrases = ({ leftovers }: Outcome) =>
+const leftoverPhrases = ({ leftovers }: ClusterResult) =>
   leftovers === null ? [] : [phrase('leftovers-stay', leftovers)];
 
-function pendingPhrases({ kind, leader, pending, isCorrect }: Outcome) {
+function pendingPhrases({ kind, leader, pending, isCorrect }: ClusterResult) {
   if (pending === null || !isCorrect) return [];
   const values = { leader, ...withShortCommand(pending) };
   const isJustNamed = kind === 'took-over';
@@ -35,7 +35,7 @@ function pendingPhrases({ kind, leader, pending, isCorrect }: Outcome) {
   return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
 }
 
-const disruptionPhrases = ({ disruption, leader }: OutcomeOf<'took-over'>) =>
+const disruptionPhrases = ({ disruption, leader }: ResultOf<'took-over'>) =>
   disruption === null
     ? []
     : [
@@ -43,15 +43,15 @@ const disruptionPhrases = ({ disruption, leader }: OutcomeOf<'took-over'>) =>
         phrase('pre-vote-prevents', disruption),
       ];
 
-const deposedPhrases = ({ deposed, term }: Outcome) =>
+const deposedPhrases = ({ deposed, term }: ClusterResult) =>
   deposed === null ? [] : [phrase('still-thinks-it-leads', { deposed, term })];
 
-const absentPhrases = (outcome: Outcome) =>
+const absentPhrases = (outcome: ClusterResult) =>
   outcome.absent.length === 0 || !outcome.isCorrect
     ? []
     : [phrase('majority-remains', withCounts(outcome))];
 
-function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
+function takeoverTitle(outcome: ResultOf<'took-over'>) {
   const { leader, term, count, pending, previousLeader } = outcome;
   const succession = previousLeader === leader ? 'elected-again' : 'took-over';
   const who = phrase(previousLeader === null ? 'elected-first' : succession, { leader, term });
@@ -71,7 +71,7 @@ export function lossReasonPhrase({ candidate, term, reason, refusals }: LostElec
 
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
 export const outcomePhrases = {
-  'took-over': (outcome: OutcomeOf<'took-over'>) => {
+  'took-over': (outcome: ResultOf<'took-over'>) => {
     const { leader, count, pending, isUnaware, isGuaranteed } = outcome;
     return [
       takeoverTitle(outcome),
@@ -99,16 +99,16 @@ export const outcomePhrases = {
       ...(loss.absent.length > 0 ? [phrase('lost-without', loss)] : []),
     ];
   },
-  repairing: (outcome: OutcomeOf<'repairing'>) => [
+  repairing: (outcome: ResultOf<'repairing'>) => [
     phrase('leads-differing-logs', outcome),
     phrase('brings-up-to-date', outcome),
   ],
-  committing: (outcome: OutcomeOf<'committing'>) => [
+  committing: (outcome: ResultOf<'committing'>) => [
     phrase('keeps-committing', outcome),
     ...deposedPhrases(outcome),
     ...absentPhrases(outcome),
   ],
-  'still-leads': (outcome: OutcomeOf<'still-leads'>) => {
+  'still-leads': (outcome: ResultOf<'still-leads'>) => {
     const { leader, behind, absent, longer, ahead, caughtUp, unmarked, pending, isCorrect } =
       outcome;
     const hasCaughtUp = caughtUp.length > 0;

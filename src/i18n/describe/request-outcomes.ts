@@ -1,10 +1,10 @@
-import type { RequestOutcome } from '../../teaching/episodes/request-outcome.js';
+import type { RequestResult } from '../../teaching/episodes/request-result.js';
 import { readResultPhrase } from './read-results.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { withReadCommand } from './phrase-parts.js';
 
-type OutcomeOf<Kind extends RequestOutcome['kind']> = Extract<RequestOutcome, { kind: Kind }>;
+type ResultOf<Kind extends RequestResult['kind']> = Extract<RequestResult, { kind: Kind }>;
 
 const READ_REASONS = {
   committed: 'read-was-logged',
@@ -15,7 +15,7 @@ const READ_REASONS = {
 
 /** Phrases about the result of a request: a title, then its reason. */
 export const requestOutcomePhrases = {
-  committed: (outcome: OutcomeOf<'committed'>) => {
+  committed: (outcome: ResultOf<'committed'>) => {
     const write = { ...outcome, command: commandInSentence(outcome.command) };
     return [
       phrase(outcome.isLastOfSeveral ? 'writes-committed' : 'write-committed', write),
@@ -24,13 +24,13 @@ export const requestOutcomePhrases = {
         : []),
     ];
   },
-  read: (outcome: OutcomeOf<'read'>) => [
+  read: (outcome: ResultOf<'read'>) => [
     outcome.result === null
       ? phrase('read-answered', withReadCommand(outcome))
       : readResultPhrase(outcome.result),
     ...(outcome.by === null ? [] : [phrase(READ_REASONS[outcome.by], outcome)]),
   ],
-  reconfigured: (outcome: OutcomeOf<'reconfigured'>) => {
+  reconfigured: (outcome: ResultOf<'reconfigured'>) => {
     const { leader, voters, learners } = outcome;
     const count = voters.length;
     return [
@@ -40,7 +40,7 @@ export const requestOutcomePhrases = {
         : phrase('majority-is-now', { leader, count, needed: outcome.majority }),
     ];
   },
-  blocked: ({ leader, command, index, key }: OutcomeOf<'blocked'>) => [
+  blocked: ({ leader, command, index, key }: ResultOf<'blocked'>) => [
     key === null
       ? phrase('write-blocked', { leader, index, command: commandInSentence(command) })
       : phrase('read-blocked', withReadCommand({ leader, key })),

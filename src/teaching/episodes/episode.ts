@@ -34,9 +34,9 @@ import {
   showsSplitVote,
   type OpenQuestion,
 } from './open-question.js';
-import { findOutcome, type Outcome } from './outcome.js';
+import { findClusterResult, type ClusterResult } from './cluster-result.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
-import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
+import { findNoOpCommitter, findRequestResult, type RequestResult } from './request-result.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
 import { factTrait } from '../../core/history/fact-traits.js';
@@ -48,7 +48,7 @@ import type { InitialDisks } from '../../core/history/placeholder-command.js';
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
 
 export type ClosedEpisode =
-  | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | CurrentLoss }
+  | { readonly phase: 'decided'; readonly outcome: ClusterResult | RequestResult | CurrentLoss }
   /** Nothing has happened yet, or nothing can progress. */
   | {
       readonly phase: 'waiting';
@@ -196,7 +196,7 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
 
 export const conclusionOf = (
   episode: ClosedEpisode,
-): Outcome | RequestOutcome | CurrentLoss | ClusterSituation =>
+): ClusterResult | RequestResult | CurrentLoss | ClusterSituation =>
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**
@@ -215,7 +215,7 @@ function findRefusedCandidate(moment: Moment): CurrentLoss | null {
  */
 function shownOpening(moment: Moment): OpenQuestion | null {
   const isAnswered =
-    findRefusedCandidate(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
+    findRefusedCandidate(moment) !== null || findRequestResult(moment)?.kind === 'blocked';
   const opening = isAnswered ? null : findOpenQuestion(moment);
   // If no setting explains a series of failed elections, each split vote is still told.
   const isBadLuck =
@@ -241,8 +241,8 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
   if (situation.kind === 'no-replies' || !canAnyLead) return waiting;
   const outcome =
     findRefusedCandidate(moment) ??
-    findRequestOutcome(moment) ??
-    (isCausedByNonMembers(situation) ? null : findOutcome(moment));
+    findRequestResult(moment) ??
+    (isCausedByNonMembers(situation) ? null : findClusterResult(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
 }
 

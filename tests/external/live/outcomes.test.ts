@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
 import { outcomeHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
-import { findRequestOutcome } from '../../../src/teaching/episodes/request-outcome.js';
+import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
+import { findRequestResult } from '../../../src/teaching/episodes/request-result.js';
 import { arrivalsWhenAttachedLate } from '../../support/late-attach.js';
 import { liveMoments, playLiveRun } from '../../support/live-runs.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
@@ -38,7 +38,10 @@ describe('The outcome headlines of a live cluster', () => {
     (since) => {
       const moments = liveMoments(playLiveRun(arrivalsWhenAttachedLate(arrivals, since)));
       const outcomes = new Map(
-        moments.map((moment) => [moment.world, findRequestOutcome(moment) ?? findOutcome(moment)]),
+        moments.map((moment) => [
+          moment.world,
+          findRequestResult(moment) ?? findClusterResult(moment),
+        ]),
       );
       const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
       for (const scene of scenesOf(outcomes.keys(), { isObserved: true })) {
@@ -51,13 +54,13 @@ describe('The outcome headlines of a live cluster', () => {
   );
 
   it('say that the write survived the leader’s crash', () => {
-    expect(liveMoments(playLiveRun(arrivals)).map(findOutcome)).toContainEqual(
+    expect(liveMoments(playLiveRun(arrivals)).map(findClusterResult)).toContainEqual(
       expect.objectContaining({ kind: 'took-over', count: 1, dropped: null }),
     );
   });
 
   it.each(['S1', 'S2', 'S3'])('do not call %s absent because the page cannot reach it', (node) => {
     const heard = arrivalsWhenAttachedLate(arrivals, 0, [{ node, from: 3800, until: Infinity }]);
-    expect(findOutcome(playLiveRun(heard).tip)?.absent ?? []).toEqual([]);
+    expect(findClusterResult(playLiveRun(heard).tip)?.absent ?? []).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-bu
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
+import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
 import { claimHolds } from '../../../src/teaching/scenarios/claim.js';
 import { expectationDeadline } from '../../../src/teaching/scenarios/expectation.js';
 import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops.js';
@@ -91,7 +91,7 @@ it('A recording states no outcomes, because it does not show which links work', 
   const { events } = run.atTime(0, run.endTimeOf(0)).world;
   let moment = run.at(0, 0);
   const outcomes = Array.from({ length: events }, () =>
-    findOutcome((moment = run.next(0, moment))),
+    findClusterResult((moment = run.next(0, moment))),
   );
   expect(new Set(outcomes)).toEqual(new Set([null]));
 });

@@ -3,7 +3,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { currentGreetingStep } from '../../store/state/current-episode.js';
-import { findOutcome } from '../../../teaching/episodes/outcome.js';
+import { findClusterResult } from '../../../teaching/episodes/cluster-result.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentPageMode } from '../../store/modes/page-modes.js';
 import type { Action, ActionName } from './action.js';
@@ -66,7 +66,7 @@ export function suggestedAction(state: AppState): SuggestedAction | null {
   const step = currentGreetingStep(state);
   if (step?.kind === 'question') return 'crashLeader';
   if (step !== null) return step.kind === 'answer' ? step.next : null;
-  if (findOutcome(state.moment)?.pending != null) return 'send';
+  if (findClusterResult(state.moment)?.pending != null) return 'send';
   if (world.servers.some(({ status }) => status === 'down')) return 'restart';
   return world.cuts.length > 0 ? 'heal' : null;
 }

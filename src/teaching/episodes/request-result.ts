@@ -14,7 +14,7 @@ import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 
 /** The result of a write, a read or a change of members. */
-export type RequestOutcome =
+export type RequestResult =
   | {
       readonly kind: 'committed';
       readonly leader: NodeId;
@@ -54,7 +54,7 @@ export type RequestOutcome =
  * Returns the result of the latest request, or null if something else has happened since. Also returns null while
  * automatic requests or random faults are on.
  */
-export function findRequestOutcome(moment: Moment): RequestOutcome | null {
+export function findRequestResult(moment: Moment): RequestResult | null {
   const { world } = moment;
   if (world.stream !== null || world.weather !== null) return null;
   const fact = findLastFact(moment, (one) => factTrait(one, 'episode') !== null)?.fact;
@@ -88,7 +88,7 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
   }
 }
 
-function readOutcome(moment: Moment, fact: ReadFact): RequestOutcome {
+function readOutcome(moment: Moment, fact: ReadFact): RequestResult {
   const key = keyReadBy(fact.command) ?? fact.command;
   const index = fact.kind === 'read-locally' ? fact.lastApplied : fact.readIndex;
   return {
@@ -154,7 +154,7 @@ function commitOutcome(
   moment: Moment,
   node: RaftNode,
   commit: FactOfKind<'committed'>,
-): RequestOutcome | null {
+): RequestResult | null {
   const { from, to } = commit;
   const { id: leader, log, leadership } = node;
   if (isReplicating(node) || leadership?.beyond?.catchUp !== undefined) return null;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
+import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
 import {
   crash,
   heal,
@@ -11,7 +11,7 @@ import {
   type Move,
 } from '../../support/short-runs.js';
 
-const outcomeOf = (...moves: Move[]) => findOutcome(playWithLeader(moves));
+const outcomeOf = (...moves: Move[]) => findClusterResult(playWithLeader(moves));
 
 describe('There is no outcome', () => {
   it.each<[string, Move[]]>([

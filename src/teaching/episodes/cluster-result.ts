@@ -70,7 +70,7 @@ export interface WorkingCluster {
 }
 
 /** The result of the last election, fault or repair. */
-export type Outcome = WorkingCluster &
+export type ClusterResult = WorkingCluster &
   (
     | {
         readonly kind: 'took-over';
@@ -113,7 +113,7 @@ const MAX_ENTRIES_SEARCHED = 50;
  * Returns the result of the last election, fault or repair. Returns null if the cluster is still waiting for something,
  * if there is nothing to report, if a safety property is broken, or in a recording.
  */
-export function findOutcome(moment: Moment): Outcome | null {
+export function findClusterResult(moment: Moment): ClusterResult | null {
   const { world, safety } = moment;
   const node = findLeader(world)?.node;
   if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
@@ -139,7 +139,7 @@ export function findOutcome(moment: Moment): Outcome | null {
 }
 
 /** Describes a leader that has logs to repair, although nothing has happened to the cluster. */
-function initialRepair(moment: Moment, leader: RaftNode): Outcome | null {
+function initialRepair(moment: Moment, leader: RaftNode): ClusterResult | null {
   if (!canKeepLeading(moment.world, leader)) return null;
   const cluster = describeCluster(moment, leader, moment.feed.last()?.event ?? 0);
   const behind = moment.world.servers
@@ -247,7 +247,7 @@ function findPendingWrite(moment: Moment, leader: RaftNode): UncommittedEarlierT
   return null;
 }
 
-function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outcome {
+function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): ClusterResult {
   const { commitIndex } = node;
   const inherited = countInheritedEntries(moment, node);
   const count = Math.min(inherited, countCommittedEntries(moment));
@@ -290,7 +290,7 @@ function continuedLeadership(
   moment: Moment,
   leader: RaftNode,
   cluster: WorkingCluster,
-): Outcome | null {
+): ClusterResult | null {
   const { log, commitIndex, currentTerm } = leader;
   const presentWhere = (holds: (node: RaftNode) => boolean) =>
     moment.world.servers
