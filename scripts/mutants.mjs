@@ -51,6 +51,10 @@ const AREAS = {
     mutate: ['src/core/history/majority-outlook.ts'],
     testFiles: ['tests/core/history/majority-outlook.test.ts'],
   },
+  outcomes: {
+    mutate: ['src/core/history/outcomes/*.ts'],
+    testFiles: ['tests/core/history/outcomes.test.ts'],
+  },
   requests: {
     mutate: ['src/core/history/client-calls.ts'],
     testFiles: ['tests/core/history/client-calls.test.ts'],

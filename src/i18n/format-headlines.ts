@@ -1,7 +1,5 @@
 import type { ClusterSituation } from '../teaching/explain/situations/situation-types.js';
-import type { CurrentLoss } from '../teaching/episodes/lost-election.js';
-import type { ClusterResult } from '../teaching/episodes/cluster-result.js';
-import type { RequestResult } from '../teaching/episodes/request-result.js';
+import type { EpisodeResult } from '../teaching/episodes/episode.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
 import type { EventSummary } from '../teaching/explain/event-summary.js';
 import type { Fact } from '../core/simulation/facts.js';
@@ -26,6 +24,7 @@ import type { shortStatePhrases, unacceptedRequestPhrase } from './describe/stat
 import type * as episodeNotes from './describe/episode-notes.js';
 import type { openQuestionPhrases, openQuestionReasons } from './describe/open-questions.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
+import type { lateWinPhrases } from './describe/election-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
@@ -74,7 +73,7 @@ type FullFactPhrase = PhrasesReturnedBy<
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase =
-  | PhrasesReturnedBy<typeof byOutcomeKind>
+  | PhrasesReturnedBy<typeof byOutcomeKind & { lateWin: typeof lateWinPhrases }>
   | ReturnType<typeof otherReadPhrase | typeof earlierReadPhrase>;
 export type OpenQuestionPhrase = PhrasesReturnedBy<{
   opening: typeof openQuestionPhrases;
@@ -136,12 +135,8 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 }
 
 /** Returns the headline phrases for an outcome: the title, then its reasons. */
-export function outcomeHeadlinePhrases(
-  outcome: ClusterResult | RequestResult | CurrentLoss,
-): readonly Phrase[] {
-  const choose = byOutcomeKind[outcome.kind] as (
-    outcome: ClusterResult | RequestResult | CurrentLoss,
-  ) => readonly Phrase[];
+export function outcomeHeadlinePhrases(outcome: EpisodeResult): readonly Phrase[] {
+  const choose = byOutcomeKind[outcome.kind] as (outcome: EpisodeResult) => readonly Phrase[];
   return choose(outcome);
 }
 

@@ -4,10 +4,14 @@ import type {
   WriteOutcome,
 } from '../core/history/outcomes/outcome-types.js';
 import type { StoryOutcome } from '../teaching/story/outcome-rows.js';
-import { lossReasonPhrase } from './describe/outcomes.js';
+import {
+  lateWinPhrases,
+  lossReasonPhrases,
+  splitCountPhrase,
+} from './describe/election-outcomes.js';
 import type { StoryWords } from './en/story.js';
 import { withoutFullStop, type StoryLine } from './format-story-event.js';
-import { formatPhrases, phrase, type PhraseTemplates } from './phrases.js';
+import { formatPhrases, type PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';
 
 /** More writes than this are counted instead of named. */
@@ -15,10 +19,7 @@ const MAX_NAMED_WRITES = 3;
 
 /** Says why an election was lost, in the headline's words. */
 export const formatLossReason = (loss: LostElection, facts: PhraseTemplates): string =>
-  formatPhrases(facts, [
-    lossReasonPhrase(loss),
-    ...(loss.absent.length > 0 ? [phrase('lost-without', loss)] : []),
-  ]);
+  formatPhrases(facts, lossReasonPhrases(loss));
 
 /** Formats the row of the Story tab for an outcome. The detail is its reason. */
 export function formatStoryOutcome(
@@ -28,14 +29,23 @@ export function formatStoryOutcome(
 ): StoryLine {
   switch (outcome.kind) {
     case 'lost-election': {
-      const { candidate, term, isPreVote } = outcome;
+      const { candidate, term, isPreVote, absent } = outcome;
+      const [ofPreVote, ofElection] =
+        absent.length > 0
+          ? [words.preVoteStalled, words.stalled]
+          : [words.preVoteFailed, words.notElected];
       return {
-        text: isPreVote ? words.preVoteFailed(candidate) : words.notElected(candidate, term),
+        text: isPreVote ? ofPreVote(candidate) : ofElection(candidate, term),
         detail: withoutFullStop(formatLossReason(outcome, facts)),
       };
     }
     case 'split-election':
-      return { text: words.split(outcome.term), detail: words.splitBetween(outcome.candidates) };
+      return {
+        text: words.split(outcome.term, outcome.absent),
+        detail: withoutFullStop(formatPhrases(facts, [splitCountPhrase(outcome)])),
+      };
+    case 'won-election':
+      return { text: withoutFullStop(formatPhrases(facts, lateWinPhrases(outcome))) };
     case 'log-repair': {
       const text = words.caughtUp(outcome.followers, outcome.leader);
       const detail = describeDeletions(outcome, lines, words);
@@ -44,7 +54,7 @@ export function formatStoryOutcome(
     case 'stuck-write':
       return {
         text: words.stuck(outcome.leader, nameWrites(outcome, words, facts)),
-        detail: words.noMajority,
+        detail: words.missingMajority[outcome.reason],
       };
     default:
       return {
@@ -55,7 +65,7 @@ export function formatStoryOutcome(
 }
 
 const nameWrites = (
-  { writes }: WriteOutcome,
+  { writes }: Pick<WriteOutcome, 'writes'>,
   words: StoryWords['outcomes'],
   { grammar }: PhraseTemplates,
 ): string =>

@@ -17,6 +17,7 @@ export const isolate = (...nodes: string[]): SimulationCommand => ({
   do: 'partition',
   groups: [nodes],
 });
+export const cutOneWay = (from: string, to: string): SimulationCommand => ({ do: 'cut', from, to });
 export const heal: SimulationCommand = { do: 'heal-all' };
 export const write = (value: number, to = 'leader'): SimulationCommand => ({
   do: 'request',

@@ -1,8 +1,7 @@
-import type { NodeId } from '../raft/node.js';
 import { hasQuorum, voterSetsOf } from '../raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../server/raft-server.js';
 import { rulesOf, type World } from '../simulation/world.js';
-import { canReplyTo, isMajorityOutOfReach } from './majority-outlook.js';
+import { isMajorityOutOfReach } from './majority-outlook.js';
 
 /**
  * Says whether a candidate could reach a majority:
@@ -26,14 +25,4 @@ export function nextCandidateReach(
   const replied = new Set([...node.candidacy.granted, ...node.candidacy.refused]);
   if (hasQuorum(voterSetsOf(node), [...replied], rulesOf(world))) return 'answered';
   return isMajorityOutOfReach(world, id) ? 'too-few' : 'connected';
-}
-
-/** The nodes that are down, frozen, or cut off from every candidate. */
-export function nodesAbsentFromElection(
-  world: World,
-  candidates: readonly NodeId[],
-): readonly NodeId[] {
-  return world.servers
-    .filter((server) => !candidates.some((candidate) => canReplyTo(world, server, candidate)))
-    .map(({ id }) => id);
 }

@@ -3,6 +3,7 @@ import type { NodeId, RaftNode } from '../raft/node.js';
 import { hasQuorum, nodesWithEntry, voterSetsOf } from '../raft/quorum.js';
 import type { Exchange } from '../simulation/exchange.js';
 import { mayBeUp, type RaftServer } from '../server/raft-server.js';
+import { nodesReachableFrom } from '../simulation/reachable-nodes.js';
 import { findServer, linkName, rulesOf, type World } from '../simulation/world.js';
 
 /**
@@ -54,6 +55,15 @@ export function majorityOutlookOf(
 
 export const isMajorityOutOfReach = (world: World, id: NodeId, goal?: LeaderGoal): boolean =>
   majorityOutlookOf(world, id, goal) === 'out-of-reach';
+
+/** Why a majority is out of reach: too few servers get the requests, or enough do but their replies are lost. */
+export type MissingMajority = 'no-majority' | 'no-replies';
+
+/** Says in which direction a server's majority is missing. */
+export function missingMajorityOf(world: World, node: RaftNode): MissingMajority {
+  const reached = nodesReachableFrom(world, node.id);
+  return hasQuorum(voterSetsOf(node), reached, rulesOf(world)) ? 'no-replies' : 'no-majority';
+}
 
 /** A real server that the page cannot reach may still be running, so it counts as able to reply. */
 export const canReplyTo = ({ cuts }: World, server: RaftServer, caller: NodeId): boolean =>

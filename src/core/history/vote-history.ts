@@ -4,11 +4,7 @@ import { PersistentList } from '../util/persistent-list.js';
 import type { Fact, FactOfKind } from '../simulation/facts.js';
 import { findServer, initialLeaderOf, type World } from '../simulation/world.js';
 import { hasVotedFor } from '../simulation/initial-leader.js';
-import {
-  nodesAbsentFromElection,
-  nextCandidateReach,
-  type CandidateReach,
-} from './election-reach.js';
+import { nextCandidateReach, type CandidateReach } from './election-reach.js';
 
 /** A voter's reply to a candidate. `granted` means given but not counted yet; it can still get lost. */
 export interface Ballot {
@@ -24,8 +20,6 @@ export interface TermVotes {
   readonly leader: NodeId | null;
   /** The nodes that were down at the last vote. Left out if there never were any. */
   readonly down?: readonly NodeId[];
-  /** The nodes that no candidate could reach. The list is updated while the term has a candidate and no leader. */
-  readonly absent?: readonly NodeId[];
   /** Whether each candidate could reach a majority. It is updated for as long as that server is a candidate. */
   readonly reach?: Readonly<Record<NodeId, CandidateReach>>;
   /** The voter sets that each candidate used. A candidate is omitted if all nodes are its voters. */
@@ -89,9 +83,7 @@ function withCurrentReach(termVotes: TermVotes, world: World): TermVotes {
     if (after !== undefined && after !== before)
       updated = { ...updated, reach: { ...updated.reach, [server.id]: after } };
   }
-  if (!inTerm.some(({ node }) => node.candidacy?.term === termVotes.term)) return updated;
-  const absent = nodesAbsentFromElection(world, Object.keys(updated.reach ?? {}));
-  return absent.join() === (termVotes.absent ?? []).join() ? updated : { ...updated, absent };
+  return updated;
 }
 
 function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {
@@ -220,4 +212,11 @@ function updateTermVotes(
   const changed = change({ term, ballots: [], leader: null });
   if (position === votes.length) return votes.append(changed);
   return PersistentList.of([...votes.slice(1, position), changed, ...votes.slice(position + 1)]);
+}
+
+/** The number of these votes for each candidate. */
+export function countBallotsByCandidate(ballots: readonly Ballot[]): ReadonlyMap<NodeId, number> {
+  const counts = new Map<NodeId, number>();
+  for (const { candidate } of ballots) counts.set(candidate, (counts.get(candidate) ?? 0) + 1);
+  return counts;
 }

@@ -20,20 +20,6 @@ export const basicSituationPhrases = {
     phrase('no-connected-majority', situation),
     phrase('waits-for-links'),
   ],
-  split: (situation: SituationOf<'split'>) => {
-    const [only = ''] = situation.candidates;
-    const { without } = situation;
-    const title = without
-      ? phrase('split-without', { ...situation, without })
-      : phrase('split', situation);
-    return situation.candidates.length === 1
-      ? [phrase('no-winner', situation), phrase('one-left', { ...situation, candidate: only })]
-      : [
-          title,
-          ...(situation.selfVoters.length > 1 ? [phrase('votes-split', situation)] : []),
-          phrase('next-timer'),
-        ];
-  },
   campaign: (situation: SituationOf<'campaign'>) => {
     const values = { ...situation, count: situation.candidates.length };
     return [phrase('campaign', values), phrase('needs', values)];

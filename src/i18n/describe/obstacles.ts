@@ -22,8 +22,17 @@ export function obstaclePhrases(obstacle: Obstacle | null) {
     ...causeIfAny('cause-frozen', obstacle.frozen),
   ];
   if (obstacle.kind === 'minority') {
-    const causes = joinCauses([...stopped, ...causeIfAny('cause-cut-off', obstacle.cutOff)]);
-    return [phrase('in-minority', { node: obstacle.node, causes })];
+    const { node, reason, cutOff, unreached, unheard, preventsElection } = obstacle;
+    if (reason === 'no-replies')
+      return [
+        phrase('hears-minority', { node, unheard, count: unheard.length }),
+        ...(preventsElection ? [phrase('heartbeats-prevent-election', { leader: node })] : []),
+      ];
+    const links =
+      unreached.length > 0
+        ? causeIfAny('cause-unreached', [...cutOff, ...unreached].toSorted())
+        : causeIfAny('cause-cut-off', cutOff);
+    return [phrase('in-minority', { node, causes: joinCauses([...stopped, ...links]) })];
   }
   const causes = joinCauses([...stopped, ...(obstacle.hasCuts ? [phrase('cause-links')] : [])]);
   return [phrase('all-in-minority', { causes })];

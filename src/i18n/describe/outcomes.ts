@@ -1,7 +1,8 @@
-import type { LostElection } from '../../core/history/outcomes/outcome-types.js';
+import type { SplitElection } from '../../core/history/outcomes/outcome-types.js';
 import type { CurrentLoss } from '../../teaching/episodes/lost-election.js';
 import type { ClusterResult } from '../../teaching/episodes/cluster-result.js';
 import { phrase } from '../phrases.js';
+import { lossReasonPhrases, splitPhrases } from './election-outcomes.js';
 import { withShortCommand } from './phrase-parts.js';
 import { firstEntryPlaceholderValues } from './side-effects.js';
 
@@ -63,12 +64,6 @@ function takeoverTitle(outcome: ResultOf<'took-over'>) {
   return phrase(count === 0 ? 'new-leader' : 'committed-kept', { who, leader, term });
 }
 
-/** Says why an election was lost. Every view gives this reason. */
-export function lossReasonPhrase({ candidate, term, reason, refusals }: LostElection) {
-  const values = { candidate, term, voters: refusals.map(({ voter }) => voter).toSorted() };
-  return phrase(`lost-${reason}`, values);
-}
-
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
 export const outcomePhrases = {
   'took-over': (outcome: ResultOf<'took-over'>) => {
@@ -91,14 +86,15 @@ export const outcomePhrases = {
   },
   'lost-election': (loss: CurrentLoss) => {
     const { candidate, term, leader, isPreVote } = loss;
+    const ofPreVote = loss.absent.length > 0 ? 'pre-vote-stalled' : 'pre-vote-failed';
     return [
       leader === null || isPreVote
-        ? phrase(isPreVote ? 'pre-vote-failed' : 'not-elected', { candidate, term })
+        ? phrase(isPreVote ? ofPreVote : 'not-elected', { candidate, term })
         : phrase('another-leads', { candidate, term, leader }),
-      lossReasonPhrase(loss),
-      ...(loss.absent.length > 0 ? [phrase('lost-without', loss)] : []),
+      ...lossReasonPhrases(loss),
     ];
   },
+  'split-election': (split: SplitElection) => [...splitPhrases(split), phrase('next-timer')],
   repairing: (outcome: ResultOf<'repairing'>) => [
     phrase('leads-differing-logs', outcome),
     phrase('brings-up-to-date', outcome),

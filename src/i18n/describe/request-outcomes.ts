@@ -40,10 +40,10 @@ export const requestOutcomePhrases = {
         : phrase('majority-is-now', { leader, count, needed: outcome.majority }),
     ];
   },
-  blocked: ({ leader, command, index, key }: ResultOf<'blocked'>) => [
+  blocked: ({ leader, command, index, key, reason }: ResultOf<'blocked'>) => [
     key === null
       ? phrase('write-blocked', { leader, index, command: commandInSentence(command) })
       : phrase('read-blocked', withReadCommand({ leader, key })),
-    phrase('majority-out-of-reach', { leader }),
+    phrase(reason === 'no-replies' ? 'replies-are-lost' : 'majority-out-of-reach', { leader }),
   ],
 };

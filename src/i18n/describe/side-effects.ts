@@ -1,4 +1,4 @@
-import type { IndexedEntry } from '../../teaching/episodes/missing-writes.js';
+import type { IndexedEntry } from '../../teaching/episodes/cluster-result.js';
 import type { Deletion, SideEffect } from '../../teaching/episodes/side-effects.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
@@ -55,7 +55,7 @@ export function sideEffectPhrases(effect: SideEffect) {
     case 'retry-skipped':
       return [phrase('retry-was-skipped', withShortCommand(effect))];
     case 'stepped-down':
-      if (effect.cause === null) return [phrase('has-stepped-down', effect)];
+      if (effect.cause === 'removed') return [phrase('has-stepped-down', effect)];
       return [phrase(effect.cause === 'higher-term' ? 'gave-way' : 'heard-too-few', effect)];
     case 'deleted':
       return deletionPhrases(effect.deletions);
@@ -67,7 +67,12 @@ export function sideEffectPhrases(effect: SideEffect) {
     case 'client-gave-up':
       return [phrase('has-given-up', withShortCommand(effect))];
     case 'no-majority':
-      return [phrase('campaigns-in-vain', effect)];
+      return [
+        phrase(
+          effect.reason === 'no-replies' ? 'campaigns-unanswered' : 'campaigns-in-vain',
+          effect,
+        ),
+      ];
     case 'searching':
       return [phrase('searches-backwards', effect)];
     case 'caught-up':

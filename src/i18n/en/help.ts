@@ -176,7 +176,7 @@ export const enHelp = {
         crash: 'crashes',
         restart: 'restarts',
         refusal: 'refuses a vote, or rejects AppendEntries',
-        defeat: 'an election fails, or a write is stuck or lost',
+        defeat: 'a candidate cannot win, or a write is stuck or lost',
       },
       negativeReply: 'a reply that says no',
     },

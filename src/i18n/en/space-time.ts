@@ -51,6 +51,8 @@ export const enSpaceTime = {
     defeat: {
       split: 'splits the vote',
       'no-majority': 'cannot reach a majority',
+      'no-replies': 'gets too few replies',
+      'too-few-for-now': 'lacks votes for now',
       'too-few-votes': 'gets too few votes',
     },
     'stuck-write': (first: string, count: number) =>

@@ -42,11 +42,16 @@ export const enStory = {
   outcomes: {
     notElected: (id: string, term: number) => `${id} has not won term ${term}`,
     preVoteFailed: (id: string) => `${id}’s pre-vote fails`,
-    split: (term: number) => `Term ${term} has a split vote`,
-    splitBetween: (ids: readonly string[]) => `the votes are divided between ${formatList(ids)}`,
+    stalled: (id: string, term: number) => `${id} cannot win term ${term} for now`,
+    preVoteStalled: (id: string) => `${id}’s pre-vote has no majority for now`,
+    split: (term: number, absent: readonly string[]) =>
+      `Term ${term} has a split vote${absent.length > 0 ? ` without ${formatList(absent)}` : ''}`,
     writes: (count: number) => `${count} writes`,
     stuck: (id: string, writes: string) => `${id} cannot commit ${writes} for now`,
-    noMajority: 'it cannot reach a majority',
+    missingMajority: {
+      'no-majority': 'it cannot reach a majority',
+      'no-replies': 'its requests arrive, but too few replies get back',
+    },
     lost: (writes: string, count: number) => `${writes} ${count === 1 ? 'is' : 'are'} lost`,
     overruled: (id: string) => `${id} has committed a conflicting entry`,
     caughtUp: (ids: readonly string[], leader: string) =>

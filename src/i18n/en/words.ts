@@ -211,8 +211,8 @@ export const en = {
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
-    rivals: (able: string | null) =>
-      `${able === null ? 'No leader' : `Only ${able}`} can commit new writes.`,
+    rivals: (able: string | null, count: number) =>
+      `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>
       `${node} waits for ${leader}’s entries before it takes over.`,
     logTooOld: (node: string) => `${node}’s log is too far behind to win.`,

@@ -167,7 +167,7 @@ export const zhHelp: HelpWords = {
         crash: '宕机',
         restart: '重启',
         refusal: '拒绝投票，或拒绝 AppendEntries',
-        defeat: '选举失败，或写请求受阻、丢失',
+        defeat: '候选人无法当选，或写请求受阻、丢失',
       },
       negativeReply: '表示拒绝的应答',
     },

@@ -48,7 +48,13 @@ export const zhSpaceTime: SpaceTimeWords = {
       'not-a-voter': () => '拒绝投票',
     },
     rejection: { 'stale-term': '拒绝：任期已过期', mismatch: '拒绝：日志不匹配' },
-    defeat: { split: '选票分裂', 'no-majority': '联系不上多数派', 'too-few-votes': '选票不够' },
+    defeat: {
+      split: '选票分裂',
+      'no-majority': '联系不上多数派',
+      'no-replies': '收到的应答太少',
+      'too-few-for-now': '选票暂时不够',
+      'too-few-votes': '选票不够',
+    },
     'stuck-write': (first, count) =>
       `缺少多数派，无法提交 ${count === 1 ? first : `${count} 个写请求`}`,
     'lost-write': (first, count) => (count === 1 ? `使 ${first} 丢失` : `使 ${count} 个写请求丢失`),

@@ -36,11 +36,16 @@ export const zhStory: StoryWords = {
   outcomes: {
     notElected: (id, term) => `${id} 未能在任期 ${term} 当选`,
     preVoteFailed: (id) => `${id} 的预投票未通过`,
-    split: (term) => `任期 ${term} 选票分裂`,
-    splitBetween: (ids) => `选票分散给了 ${ids.join('、')}`,
+    stalled: (id, term) => `${id} 暂时无法在任期 ${term} 当选`,
+    preVoteStalled: (id) => `${id} 的预投票暂时未过半数`,
+    split: (term, absent) =>
+      `${absent.length > 0 ? `缺少 ${absent.join('、')}，` : ''}任期 ${term} 选票分裂`,
     writes: (count) => `${count} 个写请求`,
     stuck: (id, writes) => `${id} 暂时无法提交 ${writes}`,
-    noMajority: '它联系不上多数派',
+    missingMajority: {
+      'no-majority': '它联系不上多数派',
+      'no-replies': '它的请求能送达，但收到的应答太少',
+    },
     lost: (writes) => `已丢失 ${writes}`,
     overruled: (id) => `${id} 已提交与之冲突的条目`,
     caughtUp: (ids, leader) => `${ids.join('、')} 已跟上 ${leader}`,

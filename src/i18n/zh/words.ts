@@ -200,7 +200,8 @@ export const zh: Words = {
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
-    rivals: (able) => `${able === null ? '没有领导者' : `只有 ${able} `}能提交新的写入。`,
+    rivals: (able, count) =>
+      `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,
     logTooOld: (node) => `${node} 的日志不够新，无法当选。`,
     label: '正在发生的事',

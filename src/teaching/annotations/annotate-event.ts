@@ -54,7 +54,7 @@ export function annotateEvent(before: World, moment: Moment): RunEvent | null {
   if (fact === undefined) return null;
   const change = { before, after, exchange: findReceivedExchange(before, after) };
   const annotations = [
-    ...reasonAnnotations(fact, change),
+    ...reasonAnnotations(fact, change, moment),
     ...after.event.facts.flatMap((item) => effectAnnotations(item, change, moment)),
     ...contradictions,
   ];
@@ -100,21 +100,25 @@ export const updatesVoteCount = (fact: Fact): boolean =>
   fact.kind === 'pre-vote-counted' || (fact.kind === 'vote-counted' && !fact.again);
 
 /** Returns the annotations that explain why the event's main fact happened. */
-function reasonAnnotations(fact: Fact, change: WorldsAroundEvent): readonly Annotation[] {
+function reasonAnnotations(
+  fact: Fact,
+  change: WorldsAroundEvent,
+  moment: Moment,
+): readonly Annotation[] {
   const { after, exchange } = change;
   switch (fact.kind) {
     case 'election-started':
     case 'pre-vote-started':
     case 'vote-counted':
     case 'pre-vote-counted':
-      return ongoingElectionTallies(after, fact.node);
+      return ongoingElectionTallies(moment, fact.node);
     case 'became-leader':
       return winningTally(fact, change);
     case 'vote-granted':
     case 'vote-refused':
     case 'pre-vote-granted':
     case 'pre-vote-refused':
-      return [...voteDecisionAnnotations(fact, change), ...ongoingElectionTallies(after, null)];
+      return [...voteDecisionAnnotations(fact, change), ...ongoingElectionTallies(moment, null)];
     case 'term-adopted': {
       if (exchange === null) return [];
       const { from, to } = exchange;

@@ -1,9 +1,10 @@
+import type { Moment } from '../../core/history/moment.js';
 import { nodesConfirmingRead } from '../../core/raft/follower-contact.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { isPreCandidate, termAt, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
+import { findCurrentSplit } from '../explain/current-split.js';
 import type {
   CompareAnnotation,
   LogEnd,
@@ -97,13 +98,13 @@ export function tallyOf(
 
 /** Returns the vote tally of `candidate`, or the tallies of all candidates if the vote is split. */
 export function ongoingElectionTallies(
-  world: World,
+  moment: Moment,
   candidate: NodeId | null,
 ): readonly TallyAnnotation[] {
-  const situation = classifySituation(world);
-  const split = situation.kind === 'split' ? situation.candidates : [];
-  return world.servers.flatMap(({ id, node }) => {
-    if (split.includes(id)) return tallyOf(node, 'split');
+  const split = findCurrentSplit(moment);
+  return moment.world.servers.flatMap(({ id, node }) => {
+    if (split?.candidates.includes(id) && node.candidacy?.term === split.term)
+      return tallyOf(node, 'split');
     return id === candidate ? tallyOf(node, 'open') : [];
   });
 }

@@ -4,6 +4,7 @@ import {
   hasFixedMembers,
   lastLogTerm,
   termAt,
+  type Entry,
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
@@ -26,9 +27,12 @@ import {
   isConnectedToMajority,
   nodesConnectedTo,
 } from '../../core/simulation/reachable-nodes.js';
-import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+
+export interface IndexedEntry extends Entry {
+  readonly index: number;
+}
 
 /** The uncommitted writes from earlier terms that this leader does not have. */
 export interface DroppedWrites {
@@ -220,11 +224,15 @@ const countCommittedEntries = (moment: Moment) =>
 
 function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | null {
   const { world } = moment;
-  const after = {
-    index: countCommittedEntries(moment),
-    term: lastCommittedEntry(moment).entry?.term ?? 0,
-  };
-  const writes = findWritesMissingFromLeader(moment, leader, after);
+  const committed = lastCommittedEntry(moment);
+  // A write is left out if it conflicts with an entry that is committed, although no server knows that yet.
+  const writes = moment.outcomes.writes
+    .filter(({ index, term }) => index > committed.index && term >= (committed.entry?.term ?? 0))
+    .filter(
+      ({ index, term }) =>
+        term < leader.currentTerm && !(leader.log.has(index) && leader.log.at(index).term === term),
+    )
+    .map(({ index, term, command }) => ({ index, term, command }));
   if (writes.length === 0) return null;
   const hasAll = (id: NodeId): boolean =>
     writes.every((write) => holdersOf(world, write.index, write).includes(id));

@@ -1,15 +1,9 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
-import { isSplitVote } from '../../core/history/split-vote.js';
+import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
-import {
-  findLeader,
-  findServer,
-  linkName,
-  rulesOf,
-  type World,
-} from '../../core/simulation/world.js';
+import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
@@ -109,17 +103,14 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
  * That includes a rival whose timer will run out before the request for its vote arrives.
  */
 export function findTieBreak(moment: Moment): ElectionCause | null {
-  const { world, votes } = moment;
+  const { world } = moment;
   const [min, max] = world.settings.electionTimeout;
   if (moment.isObserved || max - min <= world.settings.latency[1]) return null;
   const latest = findLastFact(moment, startsElection)?.fact;
   if (latest === undefined || !startsElection(latest) || !followsCorrectRules(moment)) return null;
   const { node } = latest;
   const term = latest.term - 1;
-  const split = votes.slice(Math.max(1, votes.length - 1)).find((one) => one.term === term);
-  const { length: nodes } = world.servers;
-  if (split === undefined || !isSplitVote(split, nodes, rulesOf(world).majority(nodes)))
-    return null;
+  if (findSplitOfTerm(moment, term) === null) return null;
   if (hasRivalAboutToTimeOut(world, node)) return null;
   // A forced timeout is reported just before the election that it starts, so the search meets that election first.
   let isAfterSplit = true;

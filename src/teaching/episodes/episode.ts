@@ -6,8 +6,14 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import type {
+  RunOutcome,
+  SplitElection,
+  WonElection,
+} from '../../core/history/outcomes/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
+import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import {
   areCommitsSafe,
@@ -28,12 +34,7 @@ import {
 } from './election-cause.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type CurrentLoss } from './lost-election.js';
-import {
-  canAnyServerLead,
-  findOpenQuestion,
-  showsSplitVote,
-  type OpenQuestion,
-} from './open-question.js';
+import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
 import { findClusterResult, type ClusterResult } from './cluster-result.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { findNoOpCommitter, findRequestResult, type RequestResult } from './request-result.js';
@@ -47,8 +48,10 @@ import type { InitialDisks } from '../../core/history/placeholder-command.js';
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
 
+export type EpisodeResult = ClusterResult | RequestResult | CurrentLoss | SplitElection;
+
 export type ClosedEpisode =
-  | { readonly phase: 'decided'; readonly outcome: ClusterResult | RequestResult | CurrentLoss }
+  | { readonly phase: 'decided'; readonly outcome: EpisodeResult }
   /** Nothing has happened yet, or nothing can progress. */
   | {
       readonly phase: 'waiting';
@@ -65,6 +68,10 @@ export interface EpisodeReport {
    * If a commit caused that effect, the commit is listed first.
    */
   readonly sideEffects: readonly SideEffect[];
+  /** The run's newest outcome, if it followed the action and is not the episode's own. It takes the title. */
+  readonly news: SideEffect | null;
+  /** The leader's win, if it is the latest news and had seemed impossible. */
+  readonly lateWin: WonElection | null;
   /** The results of recent reads that the title does not give, oldest first. */
   readonly reads: readonly RecentRead[];
   /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
@@ -90,7 +97,10 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   // Keep earlier side effects after a random fault. Such faults are too frequent to clear the headline's second line
   // each time.
   const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
-  const effects = findSideEffects(before, since);
+  const effects = [...findSideEffects(before, since)];
+  const newest = findNewestOutcome(before, action);
+  const news =
+    effects.find((one) => tellsOutcome(one, newest) && !statesEffect(episode, one)) ?? null;
   // `searching` is the only effect described in the present tense, so drop it once its node no longer leads.
   const sideEffects = findUnstatedEffects(moment, effects, episode).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
@@ -101,7 +111,9 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   return {
     episode,
     action,
-    sideEffects,
+    sideEffects: sideEffects.filter((one) => one.kind !== news?.kind),
+    news,
+    lateWin: newest?.kind === 'won-election' && newest.regained.length > 0 ? newest : null,
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
     initialDisks: moment.initialDisks,
@@ -112,6 +124,23 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
         : null,
     disagreement: findLatestClientDisagreement(before),
   };
+}
+
+/** Returns the newest outcome that followed the action. A candidate's repeated failure is none. */
+function findNewestOutcome(
+  { outcomes, world }: Moment,
+  action: LatestAction | null,
+): RunOutcome | null {
+  for (const outcome of outcomesSince(outcomes, action?.event ?? 0))
+    if (outcome.event <= world.events && !(outcome.kind === 'lost-election' && outcome.isRepeat))
+      return outcome;
+  return null;
+}
+
+function tellsOutcome({ kind, node }: SideEffect, outcome: RunOutcome | null): boolean {
+  if (outcome?.kind === 'log-repair') return kind === 'deleted' || kind === 'caught-up';
+  if (outcome?.kind === 'step-down') return kind === 'stepped-down' && node === outcome.leader;
+  return outcome?.kind === 'lost-election' && kind === 'no-majority' && node === outcome.candidate;
 }
 
 /** Returns the results of recent reads, except for the result that is the episode's outcome. */
@@ -194,9 +223,7 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
   return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(conclusion.kind);
 }
 
-export const conclusionOf = (
-  episode: ClosedEpisode,
-): ClusterResult | RequestResult | CurrentLoss | ClusterSituation =>
+export const conclusionOf = (episode: ClosedEpisode): EpisodeResult | ClusterSituation =>
   episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**
@@ -220,7 +247,7 @@ function shownOpening(moment: Moment): OpenQuestion | null {
   // If no setting explains a series of failed elections, each split vote is still told.
   const isBadLuck =
     opening?.kind === 'failing-elections' && findSettingCausingElections(moment) === null;
-  return isBadLuck && showsSplitVote(moment) ? null : opening;
+  return isBadLuck && findCurrentSplit(moment) ? null : opening;
 }
 
 /**
@@ -242,6 +269,7 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
   const outcome =
     findRefusedCandidate(moment) ??
     findRequestResult(moment) ??
+    findCurrentSplit(moment) ??
     (isCausedByNonMembers(situation) ? null : findClusterResult(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
 }
@@ -271,7 +299,7 @@ export function findConcludingEvent(moment: Moment): number {
     );
   if ('event' in conclusion) return conclusion.event;
   if (conclusion.kind === 'steady') return lastEventWith(({ kind }) => kind === 'became-leader');
-  if (['campaign', 'asking', 'split', 'lost-election'].includes(conclusion.kind))
+  if (['campaign', 'asking'].includes(conclusion.kind))
     return lastEventWith((fact) => startsElection(fact) || isRefusedVote(fact));
   return lastEventWith((fact) => factTrait(fact, 'episode') !== null);
 }

@@ -1,10 +1,11 @@
-import { isRefusedVote } from '../../core/history/news.js';
+import type { Moment } from '../../core/history/moment.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
+import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import {
   canKeepLeading,
@@ -67,7 +68,7 @@ export const canAnyServerLead = (world: World): boolean =>
  * Returns the question that the headline asks about an ongoing election, write or the like. Returns null if the result
  * is already known, or if nothing can progress.
  */
-export function findOpenQuestion(run: WorldWithFacts): OpenQuestion | null {
+export function findOpenQuestion(run: Moment): OpenQuestion | null {
   const { world } = run;
   if (world.weather !== null) return { kind: 'random-faults' };
   const situation = classifySituation(world);
@@ -84,7 +85,7 @@ export function findOpenQuestion(run: WorldWithFacts): OpenQuestion | null {
     : opening;
 }
 
-function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): OpenQuestion | null {
+function undecidedElection(run: Moment, situation: ClusterSituation): OpenQuestion | null {
   const attempts = new Map<NodeId, number>();
   for (const { fact } of recentFacts(run)) {
     if (fact.kind === 'transfer-started' && attempts.size === 0)
@@ -97,13 +98,7 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
   if (situation.kind === 'handing-over')
     return { kind: 'handover', leader: situation.node, to: situation.to };
   if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
-  return showsSplitVote(run) ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
-}
-
-/** True once a vote has been refused in a split vote, which can be certain before the diagram shows any refusal. */
-export function showsSplitVote(run: WorldWithFacts): boolean {
-  const situation = classifySituation(run.world);
-  return situation.kind === 'split' && hasRefusedVote(run, situation.term);
+  return findCurrentSplit(run) ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
 }
 
 function outdatedLeaderOpening(world: World): OpenQuestion | null {
@@ -117,9 +112,6 @@ function outdatedLeaderOpening(world: World): OpenQuestion | null {
     ? null
     : { kind: 'outdated-leader', leader: leader.id, node: ahead.id, term: ahead.currentTerm };
 }
-
-const hasRefusedVote = (run: WorldWithFacts, term: number): boolean =>
-  findLastFact(run, (fact) => isRefusedVote(fact) && fact.term === term) !== null;
 
 function requestOpening(run: WorldWithFacts, node: RaftNode): OpenQuestion | null {
   const { id: leader, log, commitIndex, leadership } = node;

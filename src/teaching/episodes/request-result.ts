@@ -9,7 +9,11 @@ import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import { doRequestsOverlap, isReplicating } from '../explain/leader-log.js';
 import { findLastFact } from '../explain/recent-facts.js';
-import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
+import {
+  isMajorityOutOfReach,
+  missingMajorityOf,
+  type MissingMajority,
+} from '../../core/history/majority-outlook.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 
@@ -48,6 +52,7 @@ export type RequestResult =
       readonly command: string;
       readonly index: number;
       readonly key: string | null;
+      readonly reason: MissingMajority;
     };
 
 /**
@@ -65,18 +70,18 @@ export function findRequestResult(moment: Moment): RequestResult | null {
     case 'entry-stored':
     case 'read-taken':
     case 'read-waits': {
-      const isByClient = fact.rule !== 'no-op' && fact.rule !== 'members';
-      const goal = fact.kind === 'entry-stored' ? fact : node.leadership.beyond?.reads.at(-1);
-      const isBlocked = isByClient && isMajorityOutOfReach(world, node.id, goal);
-      return isBlocked
-        ? {
-            kind: 'blocked',
-            leader: node.id,
-            command: fact.command,
-            index: node.log.length,
-            key: keyReadBy(fact.command),
-          }
-        : null;
+      const { command } = fact;
+      const reason = findMissingMajority(moment, node, fact);
+      return (
+        reason && {
+          kind: 'blocked',
+          leader: node.id,
+          command,
+          index: node.log.length,
+          key: keyReadBy(command),
+          reason,
+        }
+      );
     }
     case 'read-confirmed':
     case 'read-by-lease':
@@ -86,6 +91,21 @@ export function findRequestResult(moment: Moment): RequestResult | null {
     default:
       return null;
   }
+}
+
+/** Says why a request is stuck, if it is. The run's outcomes follow writes, but not reads. */
+function findMissingMajority(
+  { world, outcomes }: Moment,
+  leader: RaftNode,
+  fact: FactOfKind<'entry-stored' | 'read-taken' | 'read-waits'>,
+): MissingMajority | null {
+  if (fact.kind === 'entry-stored' && keyReadBy(fact.command) === null)
+    return (
+      outcomes.writes.find(({ index, term }) => index === fact.index && term === fact.term)
+        ?.stuckBy ?? null
+    );
+  const goal = fact.kind === 'entry-stored' ? fact : leader.leadership?.beyond?.reads.at(-1);
+  return isMajorityOutOfReach(world, leader.id, goal) ? missingMajorityOf(world, leader) : null;
 }
 
 function readOutcome(moment: Moment, fact: ReadFact): RequestResult {

@@ -3,7 +3,13 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import { startsElection } from '../../core/history/news.js';
 import { crashedNodeOf, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
-import { outcomesSince, repairsSince } from '../../core/history/outcomes/run-outcomes.js';
+import { missingMajorityOf, type MissingMajority } from '../../core/history/majority-outlook.js';
+import type { RunOutcome, StepDown } from '../../core/history/outcomes/outcome-types.js';
+import {
+  lacksMajority,
+  outcomesSince,
+  repairsSince,
+} from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
@@ -11,7 +17,7 @@ import { findLeader, findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isClientTimeout } from './client-disagreement.js';
-import { findWritesMissingFromLeader, type IndexedEntry } from './missing-writes.js';
+import type { IndexedEntry } from './cluster-result.js';
 import { hasWholeLog, isClientEntry } from '../explain/leader-log.js';
 import { isAction, recentFacts } from '../explain/recent-facts.js';
 
@@ -23,7 +29,7 @@ export type SideEffect = { readonly node: NodeId } & (
       readonly index: number;
       readonly command: string;
     }
-  | { readonly kind: 'stepped-down'; readonly cause: 'higher-term' | 'no-contact' | null }
+  | { readonly kind: 'stepped-down'; readonly cause: StepDown['reason'] }
   /** One or more servers have deleted entries in the same repair. */
   | { readonly kind: 'deleted'; readonly deletions: readonly Deletion[] }
   /** A leader's first commit determines which writes from earlier terms are committed or lost. */
@@ -34,8 +40,8 @@ export type SideEffect = { readonly node: NodeId } & (
     }
   | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
-  /** A candidate has lost its election, because it cannot reach a majority. */
-  | { readonly kind: 'no-majority' }
+  /** A candidate cannot win while its majority is missing. */
+  | { readonly kind: 'no-majority'; readonly reason: MissingMajority }
   | { readonly kind: 'caught-up'; readonly nodes: readonly NodeId[] }
 );
 
@@ -75,20 +81,22 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
   }
 }
 
-/** Lists the candidates that lost in an event for lack of a majority, and that still lack it. */
-function candidatesWithoutMajority(
-  { outcomes, world }: Moment,
-  event: number,
-): readonly SideEffect[] {
-  return [...outcomesSince(outcomes, event - 1)].flatMap((outcome) =>
-    outcome.event === event &&
-    outcome.kind === 'lost-election' &&
-    outcome.reason === 'no-majority' &&
-    findServer(world, outcome.candidate)?.status === 'up' &&
-    !isConnectedToMajority(world, outcome.candidate)
-      ? { kind: 'no-majority', node: outcome.candidate }
-      : [],
-  );
+const outcomesIn = ({ outcomes }: Moment, event: number): readonly RunOutcome[] =>
+  [...outcomesSince(outcomes, event - 1)].filter((outcome) => outcome.event === event);
+
+/** Lists the candidates that an event left without a majority, and that still lack it for the same reason. */
+function candidatesWithoutMajority(moment: Moment, event: number): readonly SideEffect[] {
+  const { world } = moment;
+  return outcomesIn(moment, event).flatMap((outcome) => {
+    if (outcome.kind !== 'lost-election' || !lacksMajority(outcome)) return [];
+    const { candidate: node, reason } = outcome;
+    const server = findServer(world, node);
+    const stillHolds =
+      server?.status === 'up' &&
+      !isConnectedToMajority(world, node) &&
+      missingMajorityOf(world, server.node) === reason;
+    return stillHolds ? { kind: 'no-majority', node, reason } : [];
+  });
 }
 
 const isBefore = (moment: Moment, timed: TimedFact, action: TimedFact): boolean =>
@@ -101,7 +109,11 @@ function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readon
   const { fact } = timed;
   if (node.leadership !== null) return effectsAtLeader(moment, timed, node);
   if (factTrait(fact, 'story') === 'step-down' && node.candidacy === null)
-    return [{ kind: 'stepped-down', node: node.id, cause: stepDownCauseOf(fact) }];
+    return outcomesIn(moment, timed.event).flatMap((outcome) =>
+      outcome.kind === 'step-down'
+        ? { kind: 'stepped-down', node: outcome.leader, cause: outcome.reason }
+        : [],
+    );
   if (fact.kind === 'entries-deleted') {
     const deletions = findDeletionsOfRepair(moment, fact, timed.event).flatMap((one) =>
       deletionOf(moment, one),
@@ -110,11 +122,6 @@ function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readon
   }
   const nodes = storesEntries(fact) ? findFollowersRepairedIn(moment, timed.event) : [];
   return nodes.length === 0 ? [] : [{ kind: 'caught-up', node: node.id, nodes }];
-}
-
-function stepDownCauseOf(fact: Fact): 'higher-term' | 'no-contact' | null {
-  if (fact.kind === 'term-adopted') return 'higher-term';
-  return fact.kind === 'stepped-down' && fact.rule === 'check-quorum' ? 'no-contact' : null;
 }
 
 function effectsAtLeader(
@@ -129,8 +136,13 @@ function effectsAtLeader(
       return fact.term === term ? [{ kind: 'won', node, term, hasLaterTerm }] : [];
     }
     case 'committed': {
-      const atFirstCommit = olderWritesOf(moment, fact, leader);
-      return atFirstCommit.length > 0 ? atFirstCommit : writesLostIn(moment, event);
+      const committed = olderWritesCommittedBy(moment, fact, leader);
+      const lost = outcomesIn(moment, event).flatMap((one) =>
+        one.kind === 'lost-write' ? one.writes : [],
+      );
+      return committed.length + lost.length > 0
+        ? [{ kind: 'older-writes', node, committed, lost }]
+        : [];
     }
     case 'duplicate-skipped':
       return fact.first === null
@@ -163,11 +175,12 @@ function commitOf(
   return [];
 }
 
-function olderWritesOf(
+/** Lists the clients' entries from earlier terms that a leader's first commit includes. */
+function olderWritesCommittedBy(
   moment: Moment,
-  { node, from, to }: FactOfKind<'committed'>,
+  { from, to }: FactOfKind<'committed'>,
   leader: RaftNode,
-): readonly SideEffect[] {
+): readonly IndexedEntry[] {
   const marked = moment.safety.committed;
   const termAt = (index: number): number => (index > 0 ? marked.at(index).entry.term : 0);
   const { currentTerm } = leader;
@@ -175,23 +188,11 @@ function olderWritesOf(
   if (termAt(to) !== currentTerm) return [];
   let known = to;
   while (known > 0 && marked.at(known).term === currentTerm) known--;
-  const committed = marked
+  return marked
     .slice(known + 1, to)
     .map(({ entry }, i) => ({ ...entry, index: known + 1 + i }))
     .filter((entry) => entry.term < currentTerm && isClientEntry(entry));
-  const lost = findWritesMissingFromLeader(moment, leader, { index: known, term: termAt(known) });
-  return committed.length + lost.length > 0
-    ? [{ kind: 'older-writes', node, committed, lost }]
-    : [];
 }
-
-/** A write that an outdated leader stores after a later leader's first commit is lost at the next commit. */
-const writesLostIn = ({ outcomes }: Moment, event: number): readonly SideEffect[] =>
-  [...outcomesSince(outcomes, event - 1)].flatMap((outcome) =>
-    outcome.kind === 'lost-write' && outcome.event === event
-      ? { kind: 'older-writes', node: outcome.leader, committed: [], lost: outcome.writes }
-      : [],
-  );
 
 /** Returns a deletion together with the others of the same repair, which may still be under way. */
 function findDeletionsOfRepair(

@@ -17,7 +17,8 @@ import {
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import type { MissingMajority } from '../../core/history/majority-outlook.js';
+import { lacksMajority, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { shownEntryOf, shownExchangeOf } from '../../core/history/placeholder-command.js';
 
 /** The reason why an election timer was set. */
@@ -59,7 +60,10 @@ export type SpaceTimeNodeEvent = {
       readonly candidate: NodeId;
     }
   | { readonly kind: 'rejection'; readonly reason: 'stale-term' | 'mismatch' }
-  | { readonly kind: 'defeat'; readonly reason: 'split' | 'no-majority' | 'too-few-votes' }
+  | {
+      readonly kind: 'defeat';
+      readonly reason: 'split' | MissingMajority | 'too-few-votes' | 'too-few-for-now';
+    }
   | { readonly kind: 'stuck-write' | 'lost-write'; readonly commands: readonly string[] }
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
@@ -303,13 +307,15 @@ function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCaus
   }
 }
 
-/** Marks an outcome that is a failure. The others have markers from their facts. */
+/** Marks an outcome that is a failure or a step-down. The others have markers from their facts. */
 function toFailureEvents(outcome: RunOutcome): readonly SpaceTimeNodeEvent[] {
   const { at, event, kind } = outcome;
+  if (kind === 'step-down') return [{ at, event, node: outcome.leader, kind }];
   if (kind === 'split-election')
     return outcome.candidates.map((node) => ({ at, event, node, kind: 'defeat', reason: 'split' }));
   if (kind === 'lost-election' && !outcome.isRepeat) {
-    const reason = outcome.reason === 'no-majority' ? 'no-majority' : 'too-few-votes';
+    const ofVotes = outcome.absent.length > 0 ? 'too-few-for-now' : 'too-few-votes';
+    const reason = lacksMajority(outcome) ? outcome.reason : ofVotes;
     return [{ at, event, node: outcome.candidate, kind: 'defeat', reason }];
   }
   if (kind !== 'stuck-write' && kind !== 'lost-write') return [];
@@ -319,11 +325,7 @@ function toFailureEvents(outcome: RunOutcome): readonly SpaceTimeNodeEvent[] {
 
 function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {
   const kind = factTrait(fact, 'story');
-  if (
-    (kind === 'crash' || kind === 'restart' || kind === 'step-down') &&
-    'node' in fact &&
-    fact.node !== null
-  )
+  if ((kind === 'crash' || kind === 'restart') && 'node' in fact && fact.node !== null)
     return { at, event, node: fact.node, kind };
   switch (fact.kind) {
     case 'election-started':

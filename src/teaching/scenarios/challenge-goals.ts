@@ -1,6 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import { countBallotsByCandidate } from '../../core/history/split-vote.js';
-import type { TermVotes } from '../../core/history/vote-history.js';
+import { countBallotsByCandidate, type TermVotes } from '../../core/history/vote-history.js';
 import { roleOf, type Entry, type NodeId } from '../../core/raft/node.js';
 import { findServer, rulesOf, type World } from '../../core/simulation/world.js';
 import { FACT_COUNTER_PREDICATES } from './claim.js';

@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import { areVotesDivided } from '../../core/history/split-vote.js';
+import { areVotesDivided } from './divided-votes.js';
 import type { VoteHistory } from '../../core/history/vote-history.js';
 import type { VoterSets } from '../../core/raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../../core/raft/node.js';
@@ -224,8 +224,7 @@ function longestSplitVoteStreak(votes: VoteHistory, world: World): number {
   let longest = 0;
   let streak = 0;
   for (const term of votes) {
-    // For compatibility with released files, this claim looks only at votes and crashes, and ignores cut links.
-    streak = areVotesDivided({ ...term, absent: term.down ?? [] }, nodes, needed) ? streak + 1 : 0;
+    streak = areVotesDivided(term, nodes, needed) ? streak + 1 : 0;
     longest = Math.max(longest, streak);
   }
   return longest;

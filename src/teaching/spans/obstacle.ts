@@ -3,12 +3,23 @@ import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead, voterSetsOf, votersExcept } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import { findAllLeaders, findServer, rulesOf, type World } from '../../core/simulation/world.js';
+import {
+  findAllLeaders,
+  findServer,
+  linkName,
+  rulesOf,
+  type World,
+} from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { canAnyServerLead } from '../episodes/open-question.js';
+import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
-import { isMajorityOutOfReach } from '../../core/history/majority-outlook.js';
+import {
+  isMajorityOutOfReach,
+  missingMajorityOf,
+  type MissingMajority,
+} from '../../core/history/majority-outlook.js';
 import { recentCalls } from '../../core/history/client-calls.js';
 
 interface StoppedServers {
@@ -24,7 +35,13 @@ export type Obstacle =
   | (StoppedServers & {
       readonly kind: 'minority';
       readonly node: NodeId;
+      readonly reason: MissingMajority;
+      /** The running voters whose link is cut in both directions, only towards them, and only back. */
       readonly cutOff: readonly NodeId[];
+      readonly unreached: readonly NodeId[];
+      readonly unheard: readonly NodeId[];
+      /** True if the server is a leader whose heartbeats keep the others from electing another. */
+      readonly preventsElection: boolean;
     })
   /** No server can. `isNew` is true if the span's events caused this. */
   | (StoppedServers & {
@@ -112,8 +129,23 @@ function minority(world: World, id: NodeId): Obstacle | null {
   if (server?.status !== 'up' || !canLead(server.node) || !isMajorityOutOfReach(world, id))
     return null;
   const missing = missingVotersOf(world, server.node);
-  const cutOff = withStatus(world, missing, 'up');
-  return { kind: 'minority', node: id, ...stoppedAmong(world, missing), cutOff };
+  const withCuts = (isOutCut: boolean, isBackCut: boolean): readonly NodeId[] =>
+    withStatus(world, missing, 'up').filter(
+      (other) =>
+        world.cuts.includes(linkName(id, other)) === isOutCut &&
+        world.cuts.includes(linkName(other, id)) === isBackCut,
+    );
+  const situation = classifySituation(world);
+  return {
+    kind: 'minority',
+    node: id,
+    reason: missingMajorityOf(world, server.node),
+    ...stoppedAmong(world, missing),
+    cutOff: withCuts(true, true),
+    unreached: withCuts(true, false),
+    unheard: withCuts(false, true),
+    preventsElection: situation.kind === 'no-replies' && situation.leader === id,
+  };
 }
 
 function noMajority(world: World, isNew = false): Obstacle | null {

@@ -2,15 +2,16 @@ import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
 import { OUTLINE_LIMITS } from './merge-events.js';
 
-/** An outcome with a row of its own. A win, a commit and a step-down are main events already. */
-export type StoryOutcome = Exclude<RunOutcome, { kind: 'won-election' | 'step-down' }>;
+/** An outcome with a row of its own. A commit, a step-down and an ordinary win are main events already. */
+export type StoryOutcome = Exclude<RunOutcome, { kind: 'step-down' }>;
 
 export type MainRow = StoryEvent | StoryOutcome;
 
-const hasOwnRow = (outcome: RunOutcome): outcome is StoryOutcome =>
-  outcome.kind === 'lost-election'
-    ? !outcome.isRepeat
-    : !['won-election', 'step-down', 'committed-write'].includes(outcome.kind);
+function hasOwnRow(outcome: RunOutcome): outcome is StoryOutcome {
+  if (outcome.kind === 'lost-election') return !outcome.isRepeat;
+  if (outcome.kind === 'won-election') return outcome.regained.length > 0;
+  return outcome.kind !== 'step-down' && outcome.kind !== 'committed-write';
+}
 
 /**
  * Inserts the run's outcomes among its main events, oldest first. Only the Story tab has these rows, because the main

@@ -1,7 +1,6 @@
 import { createFirstMoment, nextMoment, type Moment } from '../../core/history/moment.js';
-import { isSplitVote } from '../../core/history/split-vote.js';
+import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { RandomPurpose, seededRandom } from '../../core/simulation/random.js';
 import { findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
@@ -66,7 +65,6 @@ function runCrashTrial(cluster: Origin): Trial {
     (one) => findWonTermAfter(one, oldTerm) !== undefined,
   );
   const won = findWonTermAfter(moment, oldTerm);
-  const nodes = moment.world.servers.length;
   return {
     origin: { ...cluster, agenda: [...agenda, crash] },
     crashed: leader.id,
@@ -76,7 +74,7 @@ function runCrashTrial(cluster: Origin): Trial {
     hasSplitVote: moment.votes
       .slice(1)
       .filter(({ term }) => term > oldTerm && term < (won?.term ?? Infinity))
-      .some((votes) => isSplitVote(votes, nodes, FIGURE_2_RULES.majority(nodes))),
+      .some(({ term }) => findSplitOfTerm(moment, term) !== null),
   };
 }
 

@@ -1,13 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import {
+  isRefusedCandidate,
+  outcomesSince,
+  repairsSince,
+} from '../../../src/core/history/outcomes/run-outcomes.js';
+import {
+  findSplitOfTerm,
+  outcomesOfTerm,
+} from '../../../src/core/history/outcomes/term-outcomes.js';
+import {
   crash,
+  cutOneWay,
   heal,
   isolate,
   playWithLeader,
   restart,
   timeOut,
   write,
+  type Move,
 } from '../../support/short-runs.js';
 
 const FIVE = { nodes: 5 };
@@ -75,7 +86,181 @@ describe('An election', () => {
   });
 });
 
+const deaf = (id: string) =>
+  ['S1', 'S2', 'S3'].filter((one) => one !== id).map((one) => cutOneWay(one, id));
+const mute = (id: string) =>
+  ['S1', 'S2', 'S3'].filter((one) => one !== id).map((one) => cutOneWay(id, one));
+const slow = (from: string, to: string): Move => ({
+  do: 'link',
+  from,
+  to,
+  latency: [30, 30],
+  loss: 0,
+});
+const lossesOf = (moment: Moment) =>
+  outcomesOf(moment).filter((one) => one.kind === 'lost-election');
+
+describe('A lost election', () => {
+  it.each<[string, Move[], string[]]>([
+    ['no-majority', [...mute('S3'), timeOut('S3')], ['S1', 'S2']],
+    ['no-replies', [...deaf('S3'), timeOut('S3')], ['S1', 'S2']],
+    ['log-behind', [crash('S3'), write(1), 30, restart('S3'), timeOut('S3'), 10], []],
+    ['already-voted', [crash('S3'), timeOut('S2'), 50, restart('S3'), timeOut('S3'), 10], []],
+    [
+      'stale-term',
+      [crash('S3'), timeOut('S2'), 50, timeOut('S1'), 50, restart('S3'), timeOut('S3'), 10],
+      [],
+    ],
+    ['too-few-votes', [timeOut('S3'), 5, timeOut('S3')], []],
+  ])('has the reason %s', (reason, moves, absent) => {
+    const losses = lossesOf(playWithLeader(moves));
+    expect(losses).toMatchObject([{ candidate: 'S3', term: 2, isPreVote: false, reason, absent }]);
+    expect(losses.some(isRefusedCandidate)).toBe(absent.length === 0);
+  });
+
+  it('can be a pre-vote, which is no outcome of its term', () => {
+    const moves = [50, timeOut('S3'), 30];
+    const moment = playWithLeader(moves, { capabilities: ['pre-vote'] });
+    expect(outcomesOf(moment)).toMatchObject([{ reason: 'has-leader', isPreVote: true }]);
+    expect(outcomesOfTerm(moment, 2)).toEqual([]);
+  });
+
+  it('names the stale log if another server had also voted already', () => {
+    const behind = [crash('S3'), write(1), 30, restart('S3')];
+    const moment = playWithLeader([...behind, slow('S2', 'S1'), timeOut('S3'), timeOut('S2'), 10]);
+    expect(lossesOf(moment)).toMatchObject([{ reason: 'log-behind', refusals: [{ voter: 'S1' }] }]);
+  });
+
+  it('is not reported for a candidate that has crashed or is frozen', () => {
+    expect(lossesOf(playWithLeader([timeOut('S3'), crash('S3'), 50]))).toEqual([]);
+    expect(lossesOf(playWithLeader([timeOut('S3'), { do: 'freeze', node: 'S3' }, 50]))).toEqual([]);
+  });
+
+  it('is won after a repair, with the voters that are back', () => {
+    const moves = [crash('S1'), crash('S2'), crash('S3'), timeOut('S5'), 30, restart('S2'), 200];
+    expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([
+      { reason: 'no-majority', absent: ['S1', 'S2', 'S3'] },
+      { kind: 'won-election', term: 2, voters: ['S2', 'S4', 'S5'], regained: ['S2'] },
+    ]);
+  });
+
+  it('says nothing about a rival that wins the same term', () => {
+    const moment = playWithLeader([isolate('S3'), timeOut('S3'), timeOut('S2'), 30]);
+    expect(outcomesOf(moment).at(-1)).toMatchObject({ candidate: 'S2', regained: [] });
+  });
+
+  it('explains its term even if it is folded', () => {
+    const moment = playWithLeader([isolate('S3'), 40_000]);
+    expect(outcomesOfTerm(moment, 5)).toMatchObject([{ term: 5, reason: 'no-majority' }]);
+  });
+
+  it('keeps its reason if a repair reveals a rival in the same term', () => {
+    const moves = [crash('S1'), isolate('S3'), timeOut('S3'), 500, timeOut('S2'), heal, 300];
+    expect(outcomesOfTerm(playWithLeader(moves), 2)).toMatchObject([
+      { candidate: 'S3', reason: 'no-majority' },
+      { candidate: 'S2', reason: 'no-majority' },
+    ]);
+  });
+});
+
+describe('A split vote', () => {
+  const twoEach = [crash('S1'), slow('S2', 'S5'), timeOut('S2'), timeOut('S3'), 50];
+
+  it('gives each candidate’s votes, and the server that could still decide it', () => {
+    const split = findSplitOfTerm(playWithLeader(twoEach, FIVE), 2);
+    expect(split).toMatchObject({ candidates: ['S2', 'S3'], counts: [2, 2], absent: ['S1'] });
+  });
+
+  it('is none if that server returns and decides the term', () => {
+    const moment = playWithLeader([...twoEach, restart('S1'), 200], FIVE);
+    expect(outcomesOf(moment).at(-1)).toMatchObject({ term: 2, regained: ['S1'] });
+    expect(findSplitOfTerm(moment, 2)).toBeNull();
+  });
+
+  it('is final if the absent server could not decide it', () => {
+    const moves = [crash('S1'), ...['S2', 'S3', 'S4', 'S5'].map(timeOut), 30];
+    expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([
+      { counts: [1, 1, 1, 1], absent: [] },
+    ]);
+  });
+
+  it('waits for the last vote, so that its counts are final', () => {
+    const rivals = ['S2', 'S3', 'S4'];
+    const moves = [crash('S1'), ...rivals.map((id) => slow(id, 'S5')), ...rivals.map(timeOut), 50];
+    expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([{ at: 80, counts: [2, 1, 1] }]);
+  });
+
+  it('is reported without a refusal once a candidate gives up', () => {
+    const moves = [crash('S1'), timeOut('S2'), timeOut('S3'), 5, timeOut('S2')];
+    expect(kindsOf(playWithLeader(moves))).toEqual(['split-election']);
+  });
+
+  it('is none while the winning votes are on their way', () => {
+    const moves = [slow('S1', 'S2'), timeOut('S2'), timeOut('S3'), 35];
+    expect(kindsOf(playWithLeader(moves))).toEqual(['step-down']);
+  });
+
+  it('is none among servers that cannot reach a majority', () => {
+    const moves = [timeOut('S4'), timeOut('S5'), isolate('S4', 'S5'), 30];
+    expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([
+      { reason: 'no-majority' },
+      { reason: 'no-majority' },
+    ]);
+  });
+});
+
+it.each<[string, Move[], Parameters<typeof playWithLeader>[1]]>([
+  ['higher-term', [timeOut('S2'), 10], {}],
+  ['no-contact', [isolate('S1'), 20_000], { capabilities: ['check-quorum'] }],
+  [
+    'removed',
+    [write(1), 50, { do: 'reconfigure', voters: ['S2', 'S3'] }, 200],
+    { capabilities: ['joint-consensus'] },
+  ],
+])('A leader steps down with the reason %s', (reason, moves, origin) => {
+  const stepDowns = outcomesOf(playWithLeader(moves, origin)).filter(
+    ({ kind }) => kind === 'step-down',
+  );
+  expect(stepDowns).toMatchObject([{ leader: 'S1', reason }]);
+});
+
+it('The outcomes since an event are listed from the newest, without that event’s own', () => {
+  const { outcomes } = playWithLeader([crash('S3'), write(1), 30, restart('S3'), 200]);
+  const since = [...outcomesSince(outcomes, outcomes.list.at(1).event)];
+  expect(since.map(({ kind }) => kind)).toEqual(['log-repair', 'committed-write']);
+  expect(repairsSince(outcomes, 0)).toEqual([since[0]]);
+});
+
 describe('A write', () => {
+  it('is not lost when the write before it is committed', () => {
+    expect(kindsOf(playWithLeader([write(1), 5, write(2), 60]))).toEqual([
+      'committed-write',
+      'committed-write',
+    ]);
+  });
+
+  it.each([
+    ['no-majority', mute('S1')],
+    ['no-replies', deaf('S1')],
+  ])('is stuck with the reason %s', (reason, cuts) => {
+    expect(outcomesOf(playWithLeader([write(1), write(2), ...cuts]))).toMatchObject([
+      { kind: 'stuck-write', leader: 'S1', reason, writes: [{ index: 1 }, { index: 2 }] },
+    ]);
+  });
+
+  it('is no longer stuck after a repair, and is stuck again at the next cut', () => {
+    const moves = [isolate('S1'), write(1), heal];
+    expect(playWithLeader(moves).outcomes.writes).toMatchObject([{ stuckBy: null }]);
+    expect(kindsOf(playWithLeader([...moves, isolate('S1')]))).toEqual([
+      'stuck-write',
+      'stuck-write',
+    ]);
+  });
+
+  it('is not stuck at a leader that has crashed', () => {
+    expect(kindsOf(playWithLeader([write(1), crash('S1')]))).toEqual([]);
+  });
+
   it('is committed', () => {
     expect(outcomesOf(playWithLeader([write(1), 30]))).toMatchObject([
       { kind: 'committed-write', leader: 'S1', writes: [{ command: 'SET x = 1', index: 1 }] },

@@ -9,7 +9,7 @@
  * 5. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
-import type { World } from '../../../core/simulation/world.js';
+import { findAllLeaders, type World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
@@ -83,7 +83,9 @@ function withClusterNotes(
   const { playing, isAtRest } = state;
   const rivals = findRivalsToMention(state);
   const notes = [
-    rivals === null ? [] : words.headline.rivals(rivals.able),
+    rivals === null
+      ? []
+      : words.headline.rivals(rivals.able, findAllLeaders(state.moment.world).length),
     isAtRest && !playing ? words.headline.quiet.atRest : [],
   ].flat();
   if (notes.length === 0) return headline;

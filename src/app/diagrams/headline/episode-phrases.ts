@@ -1,4 +1,4 @@
-import { isRefusedVote } from '../../../core/history/news.js';
+import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Fact } from '../../../core/simulation/facts.js';
@@ -38,7 +38,8 @@ import {
   situationHeadlinePhrases,
   type HeadlinePhrase,
 } from '../../../i18n/format-headlines.js';
-import type { Phrase } from '../../../i18n/phrases.js';
+import { lateWinPhrases } from '../../../i18n/describe/election-outcomes.js';
+import { phrase, type Phrase } from '../../../i18n/phrases.js';
 
 export interface HeadlinePhrases {
   readonly title: readonly Phrase[];
@@ -60,8 +61,37 @@ export function outcomeOrSituationPhrases(episode: ClosedEpisode): HeadlinePhras
  * speed, questions and individual random faults are omitted.
  */
 export function episodePhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
-  const { title, why } = clusterPhrases(report, isFast);
+  const { title, why } = withNews(clusterPhrases(report, isFast), report);
   return { title, why: [...why, ...latestReadPhrases(report.reads, title)] };
+}
+
+/** Makes the newest outcome the title. The older title moves below it, followed by the reasons that must last. */
+function withNews(
+  older: HeadlinePhrases,
+  { news, episode, lateWin }: EpisodeReport,
+): HeadlinePhrases {
+  if (hasRandomFaults(episode)) return older;
+  if (lateWin !== null)
+    return {
+      ...older,
+      why: [...lateWinPhrases(lateWin), ...older.why.filter((one) => !isAboutWin(one))],
+    };
+  if (news === null) return older;
+  const phrases: readonly Phrase[] = sideEffectPhrases(news);
+  return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...older.why] };
+}
+
+const isAboutWin = ({ text }: Phrase): boolean =>
+  text === 'majority-voted' || text === 'heartbeats';
+
+/**
+ * Returns the first reason. A win is also told with its votes, and with the new leader's heartbeats if nothing is more
+ * urgent.
+ */
+function mainReasonsOf(why: readonly Phrase[], episode: Episode): readonly Phrase[] {
+  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted');
+  const conclusion = episode.phase === 'open' ? null : conclusionOf(episode);
+  return main[0]?.text === 'majority-voted' ? [...main, phrase('heartbeats', conclusion)] : main;
 }
 
 function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
@@ -80,8 +110,7 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
       ? { title, why: [...why, ...news] }
       : { title: [noOpCommittedPhrase(noOpCommitter)], why: [...title, ...why, ...news] };
   }
-  // A win is told with its votes, even if something else is more urgent.
-  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted');
+  const main = mainReasonsOf(why, episode);
   if (noOpCommitter === null) return { title, why: secondLinePhrases(report, main) };
   const reason = why.slice(0, 1).filter(isLastingReason);
   return {
@@ -108,7 +137,7 @@ const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
 const isLastingReason = ({ text }: Phrase): boolean => LASTING_REASONS.has(text);
 
 function secondLinePhrases(
-  { sideEffects, reads, settingsCause, electionCause, disagreement }: EpisodeReport,
+  { sideEffects, reads, settingsCause, electionCause, disagreement, news: inTitle }: EpisodeReport,
   reason: readonly Phrase[],
 ): readonly Phrase[] {
   const phrasesOf = (...kinds: readonly SideEffect['kind'][]): readonly Phrase[] =>
@@ -125,7 +154,9 @@ function secondLinePhrases(
   if (electionCause !== null) return [electionCausePhrase(electionCause), ...news];
   const kind = sideEffects[0]?.kind;
   const keepsReason =
-    reads.length === 0 && [undefined, 'client-gave-up', 'no-majority'].includes(kind);
+    inTitle === null &&
+    reads.length === 0 &&
+    [undefined, 'client-gave-up', 'no-majority'].includes(kind);
   return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
 }
 
@@ -157,7 +188,7 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   if (conclusion.kind === 'still-leads') return conclusion.caughtUp.length > 0;
   // A failed election is never the result of a client's request.
   if (action.request !== null) return false;
-  return conclusion.kind === 'split' && action.since.some(({ fact }) => isRefusedVote(fact));
+  return conclusion.kind === 'split-election' && conclusion.event > action.event;
 }
 
 function phrasesAfterAction(
@@ -191,15 +222,22 @@ function phrasesAfterAction(
 }
 
 /**
- * Returns context that an event's facts lack: the setting that caused a timeout, the split vote that a timeout ends, or
- * what a commit means to its client.
+ * Returns context that an event's facts lack: the setting that caused a timeout, the split vote that a timeout ends,
+ * what made a win possible, or what a commit means to its client.
  */
 export const eventContextPhrases = (moment: Moment, facts: readonly Fact[]): readonly Phrase[] => [
   ...clientDisagreementPhrases(findClientDisagreement(moment, facts)),
+  ...lateWinPhrasesAt(moment),
   ...(facts.some((fact) => isViableElectionStart(moment.world, fact))
     ? timeoutPhrases(moment)
     : []),
 ];
+
+/** Says what has changed, if the moment's event is a win that had seemed impossible. */
+export const lateWinPhrasesAt = ({ outcomes, world }: Moment): readonly Phrase[] =>
+  [...outcomesSince(outcomes, world.events - 1)].flatMap((one) =>
+    one.kind === 'won-election' ? lateWinPhrases(one) : [],
+  );
 
 function timeoutPhrases(moment: Moment): readonly Phrase[] {
   const cause = findSettingCausingElections(moment) ?? findTieBreak(moment);

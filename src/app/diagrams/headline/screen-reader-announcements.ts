@@ -1,9 +1,10 @@
 import { axisOf } from '../../../core/history/run-axis.js';
-import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
+import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
+import { splitPhrases } from '../../../i18n/describe/election-outcomes.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { clientReplyPhrases } from '../../../i18n/describe/brief-forms.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
@@ -178,10 +179,9 @@ const hasHighlight = ({ selection, causalChain }: AppState) =>
  * Describes a split vote that has just occurred. It has no event of its own, so it is announced with the deciding vote.
  */
 function describeNewSplitVote(moment: Moment, before: AppState, words: Words): readonly string[] {
-  const situation = classifySituation(moment.world);
-  if (situation.kind !== 'split' || classifySituation(before.moment.world).kind === 'split')
-    return [];
-  return [formatSituationHeadline(words.facts, situation).title];
+  const split = findCurrentSplit(moment);
+  if (split === null || findCurrentSplit(before.moment) !== null) return [];
+  return splitPhrases(split).map((one) => formatPhrase(words.facts, one));
 }
 
 /** Describes a new reply to the user's request, or returns null if none has arrived since `before`. */

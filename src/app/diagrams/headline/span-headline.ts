@@ -1,5 +1,6 @@
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
+import { splitPhrases } from '../../../i18n/describe/election-outcomes.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../i18n/describe/obstacles.js';
 import {
   changeClausePhrases,
@@ -17,9 +18,11 @@ import {
   type Phrase,
 } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
+import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
 import type { SpanChange } from '../../../teaching/spans/span-changes.js';
 import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
+import { lateWinPhrasesAt } from './episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
 
 /**
@@ -50,6 +53,7 @@ export function spanHeadline(
   const inTitle = sentences.find((sentence) => sentence.includes(mainChange)) ?? [];
   const others = sentences.filter((sentence) => sentence !== inTitle);
   const { fact } = mainChange;
+  const split = findCurrentSplit((events.at(-1) ?? main).moment);
   return {
     title: joinTitle(words.facts, [
       ...formatChanges(inTitle, words),
@@ -58,6 +62,12 @@ export function spanHeadline(
     why: joinSentences(words.facts, [
       ...new Set([
         ...format(rejectionPhrases(inTitle)),
+        ...format(events.flatMap(({ moment }) => lateWinPhrasesAt(moment))),
+        ...format(
+          split && events.some(({ after }) => after.events === split.event)
+            ? splitPhrases(split)
+            : [],
+        ),
         ...others.flatMap((sentence) =>
           formatChanges(sentence, words).concat(format(rejectionPhrases(sentence))),
         ),

@@ -1,10 +1,14 @@
-import type { LostElection, RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
-import { findUnwonTermCause } from '../../../core/history/split-vote.js';
+import { majorityOutlookOf } from '../../../core/history/majority-outlook.js';
+import type {
+  LostElection,
+  RunOutcome,
+  SplitElection,
+} from '../../../core/history/outcomes/outcome-types.js';
 import type { TermVotes } from '../../../core/history/vote-history.js';
 import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasVotedFor } from '../../../core/simulation/initial-leader.js';
-import { findServer, rulesOf, type World } from '../../../core/simulation/world.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 
 /** A win that the run does not contain. `leader` is null if the servers no longer show who won. */
 export interface UnseenWin {
@@ -35,55 +39,46 @@ function hasEntryFrom(log: Log, term: number): boolean {
   return false;
 }
 
-/** Selects the outcomes of a term's elections. Those of an earlier cluster are older than the term's first ballot. */
-export function outcomesOfTerm(
-  outcomes: readonly RunOutcome[],
-  { term, ballots }: TermVotes,
-): readonly RunOutcome[] {
-  const since = Math.min(...ballots.map(({ at }) => at));
-  return outcomes.filter(
-    (one) =>
-      'term' in one &&
-      one.term === term &&
-      one.at >= since &&
-      !(one.kind === 'lost-election' && one.isPreVote),
-  );
-}
-
-/** The state of a term without a winner, and the losses that its label does not explain. */
+/** The state of a term without a winner, and the outcomes that its label does not explain. */
 export interface UnwonTerm {
   readonly label: 'split' | 'unreachable' | 'open' | 'over';
+  readonly split: SplitElection | null;
   readonly losses: readonly LostElection[];
 }
 
-/** Explains a term from its outcomes. Folded elections have none, so the ballots decide their label. */
+/** Explains a term from its outcomes. A failure is left out while a repair lets its candidate win after all. */
 export function explainUnwonTerm(
-  votes: TermVotes,
+  { term, ballots }: TermVotes,
   outcomes: readonly RunOutcome[],
   world: World,
 ): UnwonTerm {
-  const { servers } = world;
-  const cause = outcomes.some(({ kind }) => kind === 'split-election')
-    ? 'split'
-    : findUnwonTermCause(votes, servers.length, rulesOf(world).majority(servers.length));
-  const losses = outcomes.filter((one) => one.kind === 'lost-election');
-  if (cause !== null) {
-    const refused = losses.filter(
-      (one) => one.refusals.length > 0 && one.reason !== 'already-voted',
-    );
-    return { label: cause, losses: refused };
-  }
-  const isLatest = servers.every(({ node }) => node.currentTerm <= votes.term);
   // A candidate can still win after another server has reached a later term.
   const isCampaigning = (id: NodeId): boolean => {
     const server = findServer(world, id);
     const isRunning = server?.status === 'up' || server?.status === 'paused';
-    return isRunning && !server.unrecorded && server.node.candidacy?.term === votes.term;
+    return isRunning && !server.unrecorded && server.node.candidacy?.term === term;
   };
-  const isOpen = votes.ballots.some(
-    ({ candidate }) =>
-      !losses.some((loss) => loss.candidate === candidate) &&
-      (isLatest || isCampaigning(candidate)),
+  function canWinAfterAll(id: NodeId): boolean {
+    const refusedBy = ballots
+      .filter(({ candidate, state }) => (candidate === id) === (state === 'refused'))
+      .map(({ voter }) => voter);
+    return isCampaigning(id) && majorityOutlookOf(world, id, { refusedBy }) === 'possible';
+  }
+  const losses = outcomes
+    .filter((one) => one.kind === 'lost-election')
+    .filter(({ candidate, absent }) => absent.length === 0 || !canWinAfterAll(candidate));
+  const split = outcomes.find((one) => one.kind === 'split-election');
+  if (split !== undefined && !split.candidates.some(canWinAfterAll))
+    return { label: 'split', split, losses };
+  const isLatest = world.servers.every(({ node }) => node.currentTerm <= term);
+  const undecided = ballots.filter(
+    ({ candidate }) => !losses.some((loss) => loss.candidate === candidate),
   );
-  return { label: isOpen ? 'open' : 'over', losses };
+  const isOpen =
+    (isLatest && losses.length === 0) ||
+    undecided.some(({ candidate }) => isCampaigning(candidate));
+  if (isOpen) return { label: 'open', split: null, losses };
+  return losses.length > 0 && losses.every(({ reason }) => reason === 'no-majority')
+    ? { label: 'unreachable', split: null, losses: [] }
+    : { label: 'over', split: null, losses };
 }

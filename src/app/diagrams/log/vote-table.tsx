@@ -1,6 +1,11 @@
 import { useEffect, useMemo, useRef } from 'react';
-import { countBallotsByCandidate } from '../../../core/history/split-vote.js';
-import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
+import { outcomesOfTerm } from '../../../core/history/outcomes/term-outcomes.js';
+import { splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
+import {
+  countBallotsByCandidate,
+  type Ballot,
+  type TermVotes,
+} from '../../../core/history/vote-history.js';
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
 import { formatLossReason } from '../../../i18n/format-story-outcome.js';
 import { formatPhrase, phrase } from '../../../i18n/phrases.js';
@@ -23,7 +28,6 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import {
   explainUnwonTerm,
   findUnseenWin,
-  outcomesOfTerm,
   type UnseenWin,
   type UnwonTerm,
 } from './vote-outcomes.js';
@@ -37,7 +41,7 @@ export function VoteTable() {
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
   const list = useAppState(({ moment }) => moment.outcomes.list);
-  const outcomes = useMemo(() => [...list], [list]);
+  const folded = useAppState(({ moment }) => moment.outcomes.folded);
   const start = useWorldWithUnseenWins();
   const isServerLog = useIsServerLog();
   const folds = useAppState(({ preferences }) => preferences.skipQuiet) && !isServerLog;
@@ -80,7 +84,7 @@ export function VoteTable() {
                 <TermRows
                   key={term.term}
                   votes={term}
-                  outcomes={outcomesOfTerm(outcomes, term)}
+                  outcomes={outcomesOfTerm({ outcomes: { list, folded }, votes }, term.term)}
                   unseenWin={term.leader === null ? findUnseenWin(start, term.term) : null}
                 />
               ),
@@ -129,7 +133,11 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
   );
   const { label, reasons } = useDeepEqualSlice(({ moment }) => {
     const unwon = explainUnwonTerm(votes, outcomes, moment.world);
-    return { label: unwon.label, reasons: unwon.losses.map((one) => formatLossReason(one, facts)) };
+    const counts = unwon.split === null ? [] : [formatPhrase(facts, splitCountPhrase(unwon.split))];
+    return {
+      label: unwon.label,
+      reasons: [...counts, ...unwon.losses.map((one) => formatLossReason(one, facts))],
+    };
   });
   // A candidate that crashed has no outcome.
   const candidates = [...new Set(votes.ballots.map(({ candidate }) => candidate))].toSorted();
@@ -306,6 +314,7 @@ function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomePr
       <b>{words.votes[label]}</b>
       <span>
         {votes.voters === undefined &&
+          label !== 'split' &&
           counted.size <= MAX_NAMED_CANDIDATES &&
           words.votes.tally(counted)}
       </span>

@@ -58,12 +58,13 @@ function markOfFact(fact: Fact): PictureMark | undefined {
 }
 
 function subjectOfEpisode(
-  { episode, action, sideEffects, disagreement }: EpisodeReport,
+  { episode, action, news, sideEffects, disagreement }: EpisodeReport,
   { outcomes }: Moment,
 ): TextSubject {
   const abandoned = sideEffects.filter((effect) => effect.kind === 'client-gave-up');
   const requests = [action?.request, ...abandoned];
   const entries = [
+    ...(news === null ? [] : entriesOfEffect(news)),
     ...entriesOf(episode),
     ...outcomes.writes.filter(({ command }) => requests.some((one) => one?.command === command)),
     ...sideEffects.flatMap(entriesOfEffect),

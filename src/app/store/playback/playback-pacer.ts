@@ -232,13 +232,8 @@ export class PlaybackPacer {
  * Estimates how many real ms playback takes from `from` to `to` at the default speed, if no event lies in between. The
  * arguments are simulated times in ms.
  */
-function playingTimeMs(
-  { world }: Moment,
-  from: number,
-  to: number,
-  lastHighlightAt: number,
-): number {
-  const quietFrom = isGapBetweenMessages(world)
+function playingTimeMs(moment: Moment, from: number, to: number, lastHighlightAt: number): number {
+  const quietFrom = isGapBetweenMessages(moment)
     ? Math.max(from, lastHighlightAt + ANNOTATION_LIFETIME_MS.annotation)
     : to;
   const quiet = Math.max(0, to - quietFrom);

@@ -1,9 +1,8 @@
-import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
+import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
 import type { PastMoments } from '../../../teaching/spans/span-events.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
-import type { World } from '../../../core/simulation/world.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 
 /** A moment and the time of the playhead, which is between the moment's last event and the next one. */
@@ -130,7 +129,7 @@ export function advancePlayhead(
     }
     if (remainingMs <= 0) return { moment, time, ...(slotProgress > 0 && { slotProgress }) };
     const nextEventAt = moments.nextAt(moment);
-    const { rate, until } = paceAt(time, moment.world, nextEventAt, speeds);
+    const { rate, until } = paceAt(time, moment, nextEventAt, speeds);
     if (until > time + remainingMs * rate) return { moment, time: time + remainingMs * rate };
     remainingMs = Math.max(0, remainingMs - Math.max(0, until - time) / rate);
     time = Math.max(time, until);
@@ -151,14 +150,14 @@ export function advancePlayhead(
 /** Returns the speed at a time, and the time up to which it applies. That is the next event's time at the latest. */
 function paceAt(
   time: number,
-  world: World,
+  moment: Moment,
   nextEventAt: number,
   { speed, gapSpeed, crossing }: PlaybackSpeeds,
 ): { readonly rate: number; readonly until: number } {
   if (crossing !== undefined && crossing.from <= time && time < crossing.to)
     return { rate: crossing.speed, until: Math.min(nextEventAt, crossing.to) };
   const slowsAt = nextEventAt - SLOWDOWN_BEFORE_EVENT_MS;
-  return gapSpeed > speed && time < slowsAt && isGapBetweenMessages(world)
+  return gapSpeed > speed && time < slowsAt && isGapBetweenMessages(moment)
     ? { rate: gapSpeed, until: slowsAt }
     : { rate: speed, until: nextEventAt };
 }
@@ -182,6 +181,6 @@ export function advancePlayheadTo(
 }
 
 /** True if there is nothing to watch: no message is in flight, and no timers race to settle a split vote. */
-export function isGapBetweenMessages(world: World): boolean {
-  return !world.exchanges.some(isInFlight) && classifySituation(world).kind !== 'split';
+export function isGapBetweenMessages(moment: Moment): boolean {
+  return !moment.world.exchanges.some(isInFlight) && findCurrentSplit(moment) === null;
 }

@@ -1,18 +1,31 @@
 import type { NodeId } from '../../raft/node.js';
 import { isOutvoted } from '../../raft/quorum.js';
-import type { Fact } from '../../simulation/facts.js';
+import type { Fact, FactOfKind } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
 import type { PersistentList } from '../../util/persistent-list.js';
 import { isAtNews } from '../activity.js';
 import type { EventTime } from '../event-age.js';
-import { canReplyTo, majorityOutlookOf } from '../majority-outlook.js';
+import { canReplyTo, majorityOutlookOf, missingMajorityOf } from '../majority-outlook.js';
 import { isRefusedVote, startsElection } from '../news.js';
-import { findTermVotes, type VoteHistory } from '../vote-history.js';
+import { findTermVotes } from '../vote-history.js';
 import type { EventContext, StoryUpdate } from './event-context.js';
 import type { LostElection, RunOutcome, VoteRefusal, WonElection } from './outcome-types.js';
+import { findDividedVotes } from './split-outcomes.js';
+import { outcomesOfTerm, type OutcomeLists } from './term-outcomes.js';
 
 /** One candidate's election or pre-vote, while it is undecided. */
-export type OpenElection = Pick<LostElection, 'candidate' | 'term' | 'isPreVote' | 'refusals'>;
+export interface OpenElection extends Candidacy {
+  /** True if it only repeats earlier failures. */
+  readonly isFolded: boolean;
+}
+
+type Candidacy = Pick<LostElection, 'candidate' | 'term' | 'isPreVote' | 'refusals'>;
+
+/** A failure, and the elections that it ends. */
+interface Failure {
+  readonly outcome: RunOutcome;
+  readonly elections: readonly OpenElection[];
+}
 
 /** The reasons for refusing a vote, the most instructive first. */
 const REFUSAL_REASONS = ['log-behind', 'has-leader', 'already-voted', 'stale-term'] as const;
@@ -20,60 +33,103 @@ const REFUSAL_REASONS = ['log-behind', 'has-leader', 'already-voted', 'stale-ter
 /** A late refusal belongs to one of this many latest outcomes. */
 const MAX_OUTCOMES_SEARCHED = 10;
 
-/** Follows the elections through an event. An election that only repeats earlier failures is not followed. */
+/** Follows every election through an event. An election fails at most once, but can still be won if a fault ends. */
 export function updateElections(
-  known: readonly OpenElection[],
+  known: OutcomeLists & { readonly elections: readonly OpenElection[] },
   context: EventContext,
   now: EventTime,
-): StoryUpdate<OpenElection> {
-  let open = known;
+): StoryUpdate<OpenElection> & { readonly folded: readonly RunOutcome[] } {
+  let open = known.elections;
   const ended: RunOutcome[] = [];
+  const folded: RunOutcome[] = [];
+  function close(failure: Failure | null): void {
+    if (failure === null) return;
+    const { outcome, elections } = failure;
+    (elections.every(({ isFolded }) => isFolded) ? folded : ended).push(outcome);
+    open = open.filter((one) => !elections.includes(one));
+  }
   for (const fact of context.world.event.facts) {
     if (startsElection(fact)) {
       const { node: candidate, term } = fact;
       const isPreVote = fact.kind === 'pre-vote-started';
       const last = open.find((one) => one.candidate === candidate);
       const hasPassedPreVote = last?.isPreVote === true && !isPreVote;
-      if (last !== undefined && !hasPassedPreVote) ended.push(lossOf(last, context, now));
-      open = open.filter((one) => one !== last);
-      if (isAtNews(context)) open = [...open, { candidate, term, isPreVote, refusals: [] }];
+      if (last !== undefined && !hasPassedPreVote)
+        close(
+          findSplit(last, open, context, now) ?? {
+            outcome: lossOf(last, context, now),
+            elections: [last],
+          },
+        );
+      const started = { candidate, term, isPreVote, refusals: [], isFolded: !isAtNews(context) };
+      open = [...open.filter((one) => one !== last), started];
     } else if (fact.kind === 'became-leader') {
-      ended.push(winOf(fact.node, fact.term, context.votes, now));
+      ended.push(winOf(fact, known, context, now));
       // The win also ends the story of its rivals.
       open = open.filter(({ term }) => term > fact.term);
     } else if (isRefusedVote(fact)) open = open.map((one) => withRefusal(one, fact, now.event));
   }
-  return open.length === 0 ? { open, ended } : closeFailedElections({ open, ended }, context, now);
+  const isDown = ({ candidate }: OpenElection): boolean =>
+    findServer(context.world, candidate)?.status === 'down';
+  if (open.some(isDown)) open = open.filter((one) => !isDown(one));
+  for (const election of open)
+    if (open.includes(election))
+      close(findSplit(election, open, context, now) ?? findLoss(election, open, context, now));
+  return { open, ended, folded };
 }
 
-function closeFailedElections(
-  { open, ended }: StoryUpdate<OpenElection>,
+const rivalsOf = (election: OpenElection, open: readonly OpenElection[]): readonly OpenElection[] =>
+  election.isPreVote
+    ? []
+    : open.filter((one) => one !== election && one.term === election.term && !one.isPreVote);
+
+const isCampaigning = ({ candidate, term }: OpenElection, world: World): boolean =>
+  findServer(world, candidate)?.node.candidacy?.term === term;
+
+const isOutOfReach = (election: OpenElection, world: World): boolean =>
+  isCampaigning(election, world) &&
+  majorityOutlookOf(world, election.candidate, { refusedBy: votersOf(election.refusals) }) ===
+    'out-of-reach';
+
+/**
+ * Finds a split vote: at least two undecided candidates of a term can reach a majority, but the votes are divided so
+ * that nobody can win. It is reported once all votes are cast and a refusal shows it, or once a candidate gives up.
+ */
+function findSplit(
+  election: OpenElection,
+  open: readonly OpenElection[],
   context: EventContext,
   now: EventTime,
-): StoryUpdate<OpenElection> {
-  const { world, votes } = context;
-  const running = open.filter(({ candidate }) => findServer(world, candidate)?.status !== 'down');
-  const undecided = running.filter((one) => !hasFailed(one, world));
-  const outcomes = new Map<string, RunOutcome>();
-  const stillOpen = running.filter((election) => {
-    if (undecided.includes(election)) return true;
-    const { candidate, term } = election;
-    const loss = lossOf(election, context, now);
-    const termVotes = findTermVotes(votes, term);
-    const candidates = [...new Set(termVotes?.ballots.map((one) => one.candidate))].toSorted();
-    const isContest =
-      loss.reason === 'already-voted' && termVotes?.leader === null && candidates.length > 1;
-    // If the votes went to a rival, it is not a split vote for as long as that rival can still win.
-    if (isContest && undecided.some((one) => one.term === term && !one.isPreVote)) return true;
-    if (isContest)
-      outcomes.set(`term ${term}`, { kind: 'split-election', ...now, term, candidates });
-    else outcomes.set(candidate, loss);
-    return false;
-  });
-  return {
-    open: stillOpen.length === open.length ? open : stillOpen,
-    ended: [...ended, ...outcomes.values()],
-  };
+): Failure | null {
+  const { world } = context;
+  const { term } = election;
+  const elections = [election, ...rivalsOf(election, open)].filter(
+    (one) => !isOutOfReach(one, world),
+  );
+  const divided =
+    elections.length > 1 && elections.includes(election) && findDividedVotes(term, context);
+  if (!divided) return null;
+  const { isComplete, ...votes } = divided;
+  const isShown = isComplete && elections.some(({ refusals }) => refusals.length > 0);
+  if (!isShown && isCampaigning(election, world)) return null;
+  return { outcome: { kind: 'split-election', ...now, term, ...votes }, elections };
+}
+
+function findLoss(
+  election: OpenElection,
+  open: readonly OpenElection[],
+  context: EventContext,
+  now: EventTime,
+): Failure | null {
+  if (!hasFailed(election, context.world)) return null;
+  const outcome = lossOf(election, context, now);
+  // If the votes went to a rival, this election ends with that rival's win, or in a split vote.
+  const awaitsRival =
+    outcome.reason === 'already-voted' &&
+    rivalsOf(election, open).some(
+      (one) => !hasFailed(one, context.world) || findDividedVotes(one.term, context) !== null,
+    );
+  return awaitsRival ? null : { outcome, elections: [election] };
 }
 
 function hasFailed({ candidate, term, refusals }: OpenElection, world: World): boolean {
@@ -96,38 +152,59 @@ const votersOf = (refusals: readonly VoteRefusal[]): readonly NodeId[] =>
 
 function lossOf(election: OpenElection, context: EventContext, now: EventTime): LostElection {
   const { world, activity } = context;
-  const { candidate, term, refusals } = election;
+  const { candidate, term, isPreVote, refusals } = election;
   const node = findServer(world, candidate)?.node;
-  const loss = { kind: 'lost-election', ...now, ...election, absent: [], isRepeat: false } as const;
-  const isCampaigning = node?.candidacy?.term === term;
-  const isRefused = node !== undefined && isOutvoted(node, votersOf(refusals));
-  const outlook = majorityOutlookOf(world, candidate, { refusedBy: votersOf(refusals) });
-  if (!isRefused && isCampaigning && outlook === 'out-of-reach') {
+  const canStillWin =
+    node !== undefined && isCampaigning(election, world) && !isOutvoted(node, votersOf(refusals));
+  const silent = world.servers.filter(
+    (server) =>
+      !canReplyTo(world, server, candidate) &&
+      !votersOf(refusals).includes(server.id) &&
+      !node?.candidacy?.granted.includes(server.id),
+  );
+  const absent = canStillWin ? silent.map(({ id }) => id) : [];
+  const loss = {
+    kind: 'lost-election',
+    ...now,
+    candidate,
+    term,
+    isPreVote,
+    refusals: [],
+    absent,
+    isRepeat: false,
+  } as const;
+  if (canStillWin && isOutOfReach(election, world)) {
     const isRepeat = (activity.repetitions.elections[candidate] ?? 0) > 1;
-    return { ...loss, reason: 'no-majority', refusals: [], isRepeat };
+    return { ...loss, reason: missingMajorityOf(world, node), isRepeat };
   }
   const reason = REFUSAL_REASONS.find((one) => refusals.some((refusal) => refusal.reason === one));
-  if (reason === undefined) return { ...loss, reason: 'too-few-votes', refusals: [] };
-  const silent = world.servers.filter(
-    (server) => !canReplyTo(world, server, candidate) && !votersOf(refusals).includes(server.id),
-  );
-  return {
-    ...loss,
-    reason,
-    refusals: refusals.filter((refusal) => refusal.reason === reason),
-    absent: isCampaigning && !isRefused ? silent.map(({ id }) => id) : [],
-  };
+  if (reason === undefined) return { ...loss, reason: 'too-few-votes', absent: [] };
+  return { ...loss, reason, refusals: refusals.filter((refusal) => refusal.reason === reason) };
 }
 
-function winOf(candidate: NodeId, term: number, votes: VoteHistory, now: EventTime): WonElection {
+function winOf(
+  { node: candidate, term }: FactOfKind<'became-leader'>,
+  outcomes: OutcomeLists,
+  { votes }: EventContext,
+  now: EventTime,
+): WonElection {
   const voters = (findTermVotes(votes, term)?.ballots ?? [])
     .filter((ballot) => ballot.candidate === candidate && ballot.state === 'counted')
-    .map(({ voter }) => voter);
-  return { kind: 'won-election', ...now, candidate, term, voters: voters.toSorted() };
+    .map(({ voter }) => voter)
+    .toSorted();
+  const absent = new Set(
+    outcomesOfTerm({ outcomes, votes }, term).flatMap((one) => {
+      if (one.kind === 'split-election')
+        return one.candidates.includes(candidate) ? one.absent : [];
+      return one.kind === 'lost-election' && one.candidate === candidate ? one.absent : [];
+    }),
+  );
+  const regained = voters.filter((id) => absent.has(id));
+  return { kind: 'won-election', ...now, candidate, term, voters, regained };
 }
 
 /** Adds a fact to an election's refusals, if it is a voter's first refusal in that election. */
-function withRefusal<Election extends OpenElection>(
+function withRefusal<Election extends Candidacy>(
   election: Election,
   fact: Fact,
   event: number,

@@ -6,15 +6,16 @@
 import type { Fact } from '../../simulation/facts.js';
 import { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
+import type { MissingMajority } from '../majority-outlook.js';
 import { updateElections, withLateRefusals, type OpenElection } from './election-outcomes.js';
 import type { EventContext } from './event-context.js';
-import type { LogRepair, RunOutcome, StepDown } from './outcome-types.js';
+import type { LogRepair, LostElection, RunOutcome, StepDown } from './outcome-types.js';
 import { updateRepairs, type FollowerRepair } from './repair-outcomes.js';
+import type { OutcomeLists } from './term-outcomes.js';
 import { updateWrites, type OpenWrite } from './write-outcomes.js';
 
 /** The outcomes so far, oldest first, and the stories that have not ended yet. */
-export interface RunOutcomes {
-  readonly list: PersistentList<RunOutcome>;
+export interface RunOutcomes extends OutcomeLists {
   readonly elections: readonly OpenElection[];
   readonly writes: readonly OpenWrite[];
   readonly repairs: readonly FollowerRepair[];
@@ -22,6 +23,7 @@ export interface RunOutcomes {
 
 export const NO_OUTCOMES: RunOutcomes = {
   list: PersistentList.empty,
+  folded: PersistentList.empty,
   elections: [],
   writes: [],
   repairs: [],
@@ -31,7 +33,7 @@ export const NO_OUTCOMES: RunOutcomes = {
 export function updateOutcomes(known: RunOutcomes, context: EventContext): RunOutcomes {
   const { world } = context;
   const now = { at: world.time, event: world.events };
-  const elections = updateElections(known.elections, context, now);
+  const elections = updateElections(known, context, now);
   const writes = updateWrites(known.writes, context, now);
   const repairs = updateRepairs(known.repairs, context, now);
   const list = [
@@ -40,6 +42,7 @@ export function updateOutcomes(known: RunOutcomes, context: EventContext): RunOu
     ...repairs.ended,
     ...writes.ended,
   ].reduce((all, one) => all.append(one), withLateRefusals(known.list, world));
+  const folded = elections.folded.reduce((all, one) => all.append(one), known.folded);
   const isSame =
     list === known.list &&
     elections.open === known.elections &&
@@ -47,12 +50,14 @@ export function updateOutcomes(known: RunOutcomes, context: EventContext): RunOu
     repairs.open === known.repairs;
   return isSame
     ? known
-    : { list, elections: elections.open, writes: writes.open, repairs: repairs.open };
+    : { list, folded, elections: elections.open, writes: writes.open, repairs: repairs.open };
 }
 
 function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
   if (fact.kind === 'term-adopted' && fact.role === 'leader')
     return { kind: 'step-down', ...now, leader: fact.node, reason: 'higher-term' };
+  if (fact.kind === 'logged' && fact.act === 'loses-quorum')
+    return { kind: 'step-down', ...now, leader: fact.node, reason: 'no-contact' };
   if (fact.kind !== 'stepped-down') return null;
   const reason = fact.rule === 'check-quorum' ? 'no-contact' : 'removed';
   return { kind: 'step-down', ...now, leader: fact.node, reason };
@@ -69,4 +74,10 @@ export const repairsSince = (outcomes: RunOutcomes, afterEvent: number): readonl
 
 /** True if a candidate lost although it could reach a majority. A candidate without one cannot disturb the cluster. */
 export const isRefusedCandidate = (outcome: RunOutcome): boolean =>
-  outcome.kind === 'lost-election' && outcome.reason !== 'no-majority';
+  outcome.kind === 'lost-election' && !lacksMajority(outcome);
+
+/** True if a candidate cannot win for as long as too few servers get its requests or can reply. */
+export const lacksMajority = (
+  loss: LostElection,
+): loss is LostElection & { reason: MissingMajority } =>
+  loss.reason === 'no-majority' || loss.reason === 'no-replies';

@@ -5,15 +5,20 @@ import { findServer, type World } from '../../simulation/world.js';
 import type { ClientCalls } from '../client-calls.js';
 import type { EventTime } from '../event-age.js';
 import { isFaultOrRepair } from '../fault-facts.js';
-import { isMajorityOutOfReach } from '../majority-outlook.js';
+import {
+  isMajorityOutOfReach,
+  missingMajorityOf,
+  type MissingMajority,
+} from '../majority-outlook.js';
 import { keyReadBy } from '../read-results.js';
 import type { EventContext, StoryUpdate } from './event-context.js';
-import type { StoredWrite, WriteOutcome } from './outcome-types.js';
+import type { StoredWrite, StuckWrites, WriteOutcome } from './outcome-types.js';
 
 /** A write that is neither committed nor lost. A stuck write stays open, because it can still become either. */
 export interface OpenWrite extends StoredWrite {
   readonly leader: NodeId;
-  readonly wasStuck: boolean;
+  /** Why its leader cannot commit it for now, or null. */
+  readonly stuckBy: MissingMajority | null;
 }
 
 /** Follows the clients' writes through an event. */
@@ -37,17 +42,33 @@ export function updateWrites(
     end('lost-write', commit.node, withResult('lost'));
     open = withResult('open');
   }
-  if (open.length > 0 && (stored.length > 0 || facts.some(isFaultOrRepair))) {
-    const stuck = open.filter((one) => !one.wasStuck && isStuck(one, world));
-    for (const leader of new Set(stuck.map((one) => one.leader)))
-      end(
-        'stuck-write',
-        leader,
-        stuck.filter((one) => one.leader === leader),
-      );
-    open = open.map((one) => (stuck.includes(one) ? { ...one, wasStuck: true } : one));
-  }
-  return { open, ended };
+  // Only a command can change who is within reach, but a recording reports faults in other events.
+  if (stored.length === 0 && world.event.kind !== 'command' && !facts.some(isFaultOrRepair))
+    return { open, ended };
+  const stuck = updateStuckWrites(open, world, now);
+  return { open: stuck.open, ended: [...ended, ...stuck.ended] };
+}
+
+/** Reports the writes that have just got stuck, or are now stuck for another reason. */
+function updateStuckWrites(
+  known: readonly OpenWrite[],
+  world: World,
+  now: EventTime,
+): StoryUpdate<OpenWrite> {
+  const byLeader = new Map<NodeId, StuckWrites>();
+  const open = known.map((write) => {
+    const { leader } = write;
+    const reason = findStuckReason(write, world);
+    if (reason === write.stuckBy) return write;
+    const writes = [...(byLeader.get(leader)?.writes ?? []), write];
+    if (reason !== null)
+      byLeader.set(leader, { kind: 'stuck-write', ...now, leader, writes, reason });
+    return { ...write, stuckBy: reason };
+  });
+  return {
+    open: open.every((one, i) => one === known[i]) ? known : open,
+    ended: [...byLeader.values()],
+  };
 }
 
 function storedWriteOf(fact: Fact, { open, ended }: ClientCalls): OpenWrite | null {
@@ -56,7 +77,7 @@ function storedWriteOf(fact: Fact, { open, ended }: ClientCalls): OpenWrite | nu
   // A single server answers in the same event, so its call has already ended.
   const call = [ended.last(), ...open].findLast((one) => one?.request.command === command);
   if (call === undefined || call.isAutomatic || keyReadBy(command) !== null) return null;
-  return { call: call.request.call, command, index, term, leader, wasStuck: false };
+  return { call: call.request.call, command, index, term, leader, stuckBy: null };
 }
 
 type WriteResult = 'committed' | 'lost' | 'open';
@@ -68,12 +89,12 @@ function resultOf({ index, term }: StoredWrite, { committed }: SafetyCheckerStat
   return term < (committed.last()?.entry.term ?? 0) ? 'lost' : 'open';
 }
 
-function isStuck({ leader, index, term }: OpenWrite, world: World): boolean {
+function findStuckReason({ leader, index, term }: OpenWrite, world: World): MissingMajority | null {
   const server = findServer(world, leader);
-  return (
+  const isStuck =
     server?.status === 'up' &&
     server.node.leadership !== null &&
     server.node.currentTerm === term &&
-    isMajorityOutOfReach(world, leader, { index })
-  );
+    isMajorityOutOfReach(world, leader, { index });
+  return isStuck ? missingMajorityOf(world, server.node) : null;
 }

@@ -30,12 +30,16 @@ export const enOutcomeHeadlines = {
 
   'not-elected': '{candidate} has not won the election.',
   'pre-vote-failed': '{candidate}’s pre-vote failed, so it started no election.',
+  'pre-vote-stalled': '{candidate}’s pre-vote has no majority for now.',
+  'regained-contact':
+    '{candidate} regained contact with {regained}, and got the missing {count|vote|votes}.',
   'another-leads': '{candidate} has not won. {leader} leads.',
   'lost-log-behind': '{voters} refused, because {candidate}’s log was less up to date.',
   'lost-has-leader': '{voters} refused, because a leader had just been active.',
   'lost-already-voted': '{voters} had already voted in term {term}.',
   'lost-stale-term': '{voters} refused, because {candidate}’s term was out of date.',
-  'lost-without': '{absent} could not be reached, so too few votes were left.',
+  'lost-without': 'No reply could come from {absent}, so too few votes were left.',
+  'lost-no-replies': '{candidate}’s requests arrive, but too few replies get back.',
   'lost-no-majority': '{candidate} cannot reach a majority.',
   'lost-too-few-votes': 'Too few votes reached {candidate} in time.',
 
@@ -46,6 +50,7 @@ export const enOutcomeHeadlines = {
   'write-blocked': '{leader} cannot commit {command} for now.',
   'read-blocked': '{leader} cannot answer {command} for now.',
   'majority-out-of-reach': '{leader} cannot reach a majority.',
+  'replies-are-lost': '{leader}’s requests arrive, but too few replies get back.',
   'read-answered': '{node} has answered {command}.',
   'read-returned': 'GET {key} returned {value}.',
   'read-returned-nothing': 'GET {key} found no value.',

@@ -19,7 +19,8 @@ export const enSideEffectHeadlines = {
   'older-write-lost': '{command} is lost: a later leader committed an entry without it.',
   'older-writes-lost':
     '{count} uncommitted entries are lost: a later leader committed an entry without them.',
-  'campaigns-in-vain': '{node} reaches no majority, so its election fails.',
+  'campaigns-in-vain': '{node} cannot win while it cannot reach a majority.',
+  'campaigns-unanswered': '{node} cannot win while too few replies get back to it.',
   'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{nodes} {count|has|have} caught up.',
   'has-given-up': 'The client gave up on {command}.',

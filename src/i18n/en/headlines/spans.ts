@@ -30,11 +30,13 @@ export const enSpanHeadlines = {
   'majority-ends': 'No majority is left.',
   'all-in-minority': 'Elections and writes require a majority, but {causes}.',
   'in-minority': '{node} cannot reach a majority, because {causes}.',
+  'hears-minority': '{node} cannot hear from a majority, because replies from {unheard} are lost.',
   'request-at-frozen': '{node} is frozen, so it cannot handle the request.',
   'two-causes': '{first}, and {second}',
   'three-causes': '{first}, {second}, and {third}',
   'cause-down': '{nodes} {count|is|are} down',
   'cause-frozen': '{nodes} {count|is|are} frozen',
   'cause-cut-off': '{nodes} {count|is|are} cut off from it',
+  'cause-unreached': 'its requests to {nodes} are lost',
   'cause-links': 'links between running servers are cut',
 } as const;

@@ -27,11 +27,13 @@ export const zhSpanHeadlines = {
   'majority-ends': '多数派已无法形成',
   'all-in-minority': '选举和写入都离不开多数派，但 {causes}。',
   'in-minority': '{node} 联系不上多数派，因为 {causes}。',
+  'hears-minority': '{node} 收不到多数派的应答，因为 {unheard} 的应答在途中丢失。',
   'request-at-frozen': '{node} 已冻结，无法处理这个请求。',
   'two-causes': '{first}，而且 {second}',
   'three-causes': '{first}，{second}，而且 {third}',
   'cause-down': '{nodes} 已宕机',
   'cause-frozen': '{nodes} 已冻结',
   'cause-cut-off': '它与 {nodes} 的链路已断开',
+  'cause-unreached': '它发给 {nodes} 的请求在途中丢失',
   'cause-links': '运行中的服务器之间有链路断开',
 } as const;

@@ -3,11 +3,11 @@
  * the win, so it cannot show this. A reason is left out whenever the run does not clearly support it.
  */
 import type { Moment } from '../../../core/history/moment.js';
-import { isSplitVote } from '../../../core/history/split-vote.js';
+import { findSplitOfTerm } from '../../../core/history/outcomes/term-outcomes.js';
 import { findTermVotes } from '../../../core/history/vote-history.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
-import { rulesOf, startsNewCluster } from '../../../core/simulation/world.js';
+import { startsNewCluster } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
 import { findTimerRace, type TimerRace } from './timer-race.js';
 
@@ -127,15 +127,13 @@ const rivalsIn = (refusals: readonly LogRefusal[]): readonly NodeId[] =>
 
 /** Explains why nobody had won before the winner timed out. Returns null if nobody had tried. */
 function explainEarlierAttempts(
-  { votes, world }: Moment,
+  moment: Moment,
   win: Win,
   refusals: readonly LogRefusal[],
 ): WinReason | null {
   const term = win.term - 1;
-  const previous = findTermVotes(votes, term);
-  const { length: nodes } = world.servers;
-  if (previous !== null && isSplitVote(previous, nodes, rulesOf(world).majority(nodes)))
-    return { kind: 'earlier-term-split', term };
+  const previous = findTermVotes(moment.votes, term);
+  if (findSplitOfTerm(moment, term) !== null) return { kind: 'earlier-term-split', term };
   if (refusals.length > 0)
     return { kind: 'rival-log-behind', rivals: rivalsIn(refusals), isEarlier: true };
   return previous?.leader === null ? { kind: 'earlier-term-not-won', term } : null;

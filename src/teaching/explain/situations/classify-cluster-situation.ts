@@ -1,5 +1,4 @@
-import { nodesAbsentFromElection } from '../../../core/history/election-reach.js';
-import { numberOfVoters, termAt, type Entry, type NodeId } from '../../../core/raft/node.js';
+import { numberOfVoters, termAt, type Entry } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../../core/raft/rules.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
@@ -22,31 +21,6 @@ import {
 export function classifySituation(
   world: World,
   isCommitted: (index: number, entry: Entry) => boolean = () => false,
-): ClusterSituation {
-  return splitAmongMajority(world) ?? situationOfAllServers(world, isCommitted);
-}
-
-/**
- * Returns the split vote among the servers that can elect a leader, if there is one. A server outside their majority
- * must not hide it by still leading an earlier term, or by having reached a later one.
- */
-function splitAmongMajority(world: World): ClusterSituation | null {
-  if (world.cuts.length === 0) return null;
-  const majority = world.servers.filter(({ id }) => isConnectedToMajority(world, id));
-  const term = Math.max(...majority.map(({ node }) => node.currentTerm));
-  if (!majority.some(({ node }) => node.candidacy?.term === term)) return null;
-  const servers = world.servers.map((server) =>
-    majority.includes(server) || server.node.currentTerm === term
-      ? server
-      : { ...server, node: { ...server.node, leadership: null, currentTerm: 0 } },
-  );
-  const situation = situationOfAllServers({ ...world, servers }, () => false);
-  return situation.kind === 'split' ? situation : null;
-}
-
-function situationOfAllServers(
-  world: World,
-  isCommitted: (index: number, entry: Entry) => boolean,
 ): ClusterSituation {
   const unseen = findLeaderUnreachableFromPage(world);
   if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
@@ -139,37 +113,5 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     .map(({ node }) => node)
     .filter(({ candidacy, currentTerm }) => candidacy?.term === term && currentTerm === term);
   if (candidates.length === 0) return { kind: 'no-leader' };
-  const votes = world.servers.flatMap(({ node }) =>
-    node.currentTerm === term && node.votedFor !== null ? [node.votedFor] : [],
-  );
-  const votesFor = (candidate: NodeId) => votes.filter((id) => id === candidate).length;
-  const mostVotes = Math.max(
-    ...candidates.map(({ id, candidacy }) =>
-      Math.max(votesFor(id), candidacy?.granted.length ?? 0),
-    ),
-  );
-  const bestResult = mostVotes + nodes - votes.length;
-  const election = { candidates: candidates.map(({ id }) => id), term, needed, nodes };
-  const selfVoters = world.servers
-    .filter(({ id, node }) => node.currentTerm === term && node.votedFor === id)
-    .map(({ id }) => id);
-  const split = { kind: 'split', ...election, selfVoters } as const;
-  const canReachMajority = candidates.some(({ id }) => !isMajorityOutOfReach(world, id));
-  // Servers that are known only from log files may not be the whole cluster.
-  if (world.servers.some(({ unrecorded }) => unrecorded)) return { kind: 'campaign', ...election };
-  if (bestResult >= needed) {
-    const absent = nodesAbsentFromElection(world, election.candidates);
-    const without = world.servers
-      .filter(
-        ({ id, node }) =>
-          absent.includes(id) && (node.currentTerm < term || node.votedFor === null),
-      )
-      .map(({ id }) => id);
-    return candidates.length > 1 && canReachMajority && bestResult - without.length < needed
-      ? { ...split, without }
-      : { kind: 'campaign', ...election };
-  }
-  // If a server has a majority of the votes, the vote was not split. That server has since crashed or stepped down, so
-  // report a missing leader.
-  return votes.some((id) => votesFor(id) >= needed) ? { kind: 'no-leader' } : split;
+  return { kind: 'campaign', candidates: candidates.map(({ id }) => id), term, needed, nodes };
 }

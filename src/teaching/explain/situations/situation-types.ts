@@ -57,17 +57,6 @@ export type ClusterSituation =
     }
   /** Enough nodes are up, but there is no leader, and cut links keep each of them from a majority. */
   | { readonly kind: 'disconnected'; readonly needed: number; readonly nodes: number }
-  /** No candidate can still get the votes that it needs. */
-  | (HasTerm & {
-      readonly kind: 'split';
-      readonly candidates: readonly NodeId[];
-      /** The nodes that voted for themselves, including those that have since crashed or given up. */
-      readonly selfVoters: readonly NodeId[];
-      /** The crashed or cut-off nodes that have not voted, if their votes could decide the election. */
-      readonly without?: readonly NodeId[];
-      readonly needed: number;
-      readonly nodes: number;
-    })
   | (HasTerm & {
       readonly kind: 'campaign';
       readonly candidates: readonly NodeId[];
