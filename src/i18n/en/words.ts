@@ -91,7 +91,6 @@ export const en = {
     sendTo: (id: string) => `Send to ${id}`,
     command: 'Client’s request',
     server: 'Server that gets the request',
-    placeholder: 'SET x = 5',
     send: 'Send',
     errors: {
       empty: 'Enter a request: SET x = 5, GET x or DEL x.',

@@ -88,7 +88,6 @@ export const zh: Words = {
     sendTo: (id) => `发给 ${id}`,
     command: '客户端请求',
     server: '接收请求的服务器',
-    placeholder: 'SET x = 5',
     send: '发送',
     errors: {
       empty: '请输入请求：SET x = 5、GET x 或 DEL x。',

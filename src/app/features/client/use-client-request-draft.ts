@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import {
   findUnansweredSession,
@@ -16,9 +16,12 @@ import {
   type World,
 } from '../../../core/simulation/world.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { awaitedLessonAction } from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
+import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
+import { suggestCommand } from './suggested-command.js';
 import { parseTypedRequest } from './typed-request.js';
 
 /** How long an error is shown. It must disappear, because it covers part of the page. */
@@ -70,8 +73,9 @@ export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
       return findLeader(world) === null ? actions.reasons.noLeader : null;
     return findServer(world, to)?.status === 'down' ? words.down(to) : null;
   });
-  const firstSuggestion = rules.hasSessions() ? 'ADD x 1' : words.placeholder;
-  const suggestion = lastSent === undefined ? firstSuggestion : nextSuggestion(lastSent);
+  const suggestion = useAppState(
+    useMemo(() => createSuggestionSelector(raftarium, lastSent), [raftarium, lastSent]),
+  );
   const request = text.trim() === '' ? suggestion : text;
   const parsed = parseTypedRequest(request);
   const problem = parsed.ok ? obstacle : words.errors[parsed.error];
@@ -146,10 +150,30 @@ function labelOf(command: KvCommand): string {
     : formatKvCommand(command).replace(/^SET /, '');
 }
 
-/** Returns the command to suggest next, such as `SET x = 6` after `SET x = 5`. */
-function nextSuggestion(command: string): string {
-  return command.replace(
-    /^(SET \S+) = (\d{1,6})$/,
-    (_, head: string, value: string) => `${head} = ${Number(value) + 1}`,
-  );
+/** Creates a selector for the request that a lesson waits for, or else for a new write. */
+function createSuggestionSelector(
+  raftarium: Raftarium,
+  lastSent: string | undefined,
+): (state: AppState) => string {
+  let cached: { readonly inputs: readonly unknown[]; readonly command: string } | undefined;
+  return (state: AppState): string => {
+    const awaited = awaitedLessonAction(state)?.command;
+    if (awaited?.do === 'request') return awaited.command;
+    const { world, calls } = state.moment;
+    const run = raftarium.run();
+    // The search reads every log, so it is not repeated for automatic requests, which cannot change its result.
+    const logs = world.stream === null ? world.servers.map(({ node }) => node.log) : [];
+    const requests = world.stream === null ? calls.count : null;
+    const inputs = [
+      run,
+      run.revision,
+      state.branch.actions.length,
+      rulesOf(world),
+      requests,
+      ...logs,
+    ];
+    if (cached === undefined || !shallow(cached.inputs, inputs))
+      cached = { inputs, command: suggestCommand(run, state.moment, lastSent) };
+    return cached.command;
+  };
 }
