@@ -103,6 +103,8 @@ export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndF
   heal: ['h', { from: nodeCodec, to: nodeCodec, both: flagCodec }],
   partition: ['p', { groups: arrayCodec(nodeListCodec) }],
   'heal-all': ['H', {}],
+  isolate: ['i', { node: nodeCodec }],
+  reconnect: ['I', { node: nodeCodec, peers: nodeListCodec }],
   link: ['q', { from: nodeCodec, to: nodeCodec, latency: asIs, loss: asIs }],
   send: ['a', { from: nodeCodec, to: nodeCodec, upTo: asIs }],
   drop: ['d', { exchange: asIs }],

@@ -302,6 +302,14 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { ...byRandomFaults, from: 'S1', to: 'S2', both: false },
   ],
   partitioned: [you, byRandomFaults].map((by) => ({ ...by, groups: [['S1'], ['S2', 'S3']] })),
+  isolated: [
+    { by: 'you', node: 'S1' },
+    { by: 'script', node: 'S1' },
+  ],
+  reconnected: [
+    { by: 'you', node: 'S1', peers: ['S2', 'S3'] },
+    { by: 'script', node: 'S1', peers: ['S2'] },
+  ],
   'network-healed': [you, byRandomFaults],
   'link-set': [
     { ...you, from: 'S1', to: 'S2', latency: null, loss: null },

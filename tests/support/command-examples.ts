@@ -23,6 +23,8 @@ export const COMMAND_EXAMPLES: {
   cut: { do: 'cut', from: 'S1', to: 'S2' },
   heal: { do: 'heal', from: 'S1', to: 'S2' },
   partition: { do: 'partition', groups: [] },
+  isolate: { do: 'isolate', node: 'S1' },
+  reconnect: { do: 'reconnect', node: 'S1', peers: ['S2', 'S3'] },
   'heal-all': { do: 'heal-all' },
   link: { do: 'link', from: 'S1', to: 'S2', latency: null, loss: null },
   drop: { do: 'drop', exchange: 1 },

@@ -48,11 +48,21 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
     {
       weight: 7,
       arbitrary: fc.record({
-        do: fc.constantFrom('kill', 'restart', 'wipe', 'freeze', 'thaw', 'time-out', 'beat'),
+        do: fc.constantFrom(
+          'kill',
+          'restart',
+          'wipe',
+          'freeze',
+          'thaw',
+          'time-out',
+          'beat',
+          'isolate',
+        ),
         node,
       }),
     },
     fc.record({ do: constant('kill' as const), node, loses: fc.nat(3) }),
+    fc.record({ do: constant('reconnect' as const), node, peers: fc.tuple(node) }),
     fc.record({ do: constant('send' as const), ...link, upTo: fc.integer({ min: 1, max: 3 }) }),
     fc.record({ do: constant('configure' as const), settings }),
     fc.record({ do: fc.constantFrom('cut', 'heal'), ...link }) as fc.Arbitrary<SimulationCommand>,

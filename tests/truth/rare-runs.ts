@@ -560,6 +560,14 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 46, do: 'send', from: 'S1', to: 'S2', upTo: 3 },
     { at: 47, do: 'send', from: 'S1', to: 'S2', upTo: 1 },
   ),
+  'servers isolated and reconnected one at a time': ledByS1(
+    { nodes: 5 },
+    { at: 30, do: 'cut', from: 'S3', to: 'S4' },
+    { at: 35, do: 'isolate', node: 'S2' },
+    { at: 40, do: 'isolate', node: 'S1' },
+    write(50),
+    { at: 600, do: 'reconnect', node: 'S1', peers: ['S3', 'S4', 'S5'] },
+  ),
   'slow learner': ledByS1(
     { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
     slow(30, 'S2', 400),

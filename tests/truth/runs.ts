@@ -278,7 +278,7 @@ export function* scriptedWorlds(origin: Origin, extraMs: number): Generator<Worl
   while (nextEventAt(world) <= until) yield (world = advanceWorldOneEvent(world));
 }
 
-/** A user cuts and heals two links, drops two messages, and times out a server that is cut off. */
+/** A user cuts and heals two links, drops two messages, times out a server that is cut off, and isolates another. */
 function* repeatedActionWorlds(): Generator<World> {
   let world = createWorld({ seed: 1 });
   yield world;
@@ -290,6 +290,8 @@ function* repeatedActionWorlds(): Generator<World> {
       ['S2', 'S3'].map((to) => ({ do: name, from: 'S1', to })),
     ),
     { do: 'time-out', node: 'S1' },
+    { do: 'isolate', node: 'S2' },
+    { do: 'reconnect', node: 'S2', peers: ['S1', 'S3'] },
   ];
   for (const command of commands)
     yield (world = applyUserCommand(world, { at: world.time + 1, command }));

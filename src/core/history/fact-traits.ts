@@ -543,6 +543,8 @@ const TRAITS = {
     episode: 'action',
     does: ['sets cuts'],
   },
+  isolated: { ...minorFault, story: 'cut', episode: 'action', does: ['sets cuts'] },
+  reconnected: { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'link-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'network-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'link-set': { ...minorFault, story: 'other', episode: 'action' },

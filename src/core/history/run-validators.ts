@@ -354,6 +354,8 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     heal: link,
     partition: objectValidator({ groups: listValidator(nodes, listValidator(nodes, node)) }),
     'heal-all': none,
+    isolate: objectValidator({ node }),
+    reconnect: objectValidator({ node, peers: listValidator(nodes, node) }),
     link: linkQualityValidator(ends),
     send: mergeValidators(
       ends,

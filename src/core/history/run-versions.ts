@@ -33,7 +33,7 @@ interface RunVersion {
   readonly writeOlder?: (run: RunData) => RunData;
 }
 
-/** Versions 4, 10 and 11 changed only scenarios, and version 7 only scenarios and the variables of editable lines. */
+/** Versions 4 and 10 changed only scenarios, and version 7 only scenarios and the variables of editable lines. */
 const RUN_VERSIONS: readonly RunVersion[] = [
   { version: 2, isNeededBy: needsVersion2 },
   { version: 3, isNeededBy: needsVersion3 },
@@ -64,6 +64,13 @@ const RUN_VERSIONS: readonly RunVersion[] = [
     },
   },
   { version: 9, isNeededBy: hasForeignCommands },
+  {
+    version: 11,
+    isNeededBy: (run) =>
+      timedCommandsOf(run).some(
+        ({ command }) => command.do === 'isolate' || command.do === 'reconnect',
+      ),
+  },
 ];
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */

@@ -23,6 +23,8 @@ import {
 import {
   healLink,
   healAllLinks,
+  isolateNode,
+  reconnectNode,
   tamperWithMessage,
   partitionNetwork,
   cutLink,
@@ -164,6 +166,10 @@ function dispatchCommand(
       return partitionNetwork(draft, command.groups);
     case 'heal-all':
       return healAllLinks(draft);
+    case 'isolate':
+      return isolateNode(world, draft, command.node);
+    case 'reconnect':
+      return reconnectNode(world, draft, command);
     case 'link':
       return setLinkLatencyAndLoss(world, draft, command);
     case 'send':

@@ -58,6 +58,10 @@ export type SimulationCommand =
   /** Partitions the network, so that nodes reach only their own group. Unlisted nodes form one more group. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly do: 'heal-all' }
+  /** Cuts all links of a node in both directions. Other links stay as they are. */
+  | { readonly do: 'isolate'; readonly node: NodeId }
+  /** Repairs the links between a node and its `peers` in both directions. Other links stay as they are. */
+  | { readonly do: 'reconnect'; readonly node: NodeId; readonly peers: readonly NodeId[] }
   /** Sets a latency and loss for this link alone; null restores those of the network. */
   | {
       readonly do: 'link';

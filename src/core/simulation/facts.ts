@@ -151,6 +151,12 @@ export type WorldFact =
       readonly kind: 'partitioned';
       readonly groups: readonly (readonly NodeId[])[];
     })
+  | (CommandFactFields & { readonly kind: 'isolated'; readonly node: NodeId })
+  | (CommandFactFields & {
+      readonly kind: 'reconnected';
+      readonly node: NodeId;
+      readonly peers: readonly NodeId[];
+    })
   | (CommandFactFields & { readonly kind: 'network-healed' })
   | (CommandFactFields & {
       readonly kind: 'link-set';

@@ -3,6 +3,7 @@ import { deliverExchange } from './deliver-exchange.js';
 import type { SimulationCommand, NetworkLink } from './command.js';
 import { toMessageRef, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';
+import { linksToPeers, otherServerIds } from './isolation.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { DEFAULT_SETTINGS, findInvalidSetting } from './settings.js';
 import { linkName, type LinkQuality, type World } from './world.js';
@@ -11,8 +12,7 @@ import { linkName, type LinkQuality, type World } from './world.js';
 export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): void {
   withValidLink(draft, link, (names) => {
     draft.emit({ kind: 'link-cut', by: draft.by, ...linkFields(link) });
-    loseMessagesOn(draft, names);
-    draft.change({ cuts: [...without(world.cuts, names), ...names] });
+    addCuts(world, draft, names);
   });
 }
 
@@ -47,6 +47,24 @@ export function healAllLinks(draft: WorldDraft): void {
   draft.change({ cuts: [] });
 }
 
+export function isolateNode(world: World, draft: WorldDraft, node: NodeId): void {
+  withValidPeers(draft, node, otherServerIds(world, node), (names) => {
+    draft.emit({ kind: 'isolated', by: draft.by, node });
+    addCuts(world, draft, names);
+  });
+}
+
+export function reconnectNode(
+  world: World,
+  draft: WorldDraft,
+  { node, peers }: Extract<SimulationCommand, { do: 'reconnect' }>,
+): void {
+  withValidPeers(draft, node, peers, (names) => {
+    draft.emit({ kind: 'reconnected', by: draft.by, node, peers: [...new Set(peers)] });
+    draft.change({ cuts: without(world.cuts, names) });
+  });
+}
+
 export function setLinkLatencyAndLoss(
   world: World,
   draft: WorldDraft,
@@ -76,10 +94,27 @@ function withValidLink(
   action: (names: readonly string[]) => void,
 ): void {
   const { from, to, both } = link;
-  const unknown = [from, to].find((id) => draft.indexOf(id) < 0);
+  withValidPeers(draft, from, [to], (names) =>
+    action(both === true ? names : [linkName(from, to)]),
+  );
+}
+
+/** Runs an action with the names of all links between a node and its peers, or refuses the command. */
+function withValidPeers(
+  draft: WorldDraft,
+  node: NodeId,
+  peers: readonly NodeId[],
+  action: (names: readonly string[]) => void,
+): void {
+  const unknown = [node, ...peers].find((id) => draft.indexOf(id) < 0);
   if (unknown !== undefined) return draft.refuse('no-such-node', unknown);
-  if (from === to) return draft.refuse('no-such-link', from);
-  action(both === true ? [linkName(from, to), linkName(to, from)] : [linkName(from, to)]);
+  if (peers.length === 0 || peers.includes(node)) return draft.refuse('no-such-link', node);
+  action(linksToPeers(node, peers));
+}
+
+function addCuts(world: World, draft: WorldDraft, names: readonly string[]): void {
+  loseMessagesOn(draft, names);
+  draft.change({ cuts: [...without(world.cuts, names), ...names] });
 }
 
 const linkFields = ({ from, to, both = false }: NetworkLink) => ({ from, to, both });

@@ -66,6 +66,15 @@ export const networkPhrases = {
       phrase('lost-between-groups', fact),
     ];
   },
+  isolated: (fact: FactOfKind<'isolated'>) => [
+    phrase(fact.by === 'you' ? 'you-isolated' : 'is-isolated', fact),
+  ],
+  reconnected: (fact: FactOfKind<'reconnected'>) => [
+    phrase(fact.by === 'you' ? 'you-reconnected' : 'is-reconnected', {
+      ...fact,
+      nodes: fact.peers,
+    }),
+  ],
   'network-healed': (fact: FactOfKind<'network-healed'>) => [
     phrase(fact.by === 'you' ? 'you-healed-network' : 'network-is-healed', fact),
     phrase('no-link-cut', fact),

@@ -1,6 +1,7 @@
 import { roleOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { rulesOf, type World } from '../../core/simulation/world.js';
-import { endOfTurn, isCutOff, type GoalTurn } from './goal-turn.js';
+import { isIsolated } from '../../core/simulation/isolation.js';
+import { endOfTurn, type GoalTurn } from './goal-turn.js';
 
 /** Something that happened in a turn. A lesson cannot use the run's headlines, because they need later lessons' words. */
 export type TurnNews =
@@ -47,7 +48,7 @@ export function listTurnNews(turn: GoalTurn): readonly TurnNews[] {
     ...entryNews('applied', newlyApplied),
     // A phone may show only the logs, in which a cut cannot be seen.
     ...after.servers
-      .filter(({ id }) => isCutOff(before, id) && isCutOff(after, id))
+      .filter(({ id }) => isIsolated(before, id) && isIsolated(after, id))
       .map(({ id }): TurnNews => ({ kind: 'staysCutOff', server: id })),
   ];
 }

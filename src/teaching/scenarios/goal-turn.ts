@@ -4,10 +4,11 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
-import { roleOf, type NodeId } from '../../core/raft/node.js';
+import { roleOf } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
 import { isInFlight } from '../../core/simulation/exchange.js';
-import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
+import { cutOffCommand, isIsolated } from '../../core/simulation/isolation.js';
+import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { CHALLENGE_GOALS } from './challenge-goals.js';
 import { judgeChallengeAttempt } from './challenge-verdict.js';
 import { ExpectationTracker } from './expectation-tracker.js';
@@ -30,9 +31,6 @@ export interface GoalTurn {
 const QUIET_MS = { heartbeats: 250, elections: 650 };
 
 export const endOfTurn = ({ moments }: GoalTurn): Moment => moments.at(-1) ?? moments[0];
-
-export const isCutOff = (world: World, id: NodeId): boolean =>
-  world.servers.every((other) => other.id === id || world.cuts.includes(linkName(id, other.id)));
 
 function latestValueOf({ world, calls }: Moment): number {
   const values = world.servers.flatMap(({ node }) =>
@@ -58,12 +56,8 @@ export function commandOfMove(move: GoalMove, moment: Moment): SimulationCommand
       return { do: 'restart', node: move.server };
     case 'elect':
       return { do: 'time-out', node: move.server };
-    case 'cutOff': {
-      // A partition replaces the previous one, so it repeats the servers that are already cut off.
-      const { world } = moment;
-      const alone = world.servers.filter(({ id }) => id === move.server || isCutOff(world, id));
-      return { do: 'partition', groups: alone.map(({ id }) => [id]) };
-    }
+    case 'cutOff':
+      return cutOffCommand(moment.world, move.server);
     case 'heal':
       return { do: 'heal-all' };
     case 'write':
@@ -87,7 +81,7 @@ export function isMovePossible(name: LessonGoalName, move: GoalMove, moment: Mom
     restart: role === null,
     elect: role !== null && role !== 'leader',
     write: role === 'leader',
-    cutOff: move.server !== undefined && !isCutOff(world, move.server),
+    cutOff: move.server !== undefined && !isIsolated(world, move.server),
     heal: world.cuts.length > 0,
     playOn: true,
   }[move.kind];

@@ -250,7 +250,7 @@ describe('An invalid run file', () => {
     [{ raftarium: 1, seed: 1, agenda: [{ at: 1 }] }, wrongType('agenda[0].do', 'action')],
     [
       withAction({ do: 'constructor' }),
-      withSuggestion(wrongType(actionPath('do'), 'action'), 'configure'),
+      withSuggestion(wrongType(actionPath('do'), 'action'), 'reconnect'),
     ],
     [
       withAction({ do: 'pauseall' }),

@@ -176,6 +176,9 @@ function commandFor(
       return { do: how, to: node(a) };
     case 'reconfigure':
       return { do: how, voters: [node(a), node(b)] };
+    case 'reconnect':
+      return { do: how, node: node(a), peers: [node(b)] };
+    case 'isolate':
     case 'compact':
     case 'kill':
     case 'wipe':

@@ -45,6 +45,8 @@ describe('a command that cannot be carried out', () => {
     ['no-such-message', run, { do: 'deliver', exchange: 999 }, null],
     ['no-such-link', run, { do: 'cut', from: 'S1', to: 'S1' }, 'S1'],
     ['no-such-link', run, { do: 'heal', from: 'S1', to: 'S1' }, 'S1'],
+    ['no-such-link', run, { do: 'reconnect', node: 'S1', peers: [] }, 'S1'],
+    ['no-such-node', run, { do: 'isolate', node: 'S9' }, 'S9'],
     ['no-such-link', run, { do: 'link', from: 'S1', to: 'S1', latency: null, loss: 0.5 }, 'S1'],
     ['node-in-two-groups', run, { do: 'partition', groups: [['S1'], ['S2', 'S1']] }, 'S1'],
     ['node-in-two-groups', run, { do: 'partition', groups: [['S1', 'S1']] }, 'S1'],

@@ -58,6 +58,13 @@ export const networkClaims: readonly Claim[] = [
       groups.flat().length === after.servers.length &&
       linksBetween(groups).length === after.cuts.length,
   ),
+  ...claimsByUserOrNot('you-isolated', 'is-isolated', (scene, { node }) => {
+    const others = scene.after.servers.map(({ id }) => id).filter((id) => id !== node);
+    return linksBetween([[node], others]).every((link) => !isOpen(scene, link));
+  }),
+  ...claimsByUserOrNot('you-reconnected', 'is-reconnected', (scene, { node, nodes }) =>
+    linksBetween([[node], nodes]).every((link) => isOpen(scene, link)),
+  ),
   claim('lost-between-groups', (scene, { groups }) =>
     linksBetween(groups).every((link) => !isOpen(scene, link)),
   ),

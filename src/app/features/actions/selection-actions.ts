@@ -3,6 +3,7 @@ import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
+import { cutOffCommand, isIsolated, reconnectCommand } from '../../../core/simulation/isolation.js';
 import { findLeader, findServer, linkName, type World } from '../../../core/simulation/world.js';
 import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 import type { Action, ActionName, ImpossibleReason } from './action.js';
@@ -31,11 +32,11 @@ export function serverFaultActions(world: World, server: RaftServer): readonly A
     server.node.leadership === null
       ? { name: 'timeOut', command: { do: 'time-out', node }, impossible: notRunning }
       : { name: 'heartbeat', command: { do: 'beat', node }, impossible: notRunning },
-    isCutOff(world, node)
-      ? { name: 'heal', command: { do: 'heal-all' } }
+    isIsolated(world, node)
+      ? { name: 'heal', command: reconnectCommand(world, node) }
       : {
           name: 'cutOff',
-          command: { do: 'partition', groups: [[node]] },
+          command: cutOffCommand(world, node),
           impossible: world.servers.length < 2 ? 'noLinks' : undefined,
         },
     status === 'paused'
@@ -43,11 +44,6 @@ export function serverFaultActions(world: World, server: RaftServer): readonly A
       : { name: 'freeze', command: { do: 'freeze', node }, impossible: notRunning },
     { name: 'wipe', command: { do: 'wipe', node } },
   ];
-}
-
-function isCutOff({ servers, cuts }: World, node: NodeId): boolean {
-  const others = servers.filter(({ id }) => id !== node);
-  return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
 }
 
 /**

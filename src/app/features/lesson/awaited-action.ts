@@ -6,7 +6,7 @@ import type { AwaitedAction } from '../../store/state/app-state.js';
 
 /** Serializes a world for comparison, without its last event and its scheduled commands. */
 const comparableJson = (world: World): string =>
-  JSON.stringify({ ...world, agenda: null, event: null });
+  JSON.stringify({ ...world, cuts: world.cuts.toSorted(), agenda: null, event: null });
 
 /** Describes the command at event number `acts` of a branch. Returns null if that event is not a command. */
 export function findAwaitedAction(run: Run, branch: number, acts: number): AwaitedAction | null {

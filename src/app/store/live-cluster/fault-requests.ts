@@ -19,6 +19,12 @@ function faultRequest(
   return { node, fault, peer };
 }
 
+/** Heals a link at both nodes, because either node may have cut it. */
+const healRequests = (a: NodeId, b: NodeId): readonly FaultRequest[] => [
+  faultRequest(a, 'heal', b),
+  faultRequest(b, 'heal', a),
+];
+
 /** The faults that carry out a command on real nodes; null if it only works in the simulation. */
 export function faultRequestsFor(
   command: Exclude<SimulationCommand, { do: 'request' | AdminInput['kind'] }>,
@@ -36,11 +42,9 @@ export function faultRequestsFor(
     case 'cut':
       return [faultRequest(command.from, 'cut', command.to)];
     case 'heal':
-      // Heal the link at both nodes, because either node may have cut it.
-      return [
-        faultRequest(command.from, 'heal', command.to),
-        faultRequest(command.to, 'heal', command.from),
-      ];
+      return healRequests(command.from, command.to);
+    case 'reconnect':
+      return command.peers.flatMap((peer) => healRequests(command.node, peer));
     case 'heal-all':
       return nodes.map(({ id }) => faultRequest(id, 'heal'));
     case 'stream':
@@ -52,6 +56,7 @@ export function faultRequestsFor(
     case 'meet':
     case 'spread':
     case 'partition':
+    case 'isolate':
     case 'link':
     case 'drop':
     case 'delay':

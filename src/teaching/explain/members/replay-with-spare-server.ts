@@ -33,6 +33,8 @@ export function* replayWithSpareServer(
   const leader = findLeader(world)?.id ?? '';
   const withSpare = (command: SimulationCommand): SimulationCommand => {
     if (command.do === 'cluster') return { ...command, ...larger };
+    if (command.do === 'reconnect' && [command.node, ...command.peers].includes(leader))
+      return { ...command, peers: [...command.peers, `S${larger.nodes}`] };
     if (command.do !== 'partition') return command;
     // Add the spare server to the leader's group. Otherwise it would be grouped with the servers that the command does
     // not list.
