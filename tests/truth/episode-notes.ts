@@ -31,6 +31,15 @@ const hasTimeouts = ({ after }: Scene, min: number, max: number): boolean =>
 
 const hasFailedElection = ({ history }: Scene): boolean => history.changes.attemptsSinceWin > 1;
 
+const roundTripOf = ({ after: { oddities, settings } }: Scene, a: string, b: string): number =>
+  [`${a}>${b}`, `${b}>${a}`].reduce(
+    (sum, link) => sum + (oddities.links[link]?.latency ?? settings.latency)[1],
+    0,
+  );
+
+const shortestWaitOf = ({ after }: Scene, id: string): number =>
+  Math.round(after.settings.electionTimeout[0] / (after.oddities.clocks[id] ?? 1));
+
 /** Claims about the causes of elections, and about clients that disagree with the cluster. */
 export const episodeNoteClaims: readonly Claim[] = [
   claim(
@@ -56,16 +65,28 @@ export const episodeNoteClaims: readonly Claim[] = [
       interval >= min,
   ),
   claim('slow-votes', (scene, { roundTrip, min, max }) => {
-    const { oddities, settings } = scene.after;
-    const delay = (from: string, to: string): number =>
-      (oddities.links[`${from}>${to}`]?.latency ?? settings.latency)[1];
     const ids = idsIn(scene);
     return (
       hasTimeouts(scene, min, max) &&
       roundTrip > min &&
-      ids.some((a) => ids.some((b) => a !== b && delay(a, b) + delay(b, a) === roundTrip))
+      ids.some((a) => ids.some((b) => a !== b && roundTripOf(scene, a, b) === roundTrip))
     );
   }),
+  claim(
+    'slow-link',
+    (scene, { node, voter, roundTrip }) =>
+      hasFailedElection(scene) &&
+      roundTrip === roundTripOf(scene, node, voter) &&
+      roundTrip > Math.max(2 * scene.after.settings.latency[1], shortestWaitOf(scene, node)),
+  ),
+  claim(
+    'fast-clock',
+    (scene, { node, roundTrip, wait }) =>
+      hasFailedElection(scene) &&
+      wait === shortestWaitOf(scene, node) &&
+      wait < Math.min(roundTrip, scene.after.settings.electionTimeout[0]) &&
+      idsIn(scene).some((id) => id !== node && roundTripOf(scene, node, id) === roundTrip),
+  ),
   claim(
     'lossy-network',
     ({ after }, { percent }) => Math.abs(after.settings.loss * 100 - percent) < 1,

@@ -294,6 +294,22 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
   'slow heartbeats': leftAlone({ heartbeatInterval: 400 }),
   'tight heartbeats': leftAlone({ heartbeatInterval: 290 }),
   'slow votes': leftAlone({ latency: [300, 400] }),
+  'fast clock': {
+    seed: 1,
+    settings: { latency: [40, 40] },
+    agenda: [
+      { at: 1, command: { do: 'clock', node: 'S1', rate: 4 } },
+      { at: 1, command: { do: 'time-out', node: 'S1' } },
+    ],
+  },
+  'slow link': {
+    seed: 1,
+    settings: { electionTimeout: [80, 120] },
+    agenda: [
+      { at: 1, command: { do: 'kill', node: 'S3' } },
+      { at: 1, command: { do: 'link', from: 'S1', to: 'S2', latency: [400, 400], loss: null } },
+    ],
+  },
   'lossy network': leftAlone({ loss: 0.9 }),
   ...fastRepairRuns(),
   'initial leader of Figure 7': continuedOrigin(EXAMPLE_LOGS['figure-7']),

@@ -16,6 +16,10 @@ export function electionCausePhrase(cause: ElectionCause | SettingCausingElectio
       return phrase(cause.interval > cause.max ? 'slow-heartbeats' : 'tight-heartbeats', cause);
     case 'slow-votes':
       return phrase(cause.kind, cause);
+    case 'slow-link':
+      return phrase(cause.kind, cause);
+    case 'fast-clock':
+      return phrase(cause.kind, cause);
     case 'lossy-network':
       return phrase(cause.kind, cause);
     case 'timed-out-first':

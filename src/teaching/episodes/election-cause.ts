@@ -3,7 +3,14 @@ import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
+import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
+import {
+  findLeader,
+  findServer,
+  linkName,
+  rulesOf,
+  type World,
+} from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
@@ -16,8 +23,18 @@ export type SettingCausingElections = { readonly min: number; readonly max: numb
   | { readonly kind: 'close-timeouts' }
   | { readonly kind: 'slow-heartbeats'; readonly interval: number }
   | { readonly kind: 'slow-votes'; readonly roundTrip: number }
+  | ({ readonly kind: 'slow-link' } & DecidingVote)
+  /** `wait` is the shortest election timeout on the candidate's clock. */
+  | ({ readonly kind: 'fast-clock'; readonly wait: number } & DecidingVote)
   | { readonly kind: 'lossy-network'; readonly percent: number }
 );
+
+/** The vote that would complete the majority of the candidate `node`, and the longest time that it takes, in ms. */
+export interface DecidingVote {
+  readonly node: NodeId;
+  readonly voter: NodeId;
+  readonly roundTrip: number;
+}
 
 /** The reason why one election has begun, or is still undecided. */
 export type ElectionCause =
@@ -34,7 +51,12 @@ export function findSettingCausingElections(moment: Moment): SettingCausingElect
   if (moment.isObserved) return null;
   const { heartbeatInterval: interval, latency, loss } = settings;
   const [min, max] = settings.electionTimeout;
-  const { hasRetried, hasChallengedLeader } = summarizeAttempts(moment);
+  const { retriers, hasChallengedLeader } = summarizeAttempts(moment);
+  for (const node of retriers) {
+    const cause = findFastClockOrSlowLink(moment.world, node);
+    if (cause !== null) return cause;
+  }
+  const hasRetried = retriers.length > 0;
   if (hasRetried) {
     const roundTrip = slowestRoundTripMs(moment.world);
     if (roundTrip > min) return { kind: 'slow-votes', min, max, roundTrip };
@@ -48,24 +70,51 @@ export function findSettingCausingElections(moment: Moment): SettingCausingElect
     : null;
 }
 
+/** Finds the clock or link that lets a candidate time out before a majority's votes can arrive. */
+function findFastClockOrSlowLink(world: World, node: NodeId): SettingCausingElections | null {
+  const vote = findDecidingVote(world, node);
+  if (vote === null) return null;
+  const [min, max] = world.settings.electionTimeout;
+  const wait = Math.max(1, Math.round(min / (world.oddities.clocks[node] ?? 1)));
+  if (vote.roundTrip <= wait) return null;
+  if (vote.roundTrip <= min) return { kind: 'fast-clock', min, max, wait, ...vote };
+  const isNetworkSlow = 2 * world.settings.latency[1] > min;
+  return isNetworkSlow ? null : { kind: 'slow-link', min, max, ...vote };
+}
+
+function findDecidingVote(world: World, node: NodeId): DecidingVote | null {
+  const candidate = findServer(world, node)?.node;
+  if (candidate === undefined) return null;
+  const votes = nodesConnectedTo(world, node)
+    .map((voter) => ({ node, voter, roundTrip: roundTripMs(world, node, voter) }))
+    .toSorted((a, b) => a.roundTrip - b.roundTrip);
+  const voters = votes.map(({ voter }) => voter);
+  return votes.find((_, i) => hasQuorum(voterSetsOf(candidate), voters.slice(0, i + 1))) ?? null;
+}
+
+function roundTripMs({ oddities, settings }: World, a: NodeId, b: NodeId): number {
+  const oneWayMs = (from: NodeId, to: NodeId): number =>
+    (oddities.links[linkName(from, to)]?.latency ?? settings.latency)[1];
+  return a === b ? 0 : oneWayMs(a, b) + oneWayMs(b, a);
+}
+
 /** Returns the longest time that a request and its reply can take between two connected servers. */
 function slowestRoundTripMs(world: World): number {
-  const oneWayMs = (from: NodeId, to: NodeId): number =>
-    from === to
-      ? 0
-      : (world.oddities.links[linkName(from, to)]?.latency ?? world.settings.latency)[1];
   return Math.max(
     ...world.servers.flatMap(({ id }) =>
-      nodesConnectedTo(world, id).map((other) => oneWayMs(id, other) + oneWayMs(other, id)),
+      nodesConnectedTo(world, id).map((other) => roundTripMs(world, id, other)),
     ),
   );
 }
 
 /**
- * Returns whether a server has timed out twice since the last won election, and whether any timed out under a working
- * leader.
+ * Returns the servers that have timed out twice since the last won election, and whether any timed out under a working
+ * leader. The servers are sorted by name, so that the headline does not alternate between them.
  */
-function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallengedLeader: boolean } {
+function summarizeAttempts(moment: Moment): {
+  retriers: readonly NodeId[];
+  hasChallengedLeader: boolean;
+} {
   const { world } = moment;
   const action = findLastFact(moment, (_, timed) => isAction(timed));
   const candidates: NodeId[] = [];
@@ -80,7 +129,8 @@ function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallenged
     }
     if (hasWinner && hasChallengedLeader) break;
   }
-  return { hasRetried: new Set(candidates).size < candidates.length, hasChallengedLeader };
+  const retriers = new Set(candidates.filter((id, i) => candidates.indexOf(id) < i));
+  return { retriers: [...retriers].toSorted(), hasChallengedLeader };
 }
 
 /** Explains the latest election since an action, for as long as its candidate is still trying. */

@@ -6,7 +6,7 @@ import {
   findTieBreak,
 } from '../../../src/teaching/episodes/election-cause.js';
 import { playFor, playUntil } from '../../support/moments.js';
-import { crash, playWithLeader, timeOut, type Move } from '../../support/short-runs.js';
+import { crash, playMoves, playWithLeader, timeOut, type Move } from '../../support/short-runs.js';
 
 describe('Elections that fail because all servers time out together', () => {
   const together = playFor(
@@ -24,6 +24,40 @@ describe('Elections that fail because all servers time out together', () => {
   ])('are, with %j, put down to %s', (changes, kind) => {
     const world = { ...together.world, settings: { ...together.world.settings, ...changes } };
     expect(findSettingCausingElections({ ...together, world })?.kind).toBe(kind);
+  });
+});
+
+const clock = (node: string, rate: number): Move => ({ do: 'clock', node, rate });
+const slowLink = (to: string, ms: number): Move => ({
+  do: 'link',
+  from: 'S1',
+  to,
+  latency: [ms, ms],
+  loss: null,
+});
+
+describe('Elections whose votes come too late', () => {
+  const origin = { settings: { latency: [40, 40], electionTimeout: [150, 300] } } as const;
+
+  it.each<[string, readonly Move[], object | null]>([
+    ['a fast clock', [clock('S1', 4)], { kind: 'fast-clock', node: 'S1', roundTrip: 80, wait: 38 }],
+    ['no clock that leaves enough time', [clock('S1', 150 / 80)], null],
+    ['no clock of another server', [clock('S2', 4)], null],
+    [
+      'the slow link that a majority needs',
+      [slowLink('S2', 400), slowLink('S3', 111)],
+      { kind: 'slow-link', voter: 'S3', roundTrip: 151 },
+    ],
+    ['no link that leaves enough time', [slowLink('S2', 110), slowLink('S3', 110)], null],
+    [
+      'the clock if the slow link is not needed',
+      [clock('S1', 4), slowLink('S2', 400)],
+      { kind: 'fast-clock' },
+    ],
+  ])('are put down to %s', (_, moves, cause) => {
+    const retried = playMoves([clock('S1', 4), timeOut('S1'), 160], origin);
+    const world = { ...retried.world, oddities: playMoves(moves, origin).world.oddities };
+    expect({ cause: findSettingCausingElections({ ...retried, world }) }).toMatchObject({ cause });
   });
 });
 

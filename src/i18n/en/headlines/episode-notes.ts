@@ -6,6 +6,10 @@ export const enEpisodeNoteHeadlines = {
   'tight-heartbeats': 'Heartbeats come every {interval} ms, but a follower may wait only {min} ms.',
   'slow-votes':
     'Getting a vote takes up to {roundTrip} ms, but a candidate may wait only {min} ms.',
+  'slow-link':
+    '{node}’s link to {voter} is slow, so a vote takes up to {roundTrip} ms and can come too late.',
+  'fast-clock':
+    'A vote takes up to {roundTrip} ms, but {node}’s fast clock may allow only {wait} ms.',
   'lossy-network': 'The network drops about {percent} % of the messages.',
   'timed-out-first': '{node} timed out before it heard from {leader}.',
   'random-timeouts': 'New random timeouts end a split vote: {node} timed out first.',

@@ -5,6 +5,8 @@ export const zhEpisodeNoteHeadlines = {
   'slow-heartbeats': '心跳每 {interval} ms 才发一次，而跟随者最多只等 {max} ms。',
   'tight-heartbeats': '心跳每 {interval} ms 才发一次，而跟随者可能只等 {min} ms。',
   'slow-votes': '得到一票最多要 {roundTrip} ms，而候选人可能只等 {min} ms。',
+  'slow-link': '{node} 与 {voter} 之间的链路很慢，得到一票最多要 {roundTrip} ms，可能来不及。',
+  'fast-clock': '得到一票最多要 {roundTrip} ms，而 {node} 的时钟偏快，可能只等 {wait} ms。',
   'lossy-network': '网络会丢弃约 {percent}% 的消息。',
   'timed-out-first': '{node} 还没收到 {leader} 的消息就超时了。',
   'random-timeouts': '随机超时打破选票分裂：{node} 先超时。',
