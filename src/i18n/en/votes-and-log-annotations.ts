@@ -29,6 +29,7 @@ export const enVotesAndLogAnnotations = {
       Array.from(counts, ([candidate, votes]) => `${candidate}: ${votes}`).join(', '),
     split: 'split vote',
     unreachable: 'no majority reachable',
+    stalled: 'no winner for now',
     over: 'no winner',
     cell: (voter: string, candidate: string, state: string) => `${voter} ${state} ${candidate}`,
     states: {

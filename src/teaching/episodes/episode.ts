@@ -70,7 +70,7 @@ export interface EpisodeReport {
   readonly sideEffects: readonly SideEffect[];
   /** The run's newest outcome, if it followed the action and is not the episode's own. It takes the title. */
   readonly news: SideEffect | null;
-  /** The leader's win, if it is the latest news and had seemed impossible. */
+  /** The leader's win, if it followed the latest action and had seemed impossible. */
   readonly lateWin: WonElection | null;
   /** The results of recent reads that the title does not give, oldest first. */
   readonly reads: readonly RecentRead[];
@@ -113,7 +113,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     action,
     sideEffects: sideEffects.filter((one) => one.kind !== news?.kind),
     news,
-    lateWin: newest?.kind === 'won-election' && newest.regained.length > 0 ? newest : null,
+    lateWin: findLateWin(before),
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
     initialDisks: moment.initialDisks,
@@ -135,6 +135,18 @@ function findNewestOutcome(
     if (outcome.event <= world.events && !(outcome.kind === 'lost-election' && outcome.isRepeat))
       return outcome;
   return null;
+}
+
+function findLateWin(moment: Moment): WonElection | null {
+  const win = findLastFact(
+    moment,
+    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
+  );
+  if (win?.fact.kind !== 'became-leader') return null;
+  const outcome = [...outcomesSince(moment.outcomes, win.event - 1)].findLast(
+    (one) => one.kind === 'won-election',
+  );
+  return outcome?.regained.length ? outcome : null;
 }
 
 function tellsOutcome({ kind, node }: SideEffect, outcome: RunOutcome | null): boolean {

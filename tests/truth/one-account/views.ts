@@ -1,16 +1,18 @@
 /* Reads what the views say about a run, in English. The rest of the test knows nothing about the page. */
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { explainUnwonTerm, outcomesOfTerm } from '../../../src/app/diagrams/log/vote-outcomes.js';
+import { explainUnwonTerm, unwonTermPhrases } from '../../../src/app/diagrams/log/vote-outcomes.js';
 import { laneEventLabel } from '../../../src/app/diagrams/space-time/diagram-words.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import type { Moment } from '../../../src/core/history/moment.js';
+import { outcomesOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
 import { axisOf } from '../../../src/core/history/run-axis.js';
 import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
 import { enStory } from '../../../src/i18n/en/story.js';
 import { enVotesAndLogAnnotations } from '../../../src/i18n/en/votes-and-log-annotations.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
-import { formatLossReason, formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
+import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
+import { formatPhrases } from '../../../src/i18n/phrases.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
 import { STORY_LIMITS } from '../../../src/teaching/story/merge-events.js';
@@ -69,13 +71,11 @@ function readStory({ feed, outcomes }: Moment): readonly Statement[] {
 
 /** Returns the label and the reasons of each term without a winner. */
 function readVotes({ votes, outcomes, world }: Moment): readonly Statement[] {
-  const all = [...outcomes.list];
   return [...votes]
     .filter(({ leader }) => leader === null)
     .map((one) => {
-      const { label, losses } = explainUnwonTerm(one, outcomesOfTerm(all, one), world);
-      const reasons = losses.map((loss) => formatLossReason(loss, en.facts));
-      const text = `${enVotesAndLogAnnotations.votes[label]}. ${reasons.join(' ')}`;
+      const unwon = explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world);
+      const text = `${enVotesAndLogAnnotations.votes[unwon.label]}. ${formatPhrases(en.facts, unwonTermPhrases(unwon))}`;
       return { view: 'Votes', text, since: 0, event: world.events, term: one.term };
     });
 }

@@ -71,14 +71,13 @@ function withNews(
   { news, episode, lateWin }: EpisodeReport,
 ): HeadlinePhrases {
   if (hasRandomFaults(episode)) return older;
-  if (lateWin !== null)
-    return {
-      ...older,
-      why: [...lateWinPhrases(lateWin), ...older.why.filter((one) => !isAboutWin(one))],
-    };
-  if (news === null) return older;
+  const why =
+    lateWin === null
+      ? older.why
+      : [...lateWinPhrases(lateWin), ...older.why.filter((one) => !isAboutWin(one))];
+  if (news === null) return { ...older, why };
   const phrases: readonly Phrase[] = sideEffectPhrases(news);
-  return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...older.why] };
+  return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...why] };
 }
 
 const isAboutWin = ({ text }: Phrase): boolean =>

@@ -4,11 +4,14 @@ import type {
   RunOutcome,
   SplitElection,
 } from '../../../core/history/outcomes/outcome-types.js';
+import { findSplitAmong } from '../../../core/history/outcomes/term-outcomes.js';
 import type { TermVotes } from '../../../core/history/vote-history.js';
 import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasVotedFor } from '../../../core/simulation/initial-leader.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
+import { lossReasonPhrases, splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
+import { phrase, type Phrase } from '../../../i18n/phrases.js';
 
 /** A win that the run does not contain. `leader` is null if the servers no longer show who won. */
 export interface UnseenWin {
@@ -41,17 +44,18 @@ function hasEntryFrom(log: Log, term: number): boolean {
 
 /** The state of a term without a winner, and the outcomes that its label does not explain. */
 export interface UnwonTerm {
-  readonly label: 'split' | 'unreachable' | 'open' | 'over';
+  readonly label: 'split' | 'unreachable' | 'open' | 'stalled' | 'over';
   readonly split: SplitElection | null;
   readonly losses: readonly LostElection[];
 }
 
 /** Explains a term from its outcomes. A failure is left out while a repair lets its candidate win after all. */
 export function explainUnwonTerm(
-  { term, ballots }: TermVotes,
+  votes: TermVotes,
   outcomes: readonly RunOutcome[],
   world: World,
 ): UnwonTerm {
+  const { term, ballots } = votes;
   // A candidate can still win after another server has reached a later term.
   const isCampaigning = (id: NodeId): boolean => {
     const server = findServer(world, id);
@@ -67,18 +71,39 @@ export function explainUnwonTerm(
   const losses = outcomes
     .filter((one) => one.kind === 'lost-election')
     .filter(({ candidate, absent }) => absent.length === 0 || !canWinAfterAll(candidate));
-  const split = outcomes.find((one) => one.kind === 'split-election');
-  if (split !== undefined && !split.candidates.some(canWinAfterAll))
+  const split = findSplitAmong(outcomes, votes);
+  if (split !== null && !split.candidates.some(canWinAfterAll))
     return { label: 'split', split, losses };
   const isLatest = world.servers.every(({ node }) => node.currentTerm <= term);
   const undecided = ballots.filter(
     ({ candidate }) => !losses.some((loss) => loss.candidate === candidate),
   );
+  const hasRequestInFlight = (id: NodeId): boolean =>
+    world.exchanges.some(
+      (one) =>
+        one.from === id &&
+        one.phase === 'request' &&
+        one.path === '/request_vote' &&
+        one.request.term === term,
+    );
   const isOpen =
     (isLatest && losses.length === 0) ||
-    undecided.some(({ candidate }) => isCampaigning(candidate));
+    undecided.some(
+      ({ candidate }) =>
+        isCampaigning(candidate) || (losses.length > 0 && hasRequestInFlight(candidate)),
+    );
   if (isOpen) return { label: 'open', split: null, losses };
+  const mayRecover = losses.some(
+    ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
+  );
   return losses.length > 0 && losses.every(({ reason }) => reason === 'no-majority')
     ? { label: 'unreachable', split: null, losses: [] }
-    : { label: 'over', split: null, losses };
+    : { label: mayRecover ? 'stalled' : 'over', split: null, losses };
 }
+
+/** Returns the sentences below a term's row. */
+export const unwonTermPhrases = ({ split, losses }: UnwonTerm): readonly Phrase[] => [
+  ...(split === null ? [] : [splitCountPhrase(split)]),
+  ...(split?.absent.length ? [phrase('lost-without', split)] : []),
+  ...losses.flatMap<Phrase>(lossReasonPhrases),
+];

@@ -1,14 +1,12 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { outcomesOfTerm } from '../../../core/history/outcomes/term-outcomes.js';
-import { splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
 import {
   countBallotsByCandidate,
   type Ballot,
   type TermVotes,
 } from '../../../core/history/vote-history.js';
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
-import { formatLossReason } from '../../../i18n/format-story-outcome.js';
-import { formatPhrase, phrase } from '../../../i18n/phrases.js';
+import { formatPhrase, formatPhrases, phrase } from '../../../i18n/phrases.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import {
@@ -27,6 +25,7 @@ import { MajorityTallies } from './majority-tallies.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import {
   explainUnwonTerm,
+  unwonTermPhrases,
   findUnseenWin,
   type UnseenWin,
   type UnwonTerm,
@@ -133,11 +132,7 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
   );
   const { label, reasons } = useDeepEqualSlice(({ moment }) => {
     const unwon = explainUnwonTerm(votes, outcomes, moment.world);
-    const counts = unwon.split === null ? [] : [formatPhrase(facts, splitCountPhrase(unwon.split))];
-    return {
-      label: unwon.label,
-      reasons: [...counts, ...unwon.losses.map((one) => formatLossReason(one, facts))],
-    };
+    return { label: unwon.label, reasons: formatPhrases(facts, unwonTermPhrases(unwon)) };
   });
   // A candidate that crashed has no outcome.
   const candidates = [...new Set(votes.ballots.map(({ candidate }) => candidate))].toSorted();
@@ -145,7 +140,7 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
     label === 'over' && unseenWin === null
       ? formatPhrase(facts, phrase('lost-too-few-votes', { candidate: candidates }))
       : '';
-  const reason = reasons.join(facts.grammar.gap) || fallback;
+  const reason = reasons || fallback;
   return (
     <>
       <tr className={termColorClass(votes.term)}>

@@ -11,7 +11,7 @@ import { findTermVotes } from '../vote-history.js';
 import type { EventContext, StoryUpdate } from './event-context.js';
 import type { LostElection, RunOutcome, VoteRefusal, WonElection } from './outcome-types.js';
 import { findDividedVotes } from './split-outcomes.js';
-import { outcomesOfTerm, type OutcomeLists } from './term-outcomes.js';
+import { findSplitOfTerm, outcomesOfTerm, type OutcomeLists } from './term-outcomes.js';
 
 /** One candidate's election or pre-vote, while it is undecided. */
 export interface OpenElection extends Candidacy {
@@ -45,7 +45,11 @@ export function updateElections(
   function close(failure: Failure | null): void {
     if (failure === null) return;
     const { outcome, elections } = failure;
-    (elections.every(({ isFolded }) => isFolded) ? folded : ended).push(outcome);
+    // A split vote is news even after other failures, unless the term before was split too.
+    const isNewSplit =
+      outcome.kind === 'split-election' &&
+      findSplitOfTerm({ outcomes: known, votes: context.votes }, outcome.term - 1) === null;
+    (elections.every(({ isFolded }) => isFolded) && !isNewSplit ? folded : ended).push(outcome);
     open = open.filter((one) => !elections.includes(one));
   }
   for (const fact of context.world.event.facts) {
@@ -231,7 +235,10 @@ export function withLateRefusals(
   for (let i = list.length; i > Math.max(0, list.length - MAX_OUTCOMES_SEARCHED); i--) {
     const outcome = list.at(i);
     if (outcome.kind !== 'lost-election' || outcome.candidate !== fact.candidate) continue;
-    const updated = outcome.reason === fact.reason ? withRefusal(outcome, fact, events) : outcome;
+    const updated =
+      outcome.reason === fact.reason && !outcome.absent.includes(fact.node)
+        ? withRefusal(outcome, fact, events)
+        : outcome;
     return updated === outcome ? list : list.with(i, updated);
   }
   return list;

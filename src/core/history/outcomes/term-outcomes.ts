@@ -1,5 +1,10 @@
 import type { PersistentList } from '../../util/persistent-list.js';
-import { findTermVotes, type VoteHistory } from '../vote-history.js';
+import {
+  countBallotsByCandidate,
+  findTermVotes,
+  type TermVotes,
+  type VoteHistory,
+} from '../vote-history.js';
 import type { ElectionOutcome, RunOutcome, SplitElection } from './outcome-types.js';
 
 /** The outcomes of a run, oldest first. */
@@ -31,8 +36,23 @@ export function outcomesOfTerm(
   return found.toSorted((a, b) => a.event - b.event);
 }
 
-/** Returns a term's split vote, or null if it had none or was won after all. */
+/** Returns a term's split vote, or null if it has none. */
 export function findSplitOfTerm(run: RunRecords, term: number): SplitElection | null {
-  if (findTermVotes(run.votes, term)?.leader !== null) return null;
-  return outcomesOfTerm(run, term).find((one) => one.kind === 'split-election') ?? null;
+  const votes = findTermVotes(run.votes, term);
+  return votes?.leader === null ? findSplitAmong(outcomesOfTerm(run, term), votes) : null;
+}
+
+/**
+ * Returns the split vote among a term's outcomes, with any votes that were cast later. Returns null once a server has
+ * voted whose absence caused the split.
+ */
+export function findSplitAmong(
+  outcomes: readonly RunOutcome[],
+  { ballots }: TermVotes,
+): SplitElection | null {
+  const split = outcomes.findLast((one) => one.kind === 'split-election');
+  const given = ballots.filter(({ state }) => state !== 'refused');
+  if (split === undefined || given.some(({ voter }) => split.absent.includes(voter))) return null;
+  const counts = countBallotsByCandidate(given);
+  return { ...split, counts: split.candidates.map((id) => counts.get(id) ?? 0) };
 }

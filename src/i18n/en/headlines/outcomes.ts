@@ -38,7 +38,7 @@ export const enOutcomeHeadlines = {
   'lost-has-leader': '{voters} refused, because a leader had just been active.',
   'lost-already-voted': '{voters} had already voted in term {term}.',
   'lost-stale-term': '{voters} refused, because {candidate}’s term was out of date.',
-  'lost-without': 'No reply could come from {absent}, so too few votes were left.',
+  'lost-without': 'Without {absent}, which could not reply, too few votes were left.',
   'lost-no-replies': '{candidate}’s requests arrive, but too few replies get back.',
   'lost-no-majority': '{candidate} cannot reach a majority.',
   'lost-too-few-votes': 'Too few votes reached {candidate} in time.',
