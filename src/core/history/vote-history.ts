@@ -175,14 +175,16 @@ function markVoteArrived(
 
 /**
  * Adds a ballot, replacing any earlier ballot from the same voter for the same candidate. If the earlier ballot was
- * already counted, it is kept instead.
+ * already counted, it is kept instead. So is a vote whose voter refuses a repeated request in a later term.
  */
 function addBallot(votes: VoteHistory, term: number, ballot: Ballot): VoteHistory {
   const isSamePair = (other: Ballot) =>
     other.voter === ballot.voter && other.candidate === ballot.candidate;
   return updateTermVotes(votes, term, (termVotes) => {
     const { ballots } = termVotes;
-    if (ballots.some((other) => isSamePair(other) && other.state === 'counted')) return termVotes;
+    const earlier = ballots.find(isSamePair)?.state;
+    if (earlier === 'counted' || (earlier === 'granted' && ballot.state === 'refused'))
+      return termVotes;
     return { ...termVotes, ballots: [...ballots.filter((other) => !isSamePair(other)), ballot] };
   });
 }

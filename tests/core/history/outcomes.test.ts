@@ -177,6 +177,12 @@ describe('A split vote', () => {
     expect(findSplitOfTerm(moment, 2)).toBeNull();
   });
 
+  it('still counts a vote whose reply was lost, after its voter has refused to repeat it', () => {
+    const lostVote = [...twoEach.slice(0, -1), 11, cutOneWay('S4', 'S2'), 39];
+    const moment = playWithLeader([...lostVote, isolate('S4'), timeOut('S4'), heal, 100], FIVE);
+    expect(findSplitOfTerm(moment, 2)?.counts).toEqual([2, 2]);
+  });
+
   it('is final if the absent server could not decide it', () => {
     const moves = [crash('S1'), ...['S2', 'S3', 'S4', 'S5'].map(timeOut), 30];
     expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([

@@ -32,6 +32,8 @@ const worldsOf = ({ since, event }: Statement, { worlds }: Account): readonly Wo
 
 /** Lists the servers that a sentence may be about. "It" can be any server that was named before. */
 function subjectsOf({ sentence, earlier }: Sentence): readonly string[] {
+  const loser = /(S\d) (?:has not won|cannot win term)/.exec(earlier)?.[1];
+  if (loser !== undefined && sentence.includes('too few votes were left')) return [loser];
   if (/^(?:for now, )?its? |too few votes were left/i.test(sentence)) return serversIn(earlier);
   return serversIn(sentence.replace(/without S.*/i, '')).slice(0, 1);
 }
