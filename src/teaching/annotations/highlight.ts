@@ -152,7 +152,9 @@ export function highlightOf(latest: RunEvent, recent: RecentEvents, world: World
     const isInterlude =
       event.durationMs === 0 ||
       event.fact.kind.endsWith('vote-counted') ||
-      (isRefusedVote(latest.fact) && event.fact.kind.endsWith('vote-granted'));
+      (isRefusedVote(latest.fact) &&
+        latest.fact.reason !== 'already-voted' &&
+        event.fact.kind.endsWith('vote-granted'));
     if (!isSameTopic && isInterlude) continue;
     const isClose =
       ageAt(event, first) <= JOIN_MS && ageAt(event, latest) < ANNOTATION_LIFETIME_MS.annotation;

@@ -84,7 +84,7 @@ function captionLabel(
     isAbsent: detail === 'none',
     hasOneLine: detail !== 'full',
     isOfLeader,
-    ...(isOfLeader && forms.length === 1 && { growsTo: [narrow, flat] }),
+    ...(isOfLeader && forms.length === 1 && { growsTo: [flat, narrow] }),
   };
 }
 
