@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { factPattern, lessonTitle, situationPattern, words } from '../support/words.js';
+import { factPattern, lessonTitle, outcomePattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
@@ -176,9 +176,7 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   // The first step can share an announcement with the seek. Two later steps are stops, which have no time.
   const later = [...announcements].slice(1);
   expect(later.filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(13);
-  expect([...announcements].join(' ')).toMatch(
-    situationPattern('split', { term: 1, needed: 3, nodes: 4 }),
-  );
+  expect([...announcements].join(' ')).toMatch(outcomePattern('split', { term: 1 }));
   const last = await liveRegion.innerText();
   for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');
   await expect(liveRegion).not.toHaveText(last);

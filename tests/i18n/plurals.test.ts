@@ -18,7 +18,7 @@ const ONE_WITH_PLURAL = new RegExp(
 /** Texts that are chosen for larger numbers only, or that count something of which there are always several. */
 const NEVER_SINGULAR = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
-  /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|reached)$/,
+  /\bfacts\.(?:nodes|more-votes|needs|replicating|copies|reached)$/,
   /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+|entries-left-behind)$/,
   /\btop\.bugCount$/,
   /\bvotes\.repeated$/,

@@ -126,7 +126,13 @@ export const clickedEntryClaims: readonly Claim[] = [
   }),
   // knowledge.test.ts sends a real heartbeat to check whether the leader's news arrives and is accepted.
   claim('leader-tells', leaderKnows),
-  claim('leader-cannot-tell', leaderKnows),
+  claim(
+    'leader-cannot-tell',
+    (scene, entry) =>
+      leaderKnows(scene, entry) &&
+      (scene.after.cuts.includes(`${entry.leader}>${entry.node}`) ||
+        [entry.leader, entry.node].some((id) => scene.processIs(id).status !== 'up')),
+  ),
   claim(
     'rejects-old-leader',
     ({ is }, { node, leader, term, ownTerm }) =>

@@ -9,12 +9,7 @@ import { en } from '../../src/i18n/en/words.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { explainClickedEntry } from '../../src/teaching/explain/clicked-entry.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import {
-  factPattern,
-  outcomePattern,
-  sideEffectPattern,
-  situationPattern,
-} from '../support/words.js';
+import { factPattern, outcomePattern, sideEffectPattern } from '../support/words.js';
 import { fastRepairRuns } from './fast-repair-runs.js';
 
 /** Plays a run until a time in ms, and returns the texts of each event. */
@@ -103,7 +98,7 @@ describe('The end of a split vote', { tags: 'slow' }, () => {
 
   it.each(['stepping', 'playing'] as const)('is put down to random timeouts when %s', (mode) => {
     const texts = watch(split(), 600)[mode];
-    expect(texts).toContainEqual(matching(situationPattern('split-without')));
+    expect(texts).toContainEqual(matching(outcomePattern('split-without')));
     expect(texts).toContainEqual(matching(tieBreak));
   });
 

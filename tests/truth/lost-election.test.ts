@@ -11,9 +11,10 @@ import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/forma
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { SEED } from '../support/seed.js';
+import { cutOneWay } from '../support/short-runs.js';
 import { outcomePattern, sideEffectPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
-import { isConnected, leads } from './outcomes.js';
+import { isConnected, leads, losesReplies, sendsToMajority } from './outcomes.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import { randomRuns } from './runs.js';
@@ -31,6 +32,16 @@ function claimsAbout(since: readonly Scene[]) {
     claim('not-elected', hasNotWon),
     claim('pre-vote-failed', (_, { candidate }) =>
       since.every((scene) => scene.sentBy(candidate, '/request_vote').length === 0),
+    ),
+    claim(
+      'pre-vote-stalled',
+      (scene, { candidate }) =>
+        !isQuorum(
+          configurationIn(scene.is(candidate)),
+          scene.is(candidate).candidacy?.granted ?? [],
+        ) &&
+        since.every((one) => one.sentBy(candidate, '/request_vote').length === 0) &&
+        scene.after.servers.some(({ id }) => !isConnected(scene, candidate, id)),
     ),
     claim(
       'another-leads',
@@ -58,12 +69,8 @@ function claimsAbout(since: readonly Scene[]) {
         ({ is }, id) => is(id).currentTerm > since[0]!.is(candidate).currentTerm,
       ),
     ),
-    claim('lost-no-majority', (scene, { candidate }) => {
-      const reached = scene.after.servers
-        .map(({ id }) => id)
-        .filter((id) => isConnected(scene, candidate, id));
-      return !isQuorum(configurationIn(scene.is(candidate)), reached);
-    }),
+    claim('lost-no-majority', (scene, { candidate }) => !sendsToMajority(scene, candidate)),
+    claim('lost-no-replies', (scene, { candidate }) => losesReplies(scene, candidate)),
     claim('lost-without', (scene, { candidate, absent }) =>
       absent.every((id) => !isConnected(scene, candidate, id)),
     ),
@@ -99,9 +106,13 @@ function timeOutAfter(
   return raftarium;
 }
 
-/** The second line tells the loss of a candidate that has no majority. */
-const patternOf = (text: (typeof LOSSES)[number][0]) =>
-  text === 'lost-no-majority' ? sideEffectPattern('campaigns-in-vain') : outcomePattern(text);
+/** A candidate without a majority has its own sentences while another server leads. */
+function patternOf(text: (typeof LOSSES)[number][0]): RegExp {
+  if (text === 'lost-no-replies') return sideEffectPattern('campaigns-unanswered');
+  return text === 'lost-no-majority'
+    ? sideEffectPattern('campaigns-in-vain')
+    : outcomePattern(text);
+}
 
 const LOSSES = [
   ['lost-log-behind', () => timeOutAfter([crash, write, 100, restart])],
@@ -113,6 +124,10 @@ const LOSSES = [
   ],
   ['lost-stale-term', () => timeOutAfter([crash, timeOut('S3'), 100, timeOut('S1'), 100, restart])],
   ['lost-no-majority', () => timeOutAfter([{ do: 'partition', groups: [['S2']] }])],
+  [
+    'lost-no-replies',
+    () => timeOutAfter([cutOneWay('S1', 'S2'), cutOneWay('S3', 'S2')], ['pre-vote']),
+  ],
   ['lost-without', () => timeOutAfter([crash, write, 100, restart, { do: 'kill', node: 'S1' }])],
   ['lost-too-few-votes', () => timeOutAfter([slowLink('S1'), slowLink('S3')])],
 ] as const;

@@ -95,6 +95,28 @@ export function canCommit(scene: Scene, leader: NodeId): boolean {
   return leads(scene, leader) && isQuorum(configurationIn(scene.is(leader)), reached);
 }
 
+const hasMajorityWhere = (
+  { is, after }: Scene,
+  id: NodeId,
+  holds: (other: NodeId) => boolean,
+): boolean =>
+  isQuorum(configurationIn(is(id)), after.servers.map((server) => server.id).filter(holds));
+
+/** True if a server's requests arrive at a majority, whatever happens to the replies. */
+export const sendsToMajority = (scene: Scene, id: NodeId): boolean =>
+  hasMajorityWhere(
+    scene,
+    id,
+    (other) =>
+      [id, other].every((one) => scene.processIs(one).status === 'up') &&
+      !scene.after.cuts.includes(`${id}>${other}`),
+  );
+
+/** True if a server's requests arrive at a majority, but too few of those servers can reply. */
+export const losesReplies = (scene: Scene, id: NodeId): boolean =>
+  sendsToMajority(scene, id) &&
+  !hasMajorityWhere(scene, id, (other) => isConnected(scene, id, other));
+
 /** Claims about the result of an election, a fault or a repair. */
 export const outcomeClaims: readonly Claim[] = [
   claim(

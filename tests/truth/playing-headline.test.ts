@@ -10,9 +10,9 @@ import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import {
   actionPattern,
-  sideEffectPattern,
   openingPattern,
   outcomePattern,
+  sideEffectPattern,
   situationPattern,
 } from '../support/words.js';
 
@@ -226,7 +226,7 @@ describe('The headline of a playing run', () => {
     raftarium.dispatch(crash('S3'));
     for (const node of ['S1', 'S2']) raftarium.dispatch({ do: 'time-out', node });
     expect(watch(raftarium, 9000).at(-1)).toMatch(
-      situationPattern('split-without', { without: 'S3', term: 2 }),
+      outcomePattern('split-without', { absent: 'S3', term: 2 }),
     );
   });
 });

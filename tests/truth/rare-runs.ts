@@ -626,6 +626,19 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 70, do: 'partition', groups: [['S1']] },
     ...Array.from({ length: 8 }, () => ({ at: 70, do: 'beat', node: 'S1' }) as const),
   ),
+  'replies to the leader lost': ledByS1(
+    { nodes: 3 },
+    { at: 70, do: 'cut', from: 'S2', to: 'S1' },
+    { at: 70, do: 'cut', from: 'S3', to: 'S1' },
+    write(80),
+  ),
+  'replies to a candidate lost for a while': ledByS1(
+    { nodes: 3 },
+    { at: 70, do: 'cut', from: 'S1', to: 'S3' },
+    { at: 70, do: 'cut', from: 'S2', to: 'S3' },
+    { at: 80, do: 'time-out', node: 'S3' },
+    { at: 130, do: 'heal-all' },
+  ),
   'snapshot in memory': {
     ...ledByS1({ nodes: 1, capabilities: ['snapshots'] }, write(30), {
       at: 40,

@@ -2,7 +2,7 @@ import type { NodeId } from '../../src/core/raft/node.js';
 import type { OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { canCommit, entriesOf, leads } from './outcomes.js';
+import { canCommit, entriesOf, leads, losesReplies, sendsToMajority } from './outcomes.js';
 import { configurationIn, majorityOf } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
@@ -69,7 +69,14 @@ export const requestOutcomeClaims: readonly Claim[] = [
     'read-blocked',
     (scene, read) => isCutOff(scene, read) && isHeldRead(scene, read.leader, read.command),
   ),
-  claim('majority-out-of-reach', isCutOff),
+  claim(
+    'majority-out-of-reach',
+    (scene, { leader }) => leads(scene, leader) && !sendsToMajority(scene, leader),
+  ),
+  claim(
+    'replies-are-lost',
+    (scene, { leader }) => leads(scene, leader) && losesReplies(scene, leader),
+  ),
   claim('read-answered', (scene, read) => {
     const { node, command } = scene.history.changes.lastRead ?? {};
     const isServed =

@@ -36,6 +36,8 @@ export class RunHistory {
   readonly #committed = new Set<string>();
   readonly #machines = new Map<NodeId, Set<KvState>>();
   readonly #lostDisks = new Set<NodeId>();
+  readonly #apartFrom = new Map<string, Set<NodeId>>();
+  readonly #regained = new Map<string, Set<NodeId>>();
   readonly #contact = new Map<NodeId, number>();
 
   constructor(world: World) {
@@ -73,6 +75,11 @@ export class RunHistory {
     return this.#cuts.some(
       ({ from, to, cuts }) => from <= until && since <= to && cuts.includes(link),
     );
+  }
+
+  /** True if a candidate could not exchange messages with a voter, and later in the same term it could. */
+  hasRegained(candidate: NodeId, voter: NodeId, term: number): boolean {
+    return this.#regained.get(`${candidate} ${term}`)?.has(voter) ?? false;
   }
 
   leadersOf(term: number): readonly NodeId[] {
@@ -189,6 +196,12 @@ export class RunHistory {
       if (candidacy?.granted.length === 1) this.#grantedBy.delete(`${id} ${currentTerm}`);
       if (candidacy !== null && candidacy.granted.length + candidacy.refused.length === 1) {
         this.#repliedBy.delete(`${id} ${currentTerm}`);
+      }
+      for (const other of candidacy === null ? [] : servers) {
+        const key = `${id} ${currentTerm}`;
+        const isCut = cuts.includes(`${id}>${other.id}`) || cuts.includes(`${other.id}>${id}`);
+        if (isCut || other.status !== 'up') add(this.#apartFrom, key, other.id);
+        else if (this.#apartFrom.get(key)?.has(other.id)) add(this.#regained, key, other.id);
       }
       if (leadership === null) continue;
       const logs = this.#leaderLogs.get(currentTerm) ?? new Map<NodeId, Log>();

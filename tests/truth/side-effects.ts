@@ -2,8 +2,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SideEffectPhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { canCatchUp, idsIn, reachesMajority } from './openings.js';
-import { allEntries, entriesOf, hasEntry, hasWholeLog, leads } from './outcomes.js';
+import { canCatchUp, idsIn } from './openings.js';
+import {
+  allEntries,
+  entriesOf,
+  hasEntry,
+  hasWholeLog,
+  leads,
+  losesReplies,
+  sendsToMajority,
+} from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
@@ -131,7 +139,8 @@ export const sideEffectClaims: readonly Claim[] = [
       scene.history.changes.has('was rejected', node) &&
       idsIn(scene).some((id) => canCatchUp(scene, id)),
   ),
-  claim('campaigns-in-vain', (scene, { node }) => !reachesMajority(scene, node)),
+  claim('campaigns-in-vain', (scene, { node }) => !sendsToMajority(scene, node)),
+  claim('campaigns-unanswered', (scene, { node }) => losesReplies(scene, node)),
   claim('has-given-up', ({ history }, { command }) =>
     history.changes.answers.some(
       (end) =>

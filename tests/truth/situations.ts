@@ -3,7 +3,7 @@ import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { canCommit, leads } from './outcomes.js';
+import { leads, losesReplies } from './outcomes.js';
 import { configurationIn, isQuorum, majorityOf, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
@@ -23,25 +23,6 @@ export const reachableServers = ({ after, processIs }: Scene, leader: string) =>
 
 const highestTerm = ({ after }: Scene) =>
   Math.max(...after.servers.map(({ node }) => node.currentTerm));
-
-/** True if no candidate of a term can still get a majority without some servers. */
-const isUnwinnable = ({ after }: Scene, term: number, without: readonly string[] = []) => {
-  const free = after.servers
-    .filter(({ id }) => !without.includes(id))
-    .filter(
-      ({ node }) =>
-        node.currentTerm < term || (node.currentTerm === term && node.votedFor === null),
-    ).length;
-  const votesFor = (candidate: string) =>
-    after.servers.filter(({ node }) => node.currentTerm === term && node.votedFor === candidate)
-      .length;
-  return after.servers.every(
-    ({ id, node }) =>
-      node.candidacy?.term !== term ||
-      node.currentTerm !== term ||
-      votesFor(id) + free < majorityOf(after.servers.length),
-  );
-};
 
 type LeaderEntry = { readonly leader: string; readonly index: number };
 
@@ -79,38 +60,6 @@ export const situationClaims: readonly Claim[] = [
     ({ after }, { needed, nodes: size }) =>
       size === after.servers.length && needed === majorityOf(after.servers.length),
   ),
-  ...(['split', 'no-winner'] as const).map((text) =>
-    claim(
-      text,
-      (scene, { term, needed, nodes: size }) =>
-        size === scene.after.servers.length &&
-        needed === majorityOf(size) &&
-        leadersIn(scene).every(({ node }) => node.currentTerm !== term) &&
-        isUnwinnable(scene, term),
-    ),
-  ),
-  claim(
-    'split-without',
-    (scene, { term, needed, without }) =>
-      needed === majorityOf(scene.after.servers.length) &&
-      without.every((id) => !canAnswerCandidate(scene, id, term)) &&
-      isUnwinnable(scene, term, without),
-  ),
-  claim('one-left', (scene, { candidate, term }) => {
-    const others = scene.after.servers.filter(({ id }) => id !== candidate);
-    return (
-      isCandidate(scene, candidate, term) &&
-      others.every(({ id }) => !isCandidate(scene, id, term)) &&
-      isUnwinnable(scene, term)
-    );
-  }),
-  claim('votes-split', ({ after }, { selfVoters, term }) =>
-    after.servers.every(
-      ({ id, node }) =>
-        selfVoters.includes(id) === (node.currentTerm === term && node.votedFor === id),
-    ),
-  ),
-  claim('next-timer', hasTimer),
   claim('replicating', (scene, { leader, index, command, needed, nodes: size }) => {
     return (
       doCopiesCount(scene, { leader, index }) &&
@@ -134,7 +83,10 @@ export const situationClaims: readonly Claim[] = [
       is(node).leadership !== null && is(node).currentTerm === term,
   ),
   claim('only-node', ({ after }) => after.servers.length === 1),
-  claim('hears-too-few', (scene, { leader }) => leads(scene, leader) && !canCommit(scene, leader)),
+  claim(
+    'hears-too-few',
+    (scene, { leader }) => leads(scene, leader) && losesReplies(scene, leader),
+  ),
   claim('heartbeats-prevent-election', (scene, { leader }) =>
     isQuorum(
       configurationIn(scene.is(leader)),
@@ -218,15 +170,7 @@ export const situationClaims: readonly Claim[] = [
   ),
 ];
 
-function canAnswerCandidate(scene: Scene, voter: string, term: number): boolean {
-  const reaches = (from: string, to: string): boolean =>
-    reachableServers(scene, from).some(({ id }) => id === to);
-  return scene.after.servers.some(
-    ({ id }) => isCandidate(scene, id, term) && reaches(id, voter) && reaches(voter, id),
-  );
-}
-
-function hasTimer({ after }: Scene): boolean {
+export function hasTimer({ after }: Scene): boolean {
   return after.servers.some((one) => isUp(one) && one.node.electionTimer !== null);
 }
 

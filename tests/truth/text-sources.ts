@@ -57,6 +57,7 @@ import { sideEffectClaims } from './side-effects.js';
 import { episodeNoteClaims } from './episode-notes.js';
 import { openingClaims } from './openings.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
+import { electionOutcomeClaims, electionOutcomeTexts } from './election-outcomes.js';
 import { outcomeClaims } from './outcomes.js';
 import { headlinePhrasesOf, overviewClaims, overviewsOf } from './overviews.js';
 import { predictionClaims } from './predictions.js';
@@ -153,6 +154,12 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       const outcome = moment && findClusterResult(moment);
       return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
     },
+  },
+  {
+    name: 'split votes and late wins',
+    claims: electionOutcomeClaims,
+    texts: enHeadlines,
+    textsOf: electionOutcomeTexts,
   },
   {
     name: 'the outcomes of requests',

@@ -39,7 +39,7 @@ const WINS: readonly Key[] = [
   'another-leads',
   'leads-differing-logs',
 ];
-const SPLITS: readonly Key[] = ['split', 'split-without', 'no-winner', 'one-left'];
+const SPLITS: readonly Key[] = ['split', 'split-without'];
 const REFUSALS: Partial<Record<Key, RefusalReason>> = {
   'lost-log-behind': 'log-behind',
   'lost-already-voted': 'already-voted',

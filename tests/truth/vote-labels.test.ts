@@ -5,11 +5,13 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
-import { explainUnwonTerm, outcomesOfTerm } from '../../src/app/diagrams/log/vote-outcomes.js';
+import { outcomesOfTerm } from '../../src/core/history/outcomes/term-outcomes.js';
+import { explainUnwonTerm } from '../../src/app/diagrams/log/vote-outcomes.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
 import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
-import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
+import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
+import { playFor } from '../support/moments.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
@@ -18,12 +20,13 @@ const RUNS = Number(process.env['RUNS'] ?? 40);
 
 /** The label of each term without a leader. */
 function labelsAt({ votes, outcomes, world }: Moment): ReadonlyMap<number, string> {
-  const all = [...outcomes.list];
   const unwon = votes.slice(1).filter(({ leader }) => leader === null);
   return new Map(
     unwon.map((one) => [
       one.term,
-      words.votes[explainUnwonTerm(one, outcomesOfTerm(all, one), world).label],
+      words.votes[
+        explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world).label
+      ],
     ]),
   );
 }
@@ -35,7 +38,8 @@ interface Candidacy {
   readonly sentTo: Set<string>;
   readonly heardFrom: Set<string>;
   mayHaveReached: boolean;
-  hasAlwaysReached: boolean;
+  mayHaveSent: boolean;
+  hasAlwaysSent: boolean;
 }
 
 function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts }: World): void {
@@ -49,7 +53,8 @@ function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts 
       sentTo: new Set(),
       heardFrom: new Set(),
       mayHaveReached: false,
-      hasAlwaysReached: true,
+      mayHaveSent: false,
+      hasAlwaysSent: true,
     };
     candidacies.set(key, one);
     for (const other of running) {
@@ -58,13 +63,13 @@ function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts 
     }
     const hasQuorum = (ids: readonly string[]) => isQuorum(configurationIn(node), ids);
     one.mayHaveReached ||= hasQuorum([...one.sentTo].filter((other) => one.heardFrom.has(other)));
-    one.hasAlwaysReached &&=
-      running.includes(id) &&
-      hasQuorum(running.filter((other) => isOpen(id, other) && isOpen(other, id)));
+    one.mayHaveSent ||= hasQuorum([...one.sentTo]);
+    one.hasAlwaysSent &&=
+      running.includes(id) && hasQuorum(running.filter((other) => isOpen(id, other)));
   }
   for (const { id, status, node } of servers) {
     const one = candidacies.get(`${id} ${node.currentTerm}`);
-    if (one !== undefined && status !== 'up') one.hasAlwaysReached = false;
+    if (one !== undefined && status !== 'up') one.hasAlwaysSent = false;
   }
 }
 
@@ -103,18 +108,20 @@ describe('In random runs, the label of a term without a leader', { tags: 'slow' 
       .slice(0, 5)
       .map(({ place }) => place);
 
+  const namesMissingMajority = ({ label, candidacies }: (typeof terms)[number]): boolean =>
+    label === words.votes.unreachable ||
+    (label === words.votes.unanswered && candidacies.some((one) => one.mayHaveSent));
+
   it('names the missing majority whenever no candidate could ever reach one', () => {
     expect(placesWhere(isHopeless)).not.toEqual([]);
-    expect(
-      placesWhere((term) => isHopeless(term) && term.label !== words.votes.unreachable),
-    ).toEqual([]);
+    expect(placesWhere((term) => isHopeless(term) && !namesMissingMajority(term))).toEqual([]);
   });
 
-  it('does not blame a missing majority if a candidate always had one', () => {
+  it('does not blame a missing majority if a candidate’s requests always reached one', () => {
     expect(
       placesWhere(
         ({ label, candidacies }) =>
-          label === words.votes.unreachable && candidacies.some((one) => one.hasAlwaysReached),
+          label === words.votes.unreachable && candidacies.some((one) => one.hasAlwaysSent),
       ),
     ).toEqual([]);
   });
@@ -151,10 +158,9 @@ describe('Equal situations get equal labels', () => {
         [fault('S3'), ...timeOut('S1', 'S2')],
         [...timeOut('S1', 'S2'), fault('S3')],
       ];
-      expect(orders.map((commands) => labelsAt(momentAfter(3, commands)).get(1))).toEqual([
-        words.votes.split,
-        words.votes.split,
-      ]);
+      expect(
+        orders.map((commands) => labelsAt(playFor(momentAfter(3, commands), 50)).get(1)),
+      ).toEqual([words.votes.split, words.votes.split]);
     },
   );
 
@@ -193,6 +199,6 @@ describe('Equal situations get equal labels', () => {
       ...timeOut('S1', 'S2'),
     ]);
     expect(labelsAt(moment).get(1)).toBe(words.votes.unreachable);
-    expect(classifySituation(moment.world).kind).not.toBe('split');
+    expect(findCurrentSplit(moment)).toBeNull();
   });
 });

@@ -16,7 +16,7 @@ export function lossReasonPhrases(loss: LostElection) {
   ];
 }
 
-const VOTE_COUNTS = ['one-vote', 'two-votes'] as const;
+const VOTE_COUNTS = ['single-vote', 'two-votes'] as const;
 
 const votesPhrase = (count: number) => phrase(VOTE_COUNTS[count - 1] ?? 'more-votes', { count });
 

@@ -95,7 +95,7 @@ export const enCauses = {
     rivalsBehind: (rivals: Ids) =>
       `${formatList(rivals)} also asked for votes, but ${wereRefusedForLog(rivals)}.`,
     rivalsWithoutMajority: (rivals: Ids) =>
-      `${formatList(rivals)} also asked for votes, but could not reach a majority.`,
+      `${formatList(rivals)} also asked for votes, but could not exchange messages with a majority.`,
     askedFirst: (id: string, rivals: Ids, voters: Ids) =>
       `${formatList(rivals)} also asked for votes, but ${id}’s request reached ${formatList(voters)} first.`,
   },

@@ -30,6 +30,7 @@ export const enVotesAndLogAnnotations = {
     split: 'split vote',
     unreachable: 'no majority reachable',
     stalled: 'no winner for now',
+    unanswered: 'too few replies',
     over: 'no winner',
     cell: (voter: string, candidate: string, state: string) => `${voter} ${state} ${candidate}`,
     states: {

@@ -28,6 +28,7 @@ export const zhVotesAndLogAnnotations: VotesAndLogAnnotationsWords = {
     split: '选票分裂',
     unreachable: '无法与多数派通信',
     stalled: '暂时没有服务器当选',
+    unanswered: '收到的应答太少',
     over: '没有服务器当选',
     cell: (voter, candidate, state) => `${voter} ${state} ${candidate}`,
     states: { granted: '投票给（尚未计入）', counted: '投票给', refused: '拒绝' },

@@ -12,6 +12,8 @@ import { isRefusedVote } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
 import { findSentExchanges } from '../explain/find-exchange-of-event.js';
+import { findDividedVotes } from '../../core/history/outcomes/split-outcomes.js';
+import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { contradictionOf } from './contradiction-annotations.js';
 import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, annotateEvent } from './annotate-event.js';
 import type {
@@ -64,11 +66,19 @@ const wouldHideViolation = (event: RunEvent, earlier: RecentEvents): boolean =>
   contradictionOf(event) === undefined &&
   earlier.some((other) => ageAt(other, event) === 0 && contradictionOf(other) !== undefined);
 
+/** True for a timeout that leaves no candidate able to win. It gets its own pause, before a refusal shows the split. */
+const dividesVotes = ({ fact, moment }: RunEvent): boolean =>
+  fact.kind === 'election-started' &&
+  isConnectedToMajority(moment.world, fact.node) &&
+  findDividedVotes(fact.term, moment) !== null;
+
 /** Returns a key that is equal for events with the same decision and result. */
-function decisionOf(event: AnnotatedEvent): string {
-  const splitsVote = event.annotations.some(
-    (annotation) => annotation.kind === 'tally' && annotation.result === 'split',
-  );
+function decisionOf(event: RunEvent): string {
+  const splitsVote =
+    dividesVotes(event) ||
+    event.annotations.some(
+      (annotation) => annotation.kind === 'tally' && annotation.result === 'split',
+    );
   return [topicOf(event), event.fact.kind, event.isBug, splitsVote].join();
 }
 

@@ -99,8 +99,6 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
   const effects = [...findSideEffects(before, since)];
   const newest = findNewestOutcome(before, action);
-  const news =
-    effects.find((one) => tellsOutcome(one, newest) && !statesEffect(episode, one)) ?? null;
   // `searching` is the only effect described in the present tense, so drop it once its node no longer leads.
   const sideEffects = findUnstatedEffects(moment, effects, episode).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
@@ -108,6 +106,9 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   const isWorking =
     episode.phase === 'decided' ||
     (episode.phase === 'waiting' && !isCausedByNonMembers(episode.situation));
+  const noOpCommitter = isWorking ? findNoOpCommitter(moment) : null;
+  const isRepairByNoOp = noOpCommitter !== null && newest?.kind === 'log-repair';
+  const news = isRepairByNoOp ? null : findNews(effects, newest, episode);
   return {
     episode,
     action,
@@ -115,7 +116,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     news,
     lateWin: findLateWin(before),
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
-    noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
+    noOpCommitter,
     initialDisks: moment.initialDisks,
     settingsCause: findSettingCausingElections(before),
     electionCause:
@@ -147,6 +148,40 @@ function findLateWin(moment: Moment): WonElection | null {
     (one) => one.kind === 'won-election',
   );
   return outcome?.regained.length ? outcome : null;
+}
+
+/**
+ * Returns the side effect that takes the title, because it tells the newest outcome. A question keeps the title until
+ * it is answered, and so does a conclusion that already covers the outcome.
+ */
+function findNews(
+  effects: readonly SideEffect[],
+  newest: RunOutcome | null,
+  episode: Episode,
+): SideEffect | null {
+  if (episode.phase === 'open' || coversOutcome(episode, newest)) return null;
+  // Some commits, such as that of a no-op, have no outcome, but still make earlier news old.
+  const effect = effects.find((one) => one.kind === 'committed' || tellsOutcome(one, newest));
+  return effect === undefined || effect.kind === 'committed' || statesEffect(episode, effect)
+    ? null
+    : effect;
+}
+
+const ANSWERED_REQUESTS: ReadonlySet<string> = new Set<RequestResult['kind']>([
+  'committed',
+  'read',
+  'reconfigured',
+]);
+
+function coversOutcome(episode: ClosedEpisode, outcome: RunOutcome | null): boolean {
+  if (episode.phase === 'waiting')
+    return !episode.canAnyLead || isCausedByNonMembers(episode.situation);
+  const result = episode.outcome;
+  if (result.kind === 'still-leads')
+    return outcome?.kind === 'log-repair' && result.caughtUp.length > 0;
+  // A request also repairs the logs that it reaches, and its answer must follow its question.
+  if (ANSWERED_REQUESTS.has(result.kind)) return outcome?.kind === 'log-repair';
+  return result.kind === 'lost-election' && outcome?.kind === 'step-down';
 }
 
 function tellsOutcome({ kind, node }: SideEffect, outcome: RunOutcome | null): boolean {
@@ -207,6 +242,8 @@ function findUnstatedEffects(
     if (isStated) break;
     if (found?.kind === 'older-writes' && effect.kind === 'committed')
       return [effect, found, ...inVain];
+    // A candidate whose replies are lost still deposes the leader, which must not hide why it cannot win.
+    if (found?.kind === 'stepped-down' && effect.kind === 'no-majority') return [found, effect];
     if (found !== null && !(found.kind in YIELDS_TO)) break;
     if (found !== null && !YIELDS_TO[found.kind]?.includes(effect.kind)) continue;
     // A failed election is an outcome too, so it follows the effect to which it yields.
@@ -232,7 +269,7 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
   // Without a majority, the title names no leader.
   if (episode.phase === 'waiting' && !episode.canAnyLead) return false;
   if (kind === 'won') return 'leader' in conclusion && conclusion.leader === node;
-  return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(conclusion.kind);
+  return kind === 'committed' && ANSWERED_REQUESTS.has(conclusion.kind);
 }
 
 export const conclusionOf = (episode: ClosedEpisode): EpisodeResult | ClusterSituation =>

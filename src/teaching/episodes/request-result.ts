@@ -101,8 +101,9 @@ function findMissingMajority(
 ): MissingMajority | null {
   if (fact.kind === 'entry-stored' && keyReadBy(fact.command) === null)
     return (
-      outcomes.writes.find(({ index, term }) => index === fact.index && term === fact.term)
-        ?.stuckBy ?? null
+      outcomes.writes.find(
+        (one) => one.leader === fact.node && one.index === fact.index && one.term === fact.term,
+      )?.stuckBy ?? null
     );
   const goal = fact.kind === 'entry-stored' ? fact : leader.leadership?.beyond?.reads.at(-1);
   return isMajorityOutOfReach(world, leader.id, goal) ? missingMajorityOf(world, leader) : null;

@@ -218,6 +218,6 @@ describe('The cause of elections', () => {
       before: [{ do: 'partition', groups: [['S1']] }, send('SET x = 5')],
       actions: [{ do: 'heal-all' }],
     });
-    expect(textAfter(page, 1500)).toMatch(/S1’s failed elections had raised.*S1 has caught up/);
+    expect(textAfter(page, 1500)).toMatch(/^S1 has caught up.*S1’s failed elections had raised/);
   });
 });

@@ -21,7 +21,7 @@ const matching = (patterns: readonly RegExp[]) =>
 
 const kept = outcome('committed-kept');
 const caughtUp = outcome('have-stored-missing', { count: 1 });
-const failedRound = [situation('split-without'), action('servers-timed-out')];
+const failedRound = [outcome('split-without'), action('servers-timed-out')];
 
 const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
   write: [action('client-wrote'), outcome('write-committed')],

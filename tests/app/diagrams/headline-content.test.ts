@@ -10,7 +10,7 @@ import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-c
 import { isSignificantEvent } from '../../../src/app/store/playback/step-targets.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
-import { factPattern, situationPattern } from '../../support/words.js';
+import { factPattern, outcomePattern } from '../../support/words.js';
 
 /** The headline for users who step through every event. */
 const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.world.event.facts);
@@ -84,7 +84,7 @@ describe('The headline', () => {
     }));
     const run = new Run({ seed: 3, nodes: 4, agenda });
     let [moment, headline] = [run.at(0, 0), headlineForMoment(run.at(0, 0), en)];
-    while (!situationPattern('split', { term: 1, needed: 3, nodes: 4 }).test(headline.why ?? '')) {
+    while (!outcomePattern('split', { term: 1 }).test(headline.why ?? '')) {
       moment = run.next(0, moment);
       headline = headlineForMoment(moment, en);
       if (moment.world.time > 250) break;

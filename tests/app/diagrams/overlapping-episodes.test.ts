@@ -88,14 +88,14 @@ describe('When a user acts without waiting, the headline', () => {
       88110,
       'typed logs',
       '0 partition S3,S5, 167 kill S4, 235 time-out S3, 410 restart S4, 436 request SET x = 5, 492 time-out S2',
-      /older term.*caught up\.$/m,
+      /caught up\. \/ .*older term/,
     ],
     [
       'keeps the reason beside a deletion',
       88130,
       'typed logs',
       '0 request SET x = 1, 175 time-out S2, 199 request SET x = 3, 263 kill S2, 478 restart S2, 510 time-out S2',
-      /older term.*deleted.*$/,
+      /deleted.* \/ .*older term.*$/,
     ],
     [
       'tells a win that a crash follows',

@@ -23,7 +23,7 @@ import { scenarioAt } from '../../support/opened-scenario.js';
 const en = { ...enPage, aloud: announcementWords.en };
 const zh = { ...zhPage, aloud: announcementWords.zh };
 import { EPISODE_RUNS, startEpisode } from '../../support/episode-runs.js';
-import { openingPattern, situationPattern } from '../../support/words.js';
+import { openingPattern, outcomePattern } from '../../support/words.js';
 
 /** A run with a leader. */
 function runWithLeader(): Raftarium {
@@ -107,7 +107,7 @@ describe('The screen reader', () => {
       returningVisitorPreferences,
     );
     const [split, start] = statesAround(raftarium, () => raftarium.seekBy(150));
-    expect(describeMomentChange(split, start, en)).toMatch(situationPattern('split'));
+    expect(describeMomentChange(split, start, en)).toMatch(outcomePattern('split'));
   });
 
   it('announces the reply to the user’s own request', () => {

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { betweenEventsHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { isSplitVote } from '../../../src/core/history/split-vote.js';
+import { findSplitOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { Reader } from '../../support/reader.js';
-import { situationPattern } from '../../support/words.js';
+import { outcomePattern } from '../../support/words.js';
 
 function fiveServersAfter(commands: readonly SimulationCommand[], seed = 1): Raftarium {
   const page = createRaftarium({ seed, nodes: 5 }, returningVisitorPreferences, {
@@ -29,7 +29,7 @@ describe.each([
   ['down', { do: 'kill', node: 'S5' }],
   ['cut off', { do: 'partition', groups: [['S5']] }],
 ] as const)('A 2:2 vote with the fifth server %s', (_, fault) => {
-  const sentence = situationPattern('split-without', { without: 'S5', term: 1 });
+  const sentence = outcomePattern('split-without', { absent: 'S5', term: 1 });
 
   it('is shown as split in the headline and tallies when stepping', () => {
     const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
@@ -54,7 +54,7 @@ describe.each([
       (commands) => {
         const page = fiveServersAfter(commands);
         page.stepOver(1);
-        return isSplitVote(page.playhead().moment.votes.at(1), 5, 3);
+        return findSplitOfTerm(page.playhead().moment, 1) !== null;
       },
     );
     expect(results).toEqual([true, true, false]);

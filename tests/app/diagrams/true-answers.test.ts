@@ -89,8 +89,8 @@ describe('The headline', () => {
 
   it.each([true, false])('says which of two leaders can commit, if playing is %s', (playing) => {
     const moves = [...ELECT, isolate('S1'), timeOut('S2'), 200];
-    expect(textOf(play(moves), playing)).toContain(en.headline.rivals('S2'));
-    expect(textOf(play([...moves, crash('S3')]), playing)).toContain(en.headline.rivals(null));
+    expect(textOf(play(moves), playing)).toContain(en.headline.rivals('S2', 2));
+    expect(textOf(play([...moves, crash('S3')]), playing)).toContain(en.headline.rivals(null, 2));
   });
 });
 

@@ -5,7 +5,7 @@ import {
   leaderVoteGivesMajority,
 } from '../../../src/app/features/actions/time-out-all.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
+import { findCurrentSplit } from '../../../src/teaching/explain/current-split.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 /** Presses the button at a time in ms, and says whether the vote then splits, and whether the menu had warned that it would not. */
@@ -19,7 +19,7 @@ function press(seed: number, nodes: number, time: number, crashesLeader: boolean
   for (const command of commandsToTimeOutAll(world())) raftarium.dispatch(command);
   let splits = false;
   for (const end = time + 300; world().time < end && !splits; raftarium.stepEvent())
-    splits = classifySituation(world()).kind === 'split';
+    splits = findCurrentSplit(raftarium.playhead().moment) !== null;
   return { splits, wasWarned };
 }
 

@@ -144,6 +144,23 @@ describe('A lost election', () => {
     ]);
   });
 
+  it('does not call a crashed voter back because its vote arrives', () => {
+    const moves = [
+      crash('S1'),
+      crash('S2'),
+      timeOut('S5'),
+      crash('S3'),
+      restart('S3'),
+      15,
+      crash('S3'),
+      10,
+    ];
+    expect(outcomesOf(playWithLeader(moves, FIVE)).at(-1)).toMatchObject({
+      voters: ['S3', 'S4', 'S5'],
+      regained: [],
+    });
+  });
+
   it('says nothing about a rival that wins the same term', () => {
     const moment = playWithLeader([isolate('S3'), timeOut('S3'), timeOut('S2'), 30]);
     expect(outcomesOf(moment).at(-1)).toMatchObject({ candidate: 'S2', regained: [] });
@@ -188,6 +205,16 @@ describe('A split vote', () => {
     expect(outcomesOf(playWithLeader(moves, FIVE))).toMatchObject([
       { counts: [1, 1, 1, 1], absent: [] },
     ]);
+  });
+
+  it('counts a server that a membership change has made a voter', () => {
+    const grow: Move = { do: 'reconfigure', voters: ['S1', 'S2', 'S3'] };
+    const moves = [write(1), 50, grow, 500, crash('S1'), timeOut('S2'), timeOut('S3'), 30];
+    const moment = playWithLeader(moves, {
+      members: ['S1', 'S2'],
+      capabilities: ['joint-consensus'],
+    });
+    expect(findSplitOfTerm(moment, 2)).toMatchObject({ counts: [1, 1], absent: ['S1'] });
   });
 
   it('waits for the last vote, so that its counts are final', () => {

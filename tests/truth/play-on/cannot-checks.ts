@@ -68,6 +68,10 @@ export const CANNOT_CHECKS = {
       ? getsNoMajority(sentence)
       : leavesLastRequestOpen(sentence),
   'in-minority': getsNoMajority,
+  'hears-minority': getsNoMajority,
+  'campaigns-in-vain': getsNoMajority,
+  'campaigns-unanswered': getsNoMajority,
+  'hears-too-few': (sentence: Sentence) => !commitsNewWrite(sentence.world, subjectOf(sentence)),
   'too-few-reached': getsNoMajority,
   unheard: getsNoMajority,
   'write-blocked': leavesLastRequestOpen,

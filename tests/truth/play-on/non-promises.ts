@@ -49,6 +49,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'cannot-be-delivered',
     'client-finds-nothing',
     'request-at-frozen',
+    'cause-unreached',
   ],
   'has a brief form, which the headline shows instead': [
     'applied',

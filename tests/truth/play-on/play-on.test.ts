@@ -13,8 +13,8 @@ const PROMISING_WORD = /(?<!\{)\b(?:cannot|safe|committed|lost|needs|will)\b/i;
 
 const templates: Readonly<Record<string, string>> = {
   ...en.facts.texts,
-  'one-rival-commits': en.headline.rivals('{leader}'),
-  'no-rival-commits': en.headline.rivals(null),
+  'one-rival-commits': en.headline.rivals('{leader}', 2).replace('two', '{count}'),
+  'no-rival-commits': en.headline.rivals(null, 2).replace('two', '{count}'),
 };
 const CHECKS = { ...PROMISE_CHECKS, ...CANNOT_CHECKS };
 

@@ -73,6 +73,7 @@ function* play(
   origin: Origin,
   canWipe: boolean,
   isByHand = false,
+  cutsOneWay = false,
 ): Generator<ShownHeadline, World> {
   const random = createRandom(origin.seed);
   const page = createRaftarium(origin, returningVisitorPreferences, {
@@ -124,6 +125,10 @@ function* play(
         { do: 'wipe', node: accepted.node },
         { do: 'restart', node: accepted.node },
       ]);
+    } else if (cutsOneWay && world.cuts.length === 0 && random.chance(0.1)) {
+      const { id: to } = random.pick(world.servers);
+      const others = world.servers.filter(({ id }) => id !== to);
+      page.dispatchAll(others.map(({ id }) => ({ do: 'cut', from: id, to })));
     } else if (isByHand) page.dispatch(nextCommandByHand(world, random));
     else if (random.chance(commandRate)) page.dispatch(nextCommand(world, random));
     else page.stepEvent();
@@ -144,4 +149,5 @@ export function* shownHeadlines(seed: number): Generator<ShownHeadline> {
   const capabilities = random.chance(0.5) ? randomCapabilities(random) : [];
   yield* play({ seed, nodes, disks, capabilities }, seed % 4 === 0);
   if (seed % 4 === 1) yield* play({ seed, nodes }, false, true);
+  if (seed % 10 === 2) yield* play({ seed, nodes }, false, true, true);
 }

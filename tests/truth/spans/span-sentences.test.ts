@@ -2,6 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../src/i18n/describe/obstacles.js';
@@ -13,15 +14,10 @@ import {
 import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { cutOneWay, timeOut, write } from '../../support/short-runs.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { playRandomMoves } from './random-moves.js';
-import {
-  changesIn,
-  hasMajority,
-  reachedBy,
-  reachesMajority,
-  type ChangeName,
-} from './state-changes.js';
+import { changesIn, hasMajority, reachesMajority, type ChangeName } from './state-changes.js';
 
 type Names = Record<'node' | 'candidate' | 'leader', string>;
 type Numbers = Record<
@@ -38,7 +34,7 @@ type Numbers = Record<
 >;
 type Values = Names &
   Numbers &
-  Record<'nodes' | 'repliers', string[]> & {
+  Record<'nodes' | 'repliers' | 'unheard', string[]> & {
     range: Phrase<string, { first: number; last: number }>;
   };
 
@@ -111,6 +107,13 @@ const durableState = (world: World) =>
 
 const changesNothing = ({ worlds, last }: Subject) =>
   durableState(worlds[0]!) === durableState(last);
+
+/** The running servers at which a server's requests arrive, including itself. */
+const receiversOf = ({ servers, cuts }: World, sender: string) =>
+  servers.filter(({ id, status }) => status === 'up' && !cuts.includes(`${sender}>${id}`));
+
+const isMajorityIn = ({ servers }: World, group: readonly unknown[]): boolean =>
+  2 * group.length > servers.length;
 
 const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
   'clause-sees-term': (server, { to }) =>
@@ -215,12 +218,35 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
   'majority-ends': ({ worlds, last }) => hasMajority(worlds[0]!) && !hasMajority(last),
   'all-in-minority': ({ last }) => !hasMajority(last),
   'in-minority': ({ last, status }, { node }) =>
-    status(node) === 'up' && !reachesMajority(last, node),
+    status(node) === 'up' && !isMajorityIn(last, receiversOf(last, node)),
+  'hears-minority': ({ last }, { node, unheard }) =>
+    isMajorityIn(last, receiversOf(last, node)) &&
+    !reachesMajority(last, node) &&
+    String(unheard) ===
+      String(
+        receiversOf(last, node)
+          .map(({ id }) => id)
+          .filter((id) => last.cuts.includes(`${id}>${node}`)),
+      ),
+  'heartbeats-prevent-election'({ last, states }, { leader }) {
+    const { leadership, currentTerm } = states(leader).at(-1)!;
+    const followers = receiversOf(last, leader).filter(
+      ({ node }) => node.currentTerm <= currentTerm,
+    );
+    return leadership !== null && isMajorityIn(last, followers);
+  },
   'request-at-frozen': ({ status }, { node }) => status(node) === 'paused',
   'cause-down': ({ status }, { nodes }) => nodes.every((id) => status(id) === 'down'),
   'cause-frozen': ({ status }, { nodes }) => nodes.every((id) => status(id) === 'paused'),
   'cause-cut-off': ({ last, id, status }, { nodes }) =>
-    nodes.every((other) => status(other) === 'up' && !reachedBy(last, id).includes(other)),
+    nodes.every(
+      (other) =>
+        status(other) === 'up' &&
+        last.cuts.includes(`${id}>${other}`) &&
+        last.cuts.includes(`${other}>${id}`),
+    ),
+  'cause-unreached': ({ last, id }, { nodes }) =>
+    nodes.every((other) => last.cuts.includes(`${id}>${other}`)),
   'cause-links': ({ last, status }) =>
     last.cuts.some((cut) => cut.split('>').every((id) => status(id) === 'up')),
 };
@@ -275,7 +301,22 @@ function checkPiledUpFaults() {
   }
 }
 
+/** Random runs cut links only in both directions. */
+function checkOneWayCuts(cuts: readonly SimulationCommand[]): void {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  page.dispatch(timeOut('S1'));
+  page.seekBy(100);
+  for (const command of [...cuts, write(1)]) {
+    const before = page.playhead().moment.world;
+    page.dispatch(command);
+    checkMove('One-way cuts', page, [before, page.playhead().moment.world]);
+  }
+}
+
 beforeAll(() => {
+  checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S1', 'S3')]);
+  checkOneWayCuts([cutOneWay('S2', 'S1'), cutOneWay('S3', 'S1')]);
+  checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S3', 'S1')]);
   checkPiledUpFaults();
   for (let seed = 0; seed < 60; seed++) {
     const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];

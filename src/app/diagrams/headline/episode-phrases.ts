@@ -83,12 +83,17 @@ function withNews(
 const isAboutWin = ({ text }: Phrase): boolean =>
   text === 'majority-voted' || text === 'heartbeats';
 
+/** True for the reason why nobody replaces a stuck leader, which always accompanies that news. */
+const explainsStall = (key: string): boolean => key === 'heartbeats-prevent-election';
+
 /**
  * Returns the first reason. A win is also told with its votes, and with the new leader's heartbeats if nothing is more
  * urgent.
  */
 function mainReasonsOf(why: readonly Phrase[], episode: Episode): readonly Phrase[] {
-  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted');
+  const main = why.filter(
+    ({ text }, i) => i === 0 || text === 'majority-voted' || explainsStall(text),
+  );
   const conclusion = episode.phase === 'open' ? null : conclusionOf(episode);
   return main[0]?.text === 'majority-voted' ? [...main, phrase('heartbeats', conclusion)] : main;
 }
@@ -162,6 +167,10 @@ function secondLinePhrases(
 const isLoss = (episode: Episode): boolean =>
   episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
 
+const isWaiting = (episode: Episode): boolean =>
+  episode.phase === 'waiting' ||
+  (episode.phase === 'decided' && episode.outcome.kind === 'split-election');
+
 const hasRandomFaults = (episode: Episode): boolean =>
   episode.phase === 'open' && episode.opening.kind === 'random-faults';
 
@@ -205,7 +214,7 @@ function phrasesAfterAction(
     const title = request === null ? named : [...named, request];
     return {
       title,
-      why: request !== null && episode.phase === 'waiting' ? state.title : own.slice(1),
+      why: request !== null && isWaiting(episode) ? state.title : own.slice(1),
     };
   }
   if (episode.phase === 'open') {
@@ -215,8 +224,9 @@ function phrasesAfterAction(
     };
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
+  const summary = [...state.title, ...state.why.filter(({ text }) => explainsStall(text))];
   return status === undefined
-    ? { title: named, why: isLoss(episode) ? state.why : state.title }
+    ? { title: named, why: isLoss(episode) ? state.why : summary }
     : { title: [...named, status], why: [...reasons, ...state.why] };
 }
 

@@ -4,6 +4,7 @@ import type {
   RunOutcome,
   SplitElection,
 } from '../../../core/history/outcomes/outcome-types.js';
+import { lacksMajority } from '../../../core/history/outcomes/run-outcomes.js';
 import { findSplitAmong } from '../../../core/history/outcomes/term-outcomes.js';
 import type { TermVotes } from '../../../core/history/vote-history.js';
 import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
@@ -44,7 +45,7 @@ function hasEntryFrom(log: Log, term: number): boolean {
 
 /** The state of a term without a winner, and the outcomes that its label does not explain. */
 export interface UnwonTerm {
-  readonly label: 'split' | 'unreachable' | 'open' | 'stalled' | 'over';
+  readonly label: 'split' | 'unreachable' | 'unanswered' | 'open' | 'stalled' | 'over';
   readonly split: SplitElection | null;
   readonly losses: readonly LostElection[];
 }
@@ -96,9 +97,11 @@ export function explainUnwonTerm(
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
   );
-  return losses.length > 0 && losses.every(({ reason }) => reason === 'no-majority')
+  if (losses.length === 0 || !losses.every(lacksMajority))
+    return { label: mayRecover ? 'stalled' : 'over', split: null, losses };
+  return losses.every(({ reason }) => reason === 'no-majority')
     ? { label: 'unreachable', split: null, losses: [] }
-    : { label: mayRecover ? 'stalled' : 'over', split: null, losses };
+    : { label: 'unanswered', split: null, losses };
 }
 
 /** Returns the sentences below a term's row. */

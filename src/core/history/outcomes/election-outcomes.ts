@@ -189,7 +189,7 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
 function winOf(
   { node: candidate, term }: FactOfKind<'became-leader'>,
   outcomes: OutcomeLists,
-  { votes }: EventContext,
+  { votes, world }: EventContext,
   now: EventTime,
 ): WonElection {
   const voters = (findTermVotes(votes, term)?.ballots ?? [])
@@ -203,7 +203,12 @@ function winOf(
       return one.kind === 'lost-election' && one.candidate === candidate ? one.absent : [];
     }),
   );
-  const regained = voters.filter((id) => absent.has(id));
+  // A vote can have been on its way since before the fault, so its arrival proves no repair.
+  const regained = world.servers
+    .filter(
+      (one) => voters.includes(one.id) && absent.has(one.id) && canReplyTo(world, one, candidate),
+    )
+    .map(({ id }) => id);
   return { kind: 'won-election', ...now, candidate, term, voters, regained };
 }
 

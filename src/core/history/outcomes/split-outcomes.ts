@@ -19,7 +19,7 @@ export interface DividedVotes extends Pick<SplitElection, 'candidates' | 'counts
  */
 export function findDividedVotes(
   term: number,
-  { world, votes }: EventContext,
+  { world, votes }: Pick<EventContext, 'world' | 'votes'>,
 ): DividedVotes | null {
   const termVotes = findTermVotes(votes, term);
   if (termVotes?.leader !== null) return null;

@@ -10,7 +10,8 @@ export const enSituationHeadlines = {
   'up-and-needed': '{up} up, {needed} needed: new elections and new writes cannot succeed.',
   'up-and-removable':
     '{up} up, {needed} needed: writes must wait until another server runs, or until the leader removes one that does not.',
-  'no-connected-majority': 'No leader can be elected: no server can reach {needed} of the {nodes}.',
+  'no-connected-majority':
+    'No leader can be elected: no server is connected to {needed} of the {nodes}.',
   'waits-for-links': 'New writes cannot succeed until a majority is connected again.',
 
   'split-without': 'Split vote in term {term}: without {absent}, no candidate can get a majority.',
@@ -18,7 +19,7 @@ export const enSituationHeadlines = {
   'votes-each': '{candidates} got {votes} each.',
   'vote-shares': '{shares}.',
   'vote-share': '{candidate} got {votes}',
-  'one-vote': 'one vote',
+  'single-vote': 'one vote',
   'two-votes': 'two votes',
   'more-votes': '{count} votes',
   'next-timer': 'The next server to time out starts a new election.',
@@ -47,7 +48,7 @@ export const enSituationHeadlines = {
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
   'leader-frozen': 'It is frozen and sends nothing.',
   reached: 'Its messages reach {reached} of {nodes} servers, including itself.',
-  'hears-too-few': '{leader} hears too few replies to confirm a new write.',
+  'hears-too-few': '{leader} cannot confirm a new write, because replies to it are lost.',
   'heartbeats-prevent-election':
     'Its heartbeats still get through, and keep its followers from starting an election.',
   'change-was-undone': 'The change was undone: {nodes} {count|is not a member|are not members}.',

@@ -112,6 +112,15 @@ function electionSituation(world: World, needed: number): ClusterSituation {
   const candidates = world.servers
     .map(({ node }) => node)
     .filter(({ candidacy, currentTerm }) => candidacy?.term === term && currentTerm === term);
-  if (candidates.length === 0) return { kind: 'no-leader' };
+  const votes = world.servers.flatMap(({ node }) =>
+    node.currentTerm === term ? (node.votedFor ?? []) : [],
+  );
+  // A server that got a majority of the votes may have crashed or stepped down since.
+  const hasLostWinner = votes.some(
+    (winner) =>
+      votes.filter((id) => id === winner).length >= needed &&
+      candidates.every(({ id }) => id !== winner),
+  );
+  if (candidates.length === 0 || hasLostWinner) return { kind: 'no-leader' };
   return { kind: 'campaign', candidates: candidates.map(({ id }) => id), term, needed, nodes };
 }

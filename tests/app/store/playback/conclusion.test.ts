@@ -80,7 +80,7 @@ describe('With two leaders', () => {
       page.stepOver(1);
       return textOn(page);
     });
-    expect(texts.filter((text) => text.includes(en.headline.rivals('S3')))).toHaveLength(1);
+    expect(texts.filter((text) => text.includes(en.headline.rivals('S3', 2)))).toHaveLength(1);
   });
 
   it('a write to the old leader is called lost, also after the new leader’s first commit', () => {

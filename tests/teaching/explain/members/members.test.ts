@@ -23,7 +23,7 @@ import {
   momentFromNextWorld,
   type Moment,
 } from '../../../../src/core/history/moment.js';
-import { isSplitVote } from '../../../../src/core/history/split-vote.js';
+import { findSplitOfTerm } from '../../../../src/core/history/outcomes/term-outcomes.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,
@@ -154,11 +154,10 @@ describe('The displayed membership change', () => {
 it('A vote is split although servers outside the cluster have not voted', () => {
   const first = createFirstMoment({ seed: 1, nodes: 5, members: OLD });
   const split = (ids: NodeIds) =>
-    isSplitVote(
-      after(first, ...ids.map((node) => ({ do: 'time-out', node }) as const)).votes.at(1),
-      5,
-      3,
-    );
+    findSplitOfTerm(
+      after(first, ...ids.map((node) => ({ do: 'time-out', node }) as const), 50),
+      1,
+    ) !== null;
   expect([split(['S1', 'S2']), split(OLD)]).toEqual([false, true]);
 });
 

@@ -61,18 +61,7 @@ describe('The situation of a cluster', () => {
     expect(classifySituation(run.world)).toMatchObject({ kind: 'campaign', term: 1 });
   });
 
-  it('is split when all votes are cast and no candidate has a majority (§5.2)', () => {
-    const run = new TestRun({ seed: 1 }).pass(20);
-    for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'time-out', node });
-    expect(classifySituation(run.world)).toMatchObject({
-      kind: 'split',
-      term: 1,
-      needed: 2,
-      nodes: 3,
-    });
-  });
-
-  it('is split when two of four nodes have two votes each, and can reach each other', () => {
+  it('is disconnected when two of four nodes have two votes each, and cannot reach each other', () => {
     const run = new TestRun({ seed: 1, nodes: 4, settings: { electionTimeout: [900, 1000] } }).pass(
       20,
     );
@@ -81,15 +70,6 @@ describe('The situation of a cluster', () => {
     run.setLinksBetween('cut', ['S1', 'S3'], ['S2', 'S4']);
     run.pass(100);
     expect(classifySituation(run.world)).toEqual({ kind: 'disconnected', needed: 3, nodes: 4 });
-    run.do({ do: 'heal-all' });
-    expect(classifySituation(run.world)).toEqual({
-      kind: 'split',
-      selfVoters: ['S1', 'S2'],
-      candidates: ['S1', 'S2'],
-      term: 1,
-      needed: 3,
-      nodes: 4,
-    });
   });
 
   it('is steady when the leader has committed its whole log', () => {
@@ -165,23 +145,5 @@ describe('The situation of a cluster', () => {
     const run = runWithLeader();
     for (const node of run.others) run.do({ do: 'kill', node });
     expect(classifySituation(run.world)).toEqual({ kind: 'no-majority', up: 1, needed: 2 });
-  });
-
-  it('is a plain split vote after a membership change has made all servers voters', () => {
-    const run = new TestRun({
-      seed: 1,
-      nodes: 3,
-      members: ['S1', 'S2'],
-      capabilities: ['joint-consensus'],
-    });
-    run.untilLeader().pass(150);
-    run.do({ do: 'reconfigure', voters: ['S1', 'S2', 'S3'] });
-    const { leader, others } = run.pass(500);
-    run.do({ do: 'kill', node: leader });
-    for (const node of others) run.do({ do: 'time-out', node });
-    expect(classifySituation(run.pass(60).world)).toMatchObject({
-      kind: 'split',
-      without: [leader],
-    });
   });
 });

@@ -1,0 +1,91 @@
+import { lateWinPhrasesAt } from '../../src/app/diagrams/headline/episode-phrases.js';
+import type { NodeId } from '../../src/core/raft/node.js';
+import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
+import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
+import type { Claim } from './claims.js';
+import { idsIn } from './openings.js';
+import { isConnected, leads } from './outcomes.js';
+import { configurationIn, isQuorum } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
+import type { Scene } from './scene.js';
+import { hasTimer } from './situations.js';
+
+const claim = createPhraseClaimer<OutcomePhrase>();
+
+const votersFor = (scene: Scene, candidate: NodeId, term: number): readonly NodeId[] =>
+  idsIn(scene).filter(
+    (id) =>
+      scene.history.votesOf(id, term).includes(candidate) ||
+      (scene.is(id).currentTerm === term && scene.is(id).votedFor === candidate),
+  );
+
+const candidatesOf = (scene: Scene, term: number): readonly NodeId[] =>
+  idsIn(scene).filter(
+    (id) => scene.is(id).candidacy?.term === term && scene.is(id).currentTerm === term,
+  );
+
+/** True if several servers got votes in a term, and no candidate can still get a majority without the absent servers. */
+function isSplit(scene: Scene, term: number, absent: readonly NodeId[]): boolean {
+  const free = idsIn(scene).filter((id) => {
+    const { currentTerm, votedFor } = scene.is(id);
+    return (
+      !absent.includes(id) && (currentTerm < term || (currentTerm === term && votedFor === null))
+    );
+  });
+  return (
+    idsIn(scene).filter((id) => votersFor(scene, id, term).length > 0).length > 1 &&
+    idsIn(scene).every((id) => !leads(scene, id, term)) &&
+    candidatesOf(scene, term).every(
+      (id) =>
+        !isQuorum(configurationIn(scene.is(id)), [
+          ...new Set([...votersFor(scene, id, term), ...free]),
+        ]),
+    )
+  );
+}
+
+interface VoteShare {
+  readonly candidate: NodeId;
+  readonly term: number;
+  readonly votes: Phrase<string, { readonly count: number }>;
+}
+
+const SPELLED_COUNTS: Readonly<Record<string, number>> = { 'single-vote': 1, 'two-votes': 2 };
+
+const hasShare = (scene: Scene, { candidate, term, votes }: VoteShare): boolean =>
+  votersFor(scene, candidate, term).length === (SPELLED_COUNTS[votes.text] ?? votes.values.count);
+
+/** Claims about a split vote, and about a win that had seemed impossible. */
+export const electionOutcomeClaims: readonly Claim[] = [
+  claim('split', (scene, { term }) => isSplit(scene, term, [])),
+  claim(
+    'split-without',
+    (scene, { term, absent }) =>
+      isSplit(scene, term, absent) &&
+      absent.every((id) => candidatesOf(scene, term).every((one) => !isConnected(scene, one, id))),
+  ),
+  claim('votes-each', (scene, values) =>
+    values.candidates.every((candidate) => hasShare(scene, { ...values, candidate })),
+  ),
+  claim('vote-shares', (scene, { shares }) =>
+    shares.every(({ values }) => hasShare(scene, values)),
+  ),
+  claim('next-timer', hasTimer),
+  claim(
+    'regained-contact',
+    (scene, { candidate, term, regained }) =>
+      leads(scene, candidate, term) &&
+      regained.every(
+        (id) =>
+          scene.history.hasRegained(candidate, id, term) &&
+          scene.countedVoters(candidate).includes(id),
+      ),
+  ),
+];
+
+export function electionOutcomeTexts({ moment }: Scene): readonly (readonly Phrase[])[] {
+  if (moment === null) return [];
+  const split = findCurrentSplit(moment);
+  return [lateWinPhrasesAt(moment), split === null ? [] : outcomeHeadlinePhrases(split)];
+}
