@@ -21,5 +21,10 @@ export function findCurrentSplit(moment: Moment): SplitElection | null {
       split.absent.includes(server.id) &&
       campaigning.some(({ id }) => canReplyTo(world, server, id)),
   );
-  return isBack ? null : split;
+  // A server that has lost its disk can vote again.
+  const hasForgotten = world.servers.some(
+    ({ id, node }) =>
+      split.candidates.includes(id) && node.currentTerm <= term && node.votedFor !== id,
+  );
+  return isBack || hasForgotten ? null : split;
 }
