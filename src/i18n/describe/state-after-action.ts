@@ -42,7 +42,7 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
 
 /** Says what a missing majority means for the write that was just sent, if a leader has stored it. */
 const storedWritePhrases = ({ request, repeats }: LatestAction) =>
-  request?.key === null && request.takenBy !== null
+  request?.isStuck === true && request.takenBy !== null
     ? [phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })]
     : [];
 

@@ -4,13 +4,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
-import {
-  findLeader,
-  findServer,
-  linkName,
-  rulesOf,
-  type World,
-} from '../../core/simulation/world.js';
+import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';

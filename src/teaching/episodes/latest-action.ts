@@ -27,6 +27,8 @@ export interface LatestAction extends TimedFact {
     readonly command: string;
     readonly key: string | null;
     readonly takenBy: NodeId | null;
+    /** True for a write that its leader cannot commit for now. */
+    readonly isStuck: boolean;
   } | null;
   /** True once an election's result, a commit or a read has concluded what the action started. */
   readonly isSettled: boolean;
@@ -47,7 +49,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
     ...action,
     repeats,
     since,
-    request: requestOf(action, since),
+    request: requestOf(moment, action, since),
     leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
     isSettled:
       since.some((timed) => endsEpisode(moment, timed)) ||
@@ -158,6 +160,7 @@ function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
 }
 
 function requestOf(
+  { outcomes }: Moment,
   { fact, refusedRequest }: TimedFact,
   since: readonly TimedFact[],
 ): LatestAction['request'] {
@@ -170,5 +173,9 @@ function requestOf(
         one.kind === 'entry-stored' || one.kind === 'read-taken' || one.kind === 'read-waits',
     )
     .find((one) => one.command === command);
-  return { command, key: keyReadBy(command), takenBy: taken?.node ?? null };
+  const takenBy = taken?.node ?? null;
+  const isStuck = outcomes.writes.some(
+    (one) => one.command === command && one.leader === takenBy && one.stuckBy !== null,
+  );
+  return { command, key: keyReadBy(command), takenBy, isStuck };
 }

@@ -290,6 +290,11 @@ describe('A write', () => {
     ]);
   });
 
+  it('is no longer stuck once its leader has stepped down', () => {
+    const moment = playWithLeader([...mute('S1'), write(1), timeOut('S2'), 10]);
+    expect(moment.outcomes.writes).toMatchObject([{ stuckBy: null }]);
+  });
+
   it('is not stuck at a leader that has crashed', () => {
     expect(kindsOf(playWithLeader([write(1), crash('S1')]))).toEqual([]);
   });

@@ -89,10 +89,7 @@ export function explainUnwonTerm(
     );
   const isOpen =
     (isLatest && losses.length === 0) ||
-    undecided.some(
-      ({ candidate }) =>
-        isCampaigning(candidate) || (losses.length > 0 && hasRequestInFlight(candidate)),
-    );
+    undecided.some(({ candidate }) => isCampaigning(candidate) || hasRequestInFlight(candidate));
   if (isOpen) return { label: 'open', split: null, losses };
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),

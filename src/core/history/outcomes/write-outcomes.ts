@@ -4,6 +4,7 @@ import type { Fact } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
 import type { ClientCalls } from '../client-calls.js';
 import type { EventTime } from '../event-age.js';
+import { factTrait } from '../fact-traits.js';
 import { isFaultOrRepair } from '../fault-facts.js';
 import {
   isMajorityOutOfReach,
@@ -42,9 +43,11 @@ export function updateWrites(
     end('lost-write', commit.node, withResult('lost'));
     open = withResult('open');
   }
-  // Only a command can change who is within reach, but a recording reports faults in other events.
-  if (stored.length === 0 && world.event.kind !== 'command' && !facts.some(isFaultOrRepair))
-    return { open, ended };
+  const mayChange =
+    stored.length > 0 ||
+    world.event.kind === 'command' ||
+    facts.some((fact) => isFaultOrRepair(fact) || factTrait(fact, 'story') === 'step-down');
+  if (!mayChange) return { open, ended };
   const stuck = updateStuckWrites(open, world, now);
   return { open: stuck.open, ended: [...ended, ...stuck.ended] };
 }
