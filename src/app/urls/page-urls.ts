@@ -5,7 +5,7 @@ import { isEmbedded } from '../ui/is-embedded.js';
 
 export const RUN_HASH_PREFIX = '#run=';
 const SCENARIO_HASH_PREFIX = '#scenario=';
-const LESSON_HASH_PREFIX = '#lesson=';
+export const LESSON_HASH_PREFIX = '#lesson=';
 /** Starts the hash of a comparison. The name of a capability follows. */
 export const COMPARISON_HASH_PREFIX = '#comparison=';
 /** Starts the hash of a question about logs: `#logs=1,1,2/1,1/1,3&hide=safe`. */

@@ -11,6 +11,16 @@ export const enPictureExport = {
   saved: (name: string) => `Saved as ${name}.`,
   copied: 'Copied. Paste it into a slide.',
   failed: 'The export failed in this browser.',
+  handOut: {
+    print: 'Print or save as PDF',
+    note: 'Each stop gets its own 16:9 page. To get a file, choose PDF in the print dialog.',
+    progress: 'Preparing the pages',
+    cancel: 'Cancel',
+    failed: (title: string) =>
+      `“${title}” could not be printed. Check that it opens, and try again.`,
+    ownRun: 'A Raft run',
+    link: 'Open in Raftarium',
+  },
   clip: {
     between: (from: string, to: string) => `From ${from} to ${to}.`,
     length: (seconds: string, size: string | null) =>

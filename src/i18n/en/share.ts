@@ -1,6 +1,13 @@
 /** Links, files and embed code. */
 export const enShare = {
-  tabs: { link: 'Link', picture: 'Picture', clip: 'Clip', embed: 'Embed', file: 'File' },
+  tabs: {
+    link: 'Link',
+    picture: 'Picture',
+    clip: 'Clip',
+    pdf: 'PDF',
+    embed: 'Embed',
+    file: 'File',
+  },
   link: 'Link to this run',
   copy: 'Copy link',
   localLink: {

@@ -11,6 +11,15 @@ export const zhPictureExport: PictureExportWords = {
   saved: (name) => `已保存为 ${name}。`,
   copied: '已复制，可粘贴到幻灯片中。',
   failed: '这个浏览器无法生成这种文件。',
+  handOut: {
+    print: '打印或保存为 PDF',
+    note: '每个停靠点占一页，比例为 16:9。要保存为文件，请在打印对话框中选择 PDF。',
+    progress: '正在生成页面',
+    cancel: '取消',
+    failed: (title) => `无法打印“${title}”。请确认它能打开，然后重试。`,
+    ownRun: '一次 Raft 运行',
+    link: '在 Raftarium 中打开',
+  },
   clip: {
     between: (from, to) => `从${from}到${to}。`,
     length: (seconds, size) => `${seconds} 秒，${size === null ? '大小 …' : `约 ${size} MB`}`,

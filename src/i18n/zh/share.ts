@@ -1,7 +1,7 @@
 import type { ShareWords } from '../en/share.js';
 
 export const zhShare: ShareWords = {
-  tabs: { link: '链接', picture: '图片', clip: '动画', embed: '嵌入', file: '文件' },
+  tabs: { link: '链接', picture: '图片', clip: '动画', pdf: 'PDF', embed: '嵌入', file: '文件' },
   link: '这次运行的链接',
   copy: '复制链接',
   localLink: {

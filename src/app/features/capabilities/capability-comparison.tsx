@@ -14,7 +14,14 @@ import { ComparedRunPanel } from './compared-run-panel.js';
 import './capability-comparison.css';
 
 /** Compares a run without and with a capability. The user's own run is hidden meanwhile, and does not change. */
-export function CapabilityComparison({ name }: { readonly name: CapabilityName }) {
+export function CapabilityComparison({
+  name,
+  isPicture = false,
+}: {
+  readonly name: CapabilityName;
+  /** A picture shows the end of both runs, without controls. */
+  readonly isPicture?: boolean;
+}) {
   const { raftarium } = useApp();
   const words = useLocalizedCatalog(capabilityWords);
   const { setup } = useLocalizedCatalog(capabilityComparisonWords)[name];
@@ -23,13 +30,14 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
   );
   const results = useAnnouncedRef<HTMLElement>();
   useEffect(() => {
+    if (isPicture) return runs.toEnd();
     // Move the focus to the results, because the card or button that opened the comparison is no longer on the page.
     if (mayTakeFocus()) results.current?.focus({ preventScroll: true });
     // In presenter mode, stay paused, because the lecturer steps through it from the start.
     if (raftarium.store.getState().presenting) return;
     runs.seek(runs.to);
     if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) runs.toggle();
-  }, [runs, raftarium, results]);
+  }, [runs, raftarium, results, isPicture]);
   return (
     <div className="comparison" role="main">
       <div className="headline-bar">
@@ -43,7 +51,7 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
           charts={COMPARISON_SIDES.map((side) => runs.sides[side].chartData)}
         />
       </section>
-      <ComparisonPlaybackControls runs={runs} />
+      {!isPicture && <ComparisonPlaybackControls runs={runs} />}
     </div>
   );
 }

@@ -16,7 +16,14 @@ export function formatSvg(
     width,
     height,
     title,
-  }: { readonly width: number; readonly height: number; readonly title: string },
+    idPrefix = '',
+  }: {
+    readonly width: number;
+    readonly height: number;
+    readonly title: string;
+    /** Keeps the IDs unique if several pictures share a document. */
+    readonly idPrefix?: string;
+  },
 ): string {
   const clips = new Map(
     drawables.flatMap(({ clip }) => (clip === null ? [] : [[clip.join(), clip]])),
@@ -25,11 +32,11 @@ export function formatSvg(
   const body = drawables.map((drawable) => {
     const markup = drawable.kind === 'path' ? formatPath(drawable) : formatTextLine(drawable);
     if (drawable.clip === null) return markup;
-    return `<g clip-path="url(#clip-${clipKeys.indexOf(drawable.clip.join())})">${markup}</g>`;
+    return `<g clip-path="url(#${idPrefix}clip-${clipKeys.indexOf(drawable.clip.join())})">${markup}</g>`;
   });
   const clipPaths = [...clips.values()].map(
     ([left, top, right, bottom], i) =>
-      `<clipPath id="clip-${i}">${formatTag('rect', { x: left, y: top, width: right - left, height: bottom - top })}</clipPath>`,
+      `<clipPath id="${idPrefix}clip-${i}">${formatTag('rect', { x: left, y: top, width: right - left, height: bottom - top })}</clipPath>`,
   );
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
@@ -73,13 +80,30 @@ function formatTextLine({ x, y, anchor, runs }: DrawableTextLine): string {
 
 function fontAttributes({ family, size, weight, spacing, paint }: StyledTextRun): Attributes {
   return {
-    'font-family': family,
+    'font-family': withCommonLatinFonts(family),
     'font-size': size,
     // Round the font weight, because older programs support only multiples of 100.
     'font-weight': weight === 400 ? null : Math.round(weight / 100) * 100,
     'letter-spacing': spacing === 0 ? null : spacing,
     ...paintAttributes('fill', paint),
   };
+}
+
+/** Widely installed Latin fonts for each generic family. */
+const COMMON_LATIN_FONTS: Readonly<Record<string, readonly string[]>> = {
+  'sans-serif': ['Arial', 'Helvetica', "'Liberation Sans'"],
+  serif: ['Georgia', "'Times New Roman'", "'Liberation Serif'"],
+  monospace: ['Menlo', 'Consolas', "'Liberation Mono'"],
+};
+
+/**
+ * Adds common Latin fonts after the page's own font, which other programs do not have. They would otherwise use the
+ * Chinese fallback for English too, and its apostrophes are as wide as a Chinese character.
+ */
+function withCommonLatinFonts(family: string): string {
+  const [own, ...fallbacks] = family.split(/,\s*/);
+  const common = COMMON_LATIN_FONTS[fallbacks.at(-1) ?? ''] ?? [];
+  return [...new Set([own, ...common, ...fallbacks])].join(', ');
 }
 
 type Attributes = Readonly<Record<string, string | number | null>>;

@@ -37,6 +37,8 @@ export const PICTURE_SIZE_PX = { width: 1920, height: 1080 };
 
 /** A hidden copy of the page's views, with its own size and its own playhead. */
 export interface OffscreenPage {
+  /** The copy's own store. */
+  readonly raftarium: Raftarium;
   /**
    * Captures the given clip frame as drawables, from back to front. Without a frame, it captures the current playhead.
    */
@@ -56,6 +58,7 @@ export async function openOffscreenPage(
   // Load the capabilities' styles before the page's styles are copied. A clip can reach a cluster with capabilities
   // that the page has not drawn yet.
   await Promise.all([loadLanguage(options.language), loadCapabilities()]);
+  await loadOverlayStyles(raftarium);
   const frame = document.createElement('iframe');
   Object.assign(frame.style, {
     position: 'fixed',
@@ -101,6 +104,7 @@ export async function openOffscreenPage(
     .createElement('canvas')
     .getContext('2d') as CanvasRenderingContext2D;
   return {
+    raftarium: copy,
     createCanvas(width) {
       const scale = width / PICTURE_SIZE_PX.width;
       // Two canvases are needed: only the iframe has the fonts, and encoders do not accept a canvas from another
@@ -129,6 +133,7 @@ export async function openOffscreenPage(
       for (const draw of drawCallbacks) draw(copy.playhead());
       // Let React render first, because the log rows change when a highlight animation ends.
       await Promise.resolve();
+      if (clipFrame === undefined) finishAnimations(frameDocument);
       const restoreMarkers = expandSvgMarkers(frameDocument.body);
       const drawables = captureDrawables(frameDocument.body, measurer);
       restoreMarkers();
@@ -141,6 +146,19 @@ export async function openOffscreenPage(
   };
 }
 
+/** Loads the code and the styles of an open comparison or logs sheet, which the page itself may never have shown. */
+async function loadOverlayStyles({ store }: Raftarium): Promise<void> {
+  const { comparison, sheet } = store.getState();
+  if (comparison !== null) await import('../capabilities/capability-comparison.js');
+  if (sheet === 'logs') await import('../log-questions/index.js');
+}
+
+/** Skips to the end of all transitions, so that a picture shows nothing of the previous one. */
+function finishAnimations(frameDocument: Document): void {
+  for (const animation of frameDocument.getAnimations())
+    if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+}
+
 /** A copy of the run with its own playhead. */
 function copyRun(
   raftarium: Raftarium,
@@ -149,6 +167,7 @@ function copyRun(
   const state = raftarium.store.getState();
   const { preferences, causalChain, viewpoint, liveSource, view, logView, tab, tool, modeStack } =
     state;
+  const { comparison } = state;
   // Unless the user has opened Inspect, a selection is only left over from a menu.
   const selection = state.baseTab === 'inspect' ? state.selection : null;
   const copy = createRaftarium(
@@ -161,7 +180,7 @@ function copyRun(
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
-  copy.store.setState({ selection, causalChain, viewpoint, view, logView });
+  copy.store.setState({ selection, causalChain, viewpoint, view, logView, comparison });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
     const { name, lessonProgress, shownTexts, goal } = tool;

@@ -11,6 +11,7 @@ import type { HeadlineContent } from '../../diagrams/headline/episode-headline.j
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { SpaceTimeDiagram } from '../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../diagrams/stage/stage.js';
+import { CapabilityComparison } from '../capabilities/lazy.js';
 import { LessonHeadline } from '../lesson/lesson-headline.js';
 import { QuestionLogsFigure } from '../lesson/question-logs-figure.js';
 import { useActiveStep } from '../lesson/use-active-step.js';
@@ -44,11 +45,20 @@ export function PictureContent({
   const shows = (view: PictureView) =>
     pictureView === view || (pictureView === 'all' && isOnPage(view));
   const servers = useAppState(({ moment }) => moment.world.servers.length);
+  const comparison = useAppState((state) => state.comparison);
   if (useAppState(({ sheet }) => sheet === 'logs'))
     return (
       <div data-picture className="composition of-all of-sheet">
         <Suspense fallback={<div aria-busy="true" />}>
           <LogQuestionSheet />
+        </Suspense>
+      </div>
+    );
+  if (comparison !== null)
+    return (
+      <div data-picture className="composition of-comparison">
+        <Suspense fallback={<div aria-busy="true" />}>
+          <CapabilityComparison name={comparison} isPicture />
         </Suspense>
       </div>
     );

@@ -4,7 +4,6 @@ import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../store/state/preferences.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
-import { useDiagramLayers } from '../../diagrams/diagram-layers.js';
 import type { DraftKey } from '../../store/state/drafts.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { enumValidator, optionalFieldsValidator } from '../../../core/history/json-validators.js';
@@ -13,7 +12,8 @@ import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
 import type { PictureOptions } from './offscreen-page.js';
 import { PicturePreview } from './picture-preview.js';
-import { exportFileName, renderPictureFile } from './render-picture-file.js';
+import { copyPicture, exportFileName, renderPictureFile } from './render-picture-file.js';
+import { useSlideOptions } from './use-slide-options.js';
 import { downloadFile } from '../share/download-file.js';
 
 type PictureChoices = Partial<Pick<PictureOptions, 'subject' | 'theme' | 'language'>>;
@@ -68,10 +68,7 @@ function PictureActions({
   }
 
   async function copy(): Promise<void> {
-    // Give the clipboard a promise instead of awaiting the picture, because some browsers allow clipboard access only
-    // during the click.
-    const picture = renderPictureFile(raftarium, { ...options, note }, 'png');
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture })]);
+    await copyPicture(raftarium, { ...options, note });
     setStatus(words.copied);
   }
 
@@ -102,11 +99,9 @@ function PictureActions({
 
 /** Returns the picture options and their setter. The defaults match the page. */
 function usePictureOptions(): readonly [PictureOptions, (changes: PictureChoices) => void] {
-  const { theme, language } = useAppState((state) => state.preferences);
   const [overrides, setOverrides] = usePersistedDraft(PICTURE_DRAFT);
-  const layers = useDiagramLayers();
   return [
-    { subject: 'all', theme, language, layers, ...overrides },
+    { ...useSlideOptions(), ...overrides },
     (changes) => setOverrides({ ...overrides, ...changes }),
   ];
 }

@@ -24,6 +24,14 @@ export async function renderPictureFile(
   }
 }
 
+/** Copies the run at its playhead to the clipboard as a PNG. Call it during the click. */
+export async function copyPicture(raftarium: Raftarium, options: PictureOptions): Promise<void> {
+  // Give the clipboard a promise instead of awaiting the picture, because some browsers allow clipboard access only
+  // during the click.
+  const picture = renderPictureFile(raftarium, options, 'png');
+  await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture })]);
+}
+
 function toPng(canvas: HTMLCanvasElement): Promise<Blob> {
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob === null ? reject(new Error('no picture')) : resolve(blob)));

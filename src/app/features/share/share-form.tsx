@@ -13,13 +13,14 @@ import { TabList } from '../../ui/tab-list.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
+import { PrintRunTab } from '../hand-out/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
 import { noteDraftKey } from './note-draft-key.js';
 import { ShareFileTab } from './share-file-tab.js';
 import { EmbedTab, ShareLinkTab } from './link-and-embed-tabs.js';
 import './share-form.css';
 
-const TABS = ['link', 'picture', 'clip', 'embed', 'file'] as const;
+const TABS = ['link', 'picture', 'clip', 'pdf', 'embed', 'file'] as const;
 
 type ShareTab = (typeof TABS)[number];
 
@@ -45,8 +46,11 @@ export function ShareForm() {
   const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
   const note = acceptsNote ? typed : '';
   const setNote = (text: string): void => setDraft(text === senderNote ? undefined : text);
+  const isLesson = runDescription?.lesson !== undefined;
   // Omit the Embed tab for real servers, because other people's browsers cannot reach those servers.
-  const runTabs = TABS.filter((name) => name !== 'embed' || !isLive);
+  const runTabs = TABS.filter((name) => name !== 'embed' || !isLive).filter(
+    (name) => name !== 'pdf' || !(isLive || isLesson),
+  );
   const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
   const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
@@ -78,6 +82,7 @@ export function ShareForm() {
           {(tab === 'picture' || tab === 'clip') && (
             <PictureExportForm kind={tab} note={note.trim()} />
           )}
+          {tab === 'pdf' && <PrintRunTab />}
           {tab === 'file' && <ShareFileTab note={note} />}
         </Suspense>
         {tab === 'link' && acceptsNote && senderNote !== '' && (
