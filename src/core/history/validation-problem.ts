@@ -37,6 +37,7 @@ export type ExpectedValueKind =
   | 'page-part'
   | 'diagram'
   | 'picture-mark'
+  | 'stop-explanation'
   | 'goal';
 
 /** Line and column in a text, both counted from 1. */

@@ -176,6 +176,7 @@ export const enFileProblems = {
     amount: 'a whole number, or a pair such as [1, 3], the smaller first,',
     nodes: 'a list of servers, such as ["S1", "S2"], or a number of servers',
     diagram: '"cluster" or "logs"',
+    'stop-explanation': '"event" or "result"',
     'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
     'page-part': 'a part of the page, such as "log",',
     goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',

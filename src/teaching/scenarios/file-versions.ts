@@ -46,6 +46,13 @@ const DESCRIPTION_VERSIONS: readonly {
         (one) => one?.picture !== undefined,
       ),
   },
+  {
+    // A stop with generated or replaced text, and more stops than older releases accept
+    version: 11,
+    isNeededBy: ({ stops = [], end }) =>
+      stops.length > 20 ||
+      [...stops, end].some((stop) => (stop?.explains ?? stop?.original) !== undefined),
+  },
 ];
 
 export const fileVersionOfDescription = (description: Description): number =>

@@ -5,9 +5,7 @@ import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { LocalizedText } from './lesson-steps.js';
-import type { HighlightTarget } from './highlight-target.js';
-import type { PictureNeeds } from './picture-needs.js';
+import type { ScenarioStop } from './scenario-stops.js';
 
 /** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
@@ -46,21 +44,13 @@ export interface StoryEntries {
 }
 
 /** The start or the end of a scenario, or a moment between them at which it pauses. */
-export interface StoryStop extends RunPoint {
+export interface StoryStop extends ScenarioStop {
   readonly kind: 'stop';
   readonly place: 'start' | 'between' | 'end';
   /** The stop's number, which is 0 for the start. */
   readonly number: number;
-  readonly name?: LocalizedText;
-  readonly watch?: LocalizedText;
-  readonly title?: LocalizedText;
-  readonly why?: LocalizedText;
-  readonly about?: HighlightTarget;
-  readonly picture?: PictureNeeds;
-  /** The event that was chosen as this stop. It is set only if the scenario's author wrote no stops. */
+  /** The event after which the stop is named, if its author gave it no name. */
   readonly event?: StoryEvent;
-  /** True if the headline at this stop, and on the way to it, is that of a playing run without stops. */
-  readonly tellsEpisode?: boolean;
 }
 
 export interface ScenarioOutline {

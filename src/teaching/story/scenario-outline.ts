@@ -1,6 +1,8 @@
-import type { StoryEventKind } from '../../core/history/fact-traits.js';
+import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
+import type { Moment } from '../../core/history/moment.js';
+import { recentFacts } from '../explain/recent-facts.js';
 import { axisOf } from '../../core/history/run-axis.js';
-import { compareRunPoints, type RunPoint } from '../../core/history/run-point.js';
+import { compareRunPoints, isNextEventPast, type RunPoint } from '../../core/history/run-point.js';
 import { scenarioStartOf } from '../scenarios/scenario-start.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
@@ -9,7 +11,12 @@ import type { RunDescription } from '../scenarios/run-description.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
 import { mainEventsOf } from './main-events.js';
-import { toLetteredStops, type ScenarioOutline, type StoryStop } from '../scenarios/story-items.js';
+import {
+  storyEventOf,
+  toLetteredStops,
+  type ScenarioOutline,
+  type StoryStop,
+} from '../scenarios/story-items.js';
 
 /**
  * The maximum number of events to simulate when choosing stops automatically. A longer scenario gets no outline unless
@@ -71,7 +78,43 @@ function outlineOf(
   const between =
     named?.filter((stop) => compareRunPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
   const recordedUntil = script.length > 0 ? tip.world.time : 0;
-  return between && { script, recordedUntil, fromEvents, stops: numberStops(start, between, last) };
+  if (between === null) return null;
+  const stops = withNamingEvents(numberStops(start, between, last), run, id).map(withOriginalText);
+  return { script, recordedUntil, fromEvents, stops };
+}
+
+/** Remembers a written stop's text, so that typing over it leaves the picture as it is. */
+function withOriginalText(stop: StoryStop): StoryStop {
+  const { title, why = '', explains } = stop;
+  return title === undefined || explains ? stop : { original: { title, why }, ...stop };
+}
+
+/** Gives each stop without a name its latest event, unless the stop is far beyond the recorded run. */
+function withNamingEvents(stops: readonly StoryStop[], run: Run, id: number): readonly StoryStop[] {
+  const { tip } = run.branch(id);
+  let ahead = tip;
+  return stops.map((stop) => {
+    const needsEvent = stop.place === 'between' || stop.explains !== undefined;
+    if (!needsEvent || stop.name || stop.event) return stop;
+    let moment = stop.at > tip.world.time ? ahead : momentBeforeTime(run, id, stop.at);
+    while (!isNextEventPast(stop, moment.world, run.nextAt(id, moment))) {
+      if (moment.world.events > tip.world.events + MAX_EVENTS_SEARCHED) return stop;
+      moment = run.peek(id, moment);
+      if (moment.world.events > ahead.world.events) ahead = moment;
+    }
+    return { ...stop, ...namingEventAt(moment) };
+  });
+}
+
+/** Returns the last recorded moment before a time in ms, or the run's first moment. */
+export const momentBeforeTime = (run: Run, id: number, time: number): Moment =>
+  time < 1 ? run.at(id, 0) : run.atTime(id, time - 1);
+
+/** Returns the event after which a stop at this moment is named. */
+export function namingEventAt(moment: Moment): Pick<StoryStop, 'event'> {
+  const facts = [...recentFacts(moment, moment.world.events - 1)];
+  const main = facts.findLast(({ fact }) => factTrait(fact, 'story') !== null) ?? facts[0];
+  return main === undefined ? {} : { event: storyEventOf(main) };
 }
 
 type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;

@@ -22,6 +22,7 @@ import {
 } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
+import { currentStop, explainsLatestMove } from '../../store/playback/scenario-stops.js';
 import { nextStopHint } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
@@ -54,12 +55,12 @@ function chooseHeadline(state: AppState, words: Words): HeadlineContent {
     counterexampleHeadline(state, words) ??
     makeLeaderStatusHeadline(state, words);
   if (special !== null) return special;
-  if (!state.playing && !state.keepsConclusion)
+  if (explainsLatestMove(state))
     return withClusterNotes(latestMoveHeadline(state, words), state, words);
   const { moment, cellsShowCommands } = state;
   if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
     return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
-  const title = state.playing ? nextStopHint(state, words) : null;
+  const title = state.playing && !currentStop(state)?.explains ? nextStopHint(state, words) : null;
   return title === null
     ? withClusterNotes(
         episodeHeadline(
@@ -98,7 +99,7 @@ function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeader
   // The diagram reveals a winner before the text does.
   if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
   const rivals = skipped === null ? findRivalLeaders(moment) : null;
-  if (rivals !== null && (state.playing || state.keepsConclusion))
+  if (rivals !== null && !explainsLatestMove(state))
     return areRivalsNews(moment, rivals.able) ? rivals : null;
   const before = span?.events[0]?.before;
   const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
@@ -133,6 +134,7 @@ const HEADLINE_FIELDS = [
   'speed',
   'isAnimatingHighlight',
   'lastStop',
+  'isAtStop',
   'tool',
   'leaderAttempt',
   'showsGreeting',

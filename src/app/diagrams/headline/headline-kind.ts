@@ -23,14 +23,14 @@ export function chooseHeadlineKind(state: AppState) {
   if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating) return 'lesson';
   const stop = currentStop(state);
   // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
-  if (stop?.title !== undefined && !isInvestigating) return 'stop';
+  if ((stop?.title ?? stop?.why) !== undefined && !isInvestigating) return 'stop';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'partition') return 'tool';
   const pending = predictionStateOf(tool)?.pending;
   if (pending?.answer === null && pending.moment === moment) return 'question';
   if (viewpoint !== null) return 'node-view';
   if (causalChain?.entry?.events === moment.world.events) return 'entry';
-  if (moment.safety.violations.length > 0) return 'broken';
+  if (moment.safety.violations.length > 0) return stop?.explains ? 'stop' : 'broken';
   if (tool?.name === 'members') return 'members';
   if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
   if (followsLessonStep(state) && !isInvestigating)

@@ -5,7 +5,7 @@ import type { AppState } from '../../store/state/app-state.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
-import { currentStop } from '../../store/playback/scenario-stops.js';
+import { picturedStopText } from '../../store/playback/scenario-stops.js';
 import type { VerdictText } from './verdict-layout.js';
 
 const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode | undefined) => ({
@@ -22,7 +22,7 @@ const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode 
 export function indexVariableLabels(state: AppState): readonly VerdictText[] {
   const highlight = visibleHighlight(state);
   if (highlight?.latest.fact.kind !== 'servers-named' || hasOpenLessonQuestion(state)) return [];
-  const stop = currentStop(state);
+  const stop = picturedStopText(state);
   const headline = [stop?.title, stop?.why, currentLessonStep(state)?.seen]
     .map((text = '') => localizeText(text, state.preferences.language))
     .join();

@@ -6,7 +6,7 @@ import {
 } from '../../../teaching/scenarios/lesson-steps.js';
 import type { PictureMark, PictureNeeds } from '../../../teaching/scenarios/picture-needs.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
-import { currentStop } from '../../store/playback/scenario-stops.js';
+import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';
 import { lessonGoalOf, lessonToolOf, type AppState } from '../../store/state/app-state.js';
 import { commandsBySpelling, recentEntries } from '../../ui/commands-in-text.js';
 import type { TextSubject } from './headline-subject.js';
@@ -34,9 +34,8 @@ export function authoredSubjectOf(state: AppState): TextSubject | null {
     const texts = lessonToolOf(state.tool)?.shownTexts(state) ?? [];
     return subjectOfTexts(texts, DEFAULT_MARKS.step, state);
   }
-  const stop = currentStop(state);
-  if (stop?.title === undefined) return null;
-  return subjectOfTexts([stop.title, stop.why], DEFAULT_MARKS.stop, state);
+  const text = picturedStopText(state);
+  return text && subjectOfTexts([text.title, text.why], DEFAULT_MARKS.stop, state);
 }
 
 function subjectOfTexts(

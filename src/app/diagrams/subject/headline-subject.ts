@@ -11,6 +11,7 @@ import {
 } from '../../../teaching/episodes/episode.js';
 import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
+import { explainsLatestMove } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
 
@@ -25,8 +26,8 @@ export interface TextSubject {
 
 /** Returns the subject of the run's own headline, from the span or the episode that the headline describes. */
 export function headlineSubjectOf(state: AppState): TextSubject {
-  const { playing, keepsConclusion, span, moment } = state;
-  if (playing || keepsConclusion) return subjectOfEpisode(currentEpisode(state), moment);
+  const { span, moment } = state;
+  if (!explainsLatestMove(state)) return subjectOfEpisode(currentEpisode(state), moment);
   if (span === null)
     return subjectOfEpisode(
       { ...currentEpisode(state), episode: findClosedEpisode(moment) },

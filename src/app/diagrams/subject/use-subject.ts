@@ -7,8 +7,7 @@ import { subjectOf, type Subject } from './subject.js';
 const hasSameSubject = (before: AppState, now: AppState): boolean =>
   hasSameHeadline(before, now) &&
   before.highlight === now.highlight &&
-  before.causalChain === now.causalChain &&
-  before.isAtStop === now.isAtStop;
+  before.causalChain === now.causalChain;
 
 /** Returns the subject. It keeps its identity while its content stays the same. */
 export function useSubject(): Subject {

@@ -23,7 +23,7 @@ export function hidesRecordedFuture(state: AppState): boolean {
   const stop = currentStop(state);
   if (stop === null) return hasOpenLessonQuestion(state);
   return (
-    stop.place === 'start' || (stop.tellsEpisode === true && findOpenQuestion(moment) !== null)
+    stop.place === 'start' || (stop.explains !== undefined && findOpenQuestion(moment) !== null)
   );
 }
 

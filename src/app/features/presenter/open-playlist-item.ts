@@ -13,7 +13,7 @@ import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';
 import { openScenario } from '../scenarios/open-scenario.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
-import { outlineOwnRun } from './own-run-stops.js';
+import { draftStops } from './own-run-stops.js';
 import type { PlaylistItem } from './playlist.js';
 
 /**
@@ -66,7 +66,7 @@ export async function addStopsToOwnRun(
   const run = raftarium.run();
   const branch = run.branches[document.view.branch] ?? run.branch(0);
   if (own?.outline && departureFromScript(own.outline, branch) === undefined) return true;
-  const outline = await loadWithProgress(raftarium, outlineOwnRun(run, document));
+  const outline = await loadWithProgress(raftarium, draftStops(run, document));
   if (outline === null) return false;
   const titled = { name: null, title: item.title, watch: null, expect: null };
   const shown = own !== null && hasChallengeGoal(own) ? own : titled;

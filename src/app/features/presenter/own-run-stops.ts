@@ -39,7 +39,7 @@ interface Candidate {
 }
 
 /** Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. */
-export function* outlineOwnRun(
+export function* draftStops(
   run: Run,
   document: ScenarioDocument,
 ): Generator<number, ScenarioOutline> {
@@ -66,7 +66,7 @@ export function* outlineOwnRun(
   const stops = pickEvenly(chosen, MAX_STOPS)
     .filter(({ text }, i, all) => text !== all[i + 1]?.text)
     .map(stopAt);
-  const last = stops.pop() ?? { ...end, tellsEpisode: true };
+  const last = stops.pop() ?? { ...end, explains: 'result' as const };
   return { script: [...actions], recordedUntil: end.at, stops: numberStops(start, stops, last) };
 }
 
@@ -126,5 +126,5 @@ function stopAt({ moment }: Candidate) {
   const facts = factsOfEvent(moment);
   const main = facts.findLast(({ fact }) => factTrait(fact, 'story') !== null) ?? facts[0];
   const { time: at, events } = moment.world;
-  return { at, events, tellsEpisode: true, ...(main && { event: storyEventOf(main) }) };
+  return { at, events, explains: 'result' as const, ...(main && { event: storyEventOf(main) }) };
 }

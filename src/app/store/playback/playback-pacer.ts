@@ -124,7 +124,7 @@ export class PlaybackPacer {
    */
   leaveStop(state: AppState, playhead: Playhead): Playhead {
     const stretch = this.#stretchOf(state);
-    if (stretch === null || stretch.stop.tellsEpisode) return playhead;
+    if (stretch === null || stretch.stop.explains) return playhead;
     const { language } = state.preferences;
     const neededMs = NOTICING_MS + readingTimeMs(hintBeforeStop(stretch.stop, language), language);
     const freeMs =

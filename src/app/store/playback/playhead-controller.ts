@@ -208,17 +208,17 @@ export class PlayheadController {
     const about = position.isAtStop
       ? position.lastStop?.about
       : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
-    const tellsEpisode =
-      currentStop({ ...this.store.getState(), ...position })?.tellsEpisode === true;
+    const explains = currentStop({ ...this.store.getState(), ...position })?.explains;
     const keepsConclusion =
       !playing &&
-      (tellsEpisode ||
-        (this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment)));
+      (explains === undefined
+        ? this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment)
+        : explains === 'result');
     const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
       ...this.store.getState(),
       ...position,
-      isAtStop: position.isAtStop && !tellsEpisode,
-      playing: playing || keepsConclusion,
+      isAtStop: position.isAtStop && explains === undefined,
+      playing: explains !== 'event' && (playing || keepsConclusion),
     });
     const state = {
       ...this.store.getState(),

@@ -10,6 +10,7 @@ import type {
   StoryItem,
   StoryStop,
 } from '../../../teaching/scenarios/story-items.js';
+import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
@@ -80,6 +81,17 @@ export function playheadPositionAmongStops(
  */
 export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop | null =>
   isAtStop && tool === null ? lastStop : null;
+
+/** Returns whether the headline explains the latest events, and not the episode that they belong to. */
+export const explainsLatestMove = (state: AppState): boolean =>
+  (!state.playing && !state.keepsConclusion) || currentStop(state)?.explains === 'event';
+
+/** Returns the written text for which the current stop's picture was made, or null if the run decides the picture. */
+export function picturedStopText(state: AppState): StopText | null {
+  const stop = currentStop(state);
+  if (stop === null || stop.explains) return null;
+  return stop.original ?? (stop.title === undefined ? null : stop);
+}
 
 /** Returns the stop after the playhead, or null if the scenario has ended or playback no longer follows its stops. */
 export function nextStop(state: AppState): StoryStop | null {

@@ -19,5 +19,5 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
 /** The headline while the run plays to the next stop; null if no stop follows, or if it needs no hint. */
 export function nextStopHint(state: AppState, { language }: Words): string | null {
   const stop = nextStop(state);
-  return stop === null || stop.tellsEpisode ? null : hintBeforeStop(stop, language);
+  return stop === null || stop.explains ? null : hintBeforeStop(stop, language);
 }

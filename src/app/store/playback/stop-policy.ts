@@ -37,7 +37,7 @@ export class ScenarioStopPausePolicy {
     const waits = this.endsAtStop || (this.#options.lingersAtStops && pausesForAnimations(state));
     const stop = waits ? nextStop(state) : null;
     // A program plays the lecturer's own run as it would outside the class.
-    return this.isPlayedByProgram && stop?.tellsEpisode ? null : stop;
+    return this.isPlayedByProgram && stop?.explains ? null : stop;
   }
 
   pausesAt({ place }: StoryStop): boolean {

@@ -1,0 +1,32 @@
+import type { Words } from '../../../i18n/en/words.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
+import type { AppState } from '../../store/state/app-state.js';
+import { currentHeadline } from './current-headline.js';
+import type { HeadlineContent } from './episode-headline.js';
+import { headlineForMoment } from './headline-content.js';
+
+/** Returns the text that is displayed at the current stop. Returns null between stops and at the start. */
+export function stopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
+  const [stop, generated] = [currentStop(state), generatedStopHeadlineOf(state, words)];
+  return stop && generated && withText(generated, stop, words);
+}
+
+/** Returns the text that the current stop has if nobody types over it. A written scenario has its original text. */
+export function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
+  const stop = currentStop(state);
+  if (stop === null || stop.place === 'start') return null;
+  if (stop.explains !== undefined) return currentHeadline(state, words);
+  if ((stop.original ?? stop.title) !== undefined)
+    return withText({ title: '', why: '' }, stop.original ?? stop, words);
+  return headlineForMoment(state.moment, words, stop.event && [stop.event.fact]);
+}
+
+/** Replaces parts of a headline. The section of the paper belongs to the explanation, and is removed with it. */
+function withText(base: HeadlineContent, text: StopText, { language }: Words): HeadlineContent {
+  const title = localizeText(text.title ?? base.title, language);
+  return text.why === undefined
+    ? { ...base, title }
+    : { title, why: localizeText(text.why, language) };
+}
