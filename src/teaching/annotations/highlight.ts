@@ -174,6 +174,15 @@ export function highlightOf(latest: RunEvent, recent: RecentEvents, world: World
   return highlightOfEvents(latest, events, struckOutEntriesAt(recent, world.time));
 }
 
+/** Lists the recent events in which servers made the same decision as in `latest`, such as voting for one candidate. */
+export const eventsLike = (latest: RunEvent, recent: RecentEvents): RecentEvents =>
+  recent.filter(
+    (event) =>
+      event.fact.kind === latest.fact.kind &&
+      topicOf(event) === topicOf(latest) &&
+      (event === latest || (!isHeartbeat(latest.fact) && isStillShown(event, latest.after))),
+  );
+
 /** Builds the highlight that shows exactly these events. `latest` is the last of them. */
 export function highlightOfEvents(
   latest: AnnotatedEvent,

@@ -127,6 +127,28 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   };
 }
 
+/** The conclusions that state each kind of outcome. */
+const CONCLUSIONS_BY_OUTCOME: Readonly<
+  Record<RunOutcome['kind'], readonly ReturnType<typeof conclusionOf>['kind'][]>
+> = {
+  'won-election': ['took-over', 'steady'],
+  'split-election': ['split-election'],
+  'lost-election': ['lost-election'],
+  'step-down': [],
+  'committed-write': ['committed'],
+  'lost-write': ['committed'],
+  'stuck-write': ['blocked'],
+  'log-repair': ['still-leads'],
+};
+
+/** Returns whether a playing run's title is about an outcome of the moment's event, and not about an earlier topic. */
+export function isOutcomeInTitle(moment: Moment, outcome: RunOutcome): boolean {
+  const { episode, news } = reportEpisode(moment);
+  if (episode.phase === 'open') return false;
+  if (news !== null) return tellsOutcome(news, outcome);
+  return CONCLUSIONS_BY_OUTCOME[outcome.kind].includes(conclusionOf(episode).kind);
+}
+
 /** Returns the newest outcome that followed the action. A candidate's repeated failure is none. */
 function findNewestOutcome(
   { outcomes, world }: Moment,

@@ -45,9 +45,9 @@ export async function openPlaylistItem(
     }
     raftarium.showProblems([]);
     const { runDescription } = raftarium.store.getState();
-    if (runDescription?.lesson === undefined) raftarium.offerToWatchFromStart();
-    else openLesson(raftarium, runDescription, direction);
+    if (runDescription?.lesson !== undefined) openLesson(raftarium, runDescription, direction);
     if (!(await addStopsToOwnRun(raftarium, item, content))) return;
+    rewindToStart(raftarium);
   }
   onOpen(content);
 }
@@ -74,6 +74,14 @@ export async function addStopsToOwnRun(
   // Publish the playhead again, so that the store finds its place among the stops.
   if (!raftarium.store.getState().playing) raftarium.pause();
   return true;
+}
+
+/** Goes to the first stop, unless the link has opened a scenario on the way to its end. */
+function rewindToStart(raftarium: Raftarium): void {
+  const { runDescription, lastStop } = raftarium.store.getState();
+  const start = runDescription?.outline?.stops[0];
+  const isDrafted = runDescription?.savedAs !== undefined;
+  if (start !== undefined && (isDrafted || lastStop?.place === 'end')) raftarium.goToStop(start);
 }
 
 function openLesson(raftarium: Raftarium, description: RunDescription, direction: 1 | -1): void {

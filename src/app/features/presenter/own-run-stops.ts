@@ -1,7 +1,9 @@
-/* Chooses the stops of a run that the lecturer has pasted into a class: its actions and its outcomes. */
+/*
+ * Drafts the stops of a lecturer's own run: every action and outcome, the causes of the first election, write and
+ * repair, and the settled cluster.
+ */
 import { isAtNews } from '../../../core/history/activity.js';
 import { ageOf } from '../../../core/history/event-age.js';
-import { factTrait } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
@@ -11,31 +13,33 @@ import {
   type RunPoint,
 } from '../../../core/history/run-point.js';
 import type { Run } from '../../../core/history/run.js';
-import { reportEpisode } from '../../../teaching/episodes/episode.js';
+import { isOutcomeInTitle } from '../../../teaching/episodes/episode.js';
+import { findLatestAction, QUICK_REPEAT_MS } from '../../../teaching/episodes/latest-action.js';
 import { isAction, recentFacts } from '../../../teaching/explain/recent-facts.js';
-import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
+import { findClusterSettleTime, rolesAndLogsOf } from '../../../teaching/scenarios/outcome-time.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import { scenarioStartOf } from '../../../teaching/scenarios/scenario-start.js';
-import { storyEventOf, type ScenarioOutline } from '../../../teaching/scenarios/story-items.js';
-import { numberStops, pickEvenly } from '../../../teaching/story/scenario-outline.js';
-import { episodePhrases } from '../../diagrams/headline/episode-phrases.js';
+import { MAX_STOPS, type StopExplanation } from '../../../teaching/scenarios/scenario-stops.js';
+import type { ScenarioOutline } from '../../../teaching/scenarios/story-items.js';
+import { findCauses, mechanismsOf } from '../../../teaching/story/outcome-causes.js';
+import {
+  momentBeforeTime,
+  namingEventAt,
+  numberStops,
+  pickEvenly,
+} from '../../../teaching/story/scenario-outline.js';
+import { factTrait } from '../../../core/history/fact-traits.js';
 
-/** A run with random faults can have thousands of outcomes, which neither a class nor the timeline has room for. */
-const MAX_STOPS = 60;
+/** A run with random faults can have thousands of outcomes. The draft leaves room for the lecturer's own stops. */
+const MAX_DRAFTED_STOPS = MAX_STOPS - 10;
 
-/** In simulated ms. It is one second at the default speed. */
-const QUICK_SUCCESSION_MS = 20;
+/** The number of recent events with news among which causes are sought. It bounds the memory that a long run needs. */
+const MAX_NEWS_KEPT = 500;
 
-/** A moment that may become a stop. */
-interface Candidate {
+interface DraftedStop {
   readonly moment: Moment;
-  /** The kind of the lecturer's action in this event, if there is one. */
-  readonly action: string | null;
-  readonly outcomes: readonly RunOutcome[];
-  /** True if the headline asks a question here. */
-  readonly isOpen: boolean;
-  /** The headline before translation, so that the stops are the same in all languages. */
-  readonly text: string;
+  readonly explains: StopExplanation;
 }
 
 /** Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. */
@@ -44,87 +48,118 @@ export function* draftStops(
   document: ScenarioDocument,
 ): Generator<number, ScenarioOutline> {
   const { id, actions, tip } = run.branches[document.view.branch] ?? run.branch(0);
-  const momentAt = (events: number) => run.at(id, Math.min(events, tip.world.events));
-  const saved = momentAt(document.run.branches[document.view.branch]?.events ?? 0);
-  let moment = momentAt(document.view.events);
-  const at = Math.min(Math.max(document.view.time, moment.world.time), run.nextAt(id, moment));
-  const linked = { at, events: moment.world.events };
-  const earliest = linked.events === 0 ? scenarioStartOf(document, actions) : linked;
-  const start = compareRunPoints(earliest, linked) > 0 ? earliest : linked;
-  const end = { at: findClusterSettleTime(run, id, saved, Math.max(saved.world.time, start.at)) };
-  const hasPassed = (point: RunPoint) =>
+  const savedEvents = document.run.branches[document.view.branch]?.events ?? 0;
+  const saved = run.at(id, Math.min(savedEvents, tip.world.events));
+  const start = findStart(run, id, document, saved);
+  const settledAt = findClusterSettleTime(run, id, saved, Math.max(saved.world.time, start.at));
+  // Allow one more heartbeat, from which the followers learn who leads.
+  const { heartbeatInterval, latency } = saved.world.settings;
+  const end = { at: Math.min(settledAt + heartbeatInterval + latency[1], SCENARIO_LIMITS.time) };
+  let moment = momentBeforeTime(run, id, start.at);
+  const hasPassed = (point: RunPoint): boolean =>
     isNextEventPast(point, moment.world, run.nextAt(id, moment));
   while (!hasPassed(start)) moment = run.peek(id, moment);
 
-  const chosen: Candidate[] = [];
+  const draft = new StopDraft();
   while (!hasPassed(end)) {
-    moment = run.peek(id, moment);
-    const candidate = candidateAt(moment, chosen.at(-1));
-    if (candidate !== null) addCandidate(chosen, candidate);
+    const before = moment;
+    moment = run.peek(id, before);
+    draft.addEvent(before, moment);
+    // The link's note is shown only at the linked moment.
+    if (document.says !== undefined && moment.world.events === document.view.events)
+      draft.addStop(moment, 'result');
     yield moment.world.time / end.at;
   }
-  const stops = pickEvenly(chosen, MAX_STOPS)
-    .filter(({ text }, i, all) => text !== all[i + 1]?.text)
-    .map(stopAt);
-  const last = stops.pop() ?? { ...end, explains: 'result' as const };
+  const stops = pickEvenly(draft.finish(), MAX_DRAFTED_STOPS).map((stop) => ({
+    at: stop.moment.world.time,
+    events: stop.moment.world.events,
+    explains: stop.explains,
+    ...namingEventAt(stop.moment),
+  }));
+  const last = stops.pop() ?? { ...end, explains: 'result' };
   return { script: [...actions], recordedUntil: end.at, stops: numberStops(start, stops, last) };
 }
 
-const factsOfEvent = (moment: Moment) => [...recentFacts(moment, moment.world.events - 1)];
+/** Returns the linked moment, or the run's start if the `saved` run has no news after the linked moment. */
+function findStart(run: Run, id: number, document: ScenarioDocument, saved: Moment): RunPoint {
+  const { events, time } = document.view;
+  const earliest = scenarioStartOf(document, run.branch(id).actions);
+  if (events >= (saved.activity.periods.last()?.lastEvent ?? 0)) return earliest;
+  const moment = run.at(id, events);
+  const at = Math.min(Math.max(Math.floor(time), moment.world.time), run.nextAt(id, moment));
+  return events === 0 && compareRunPoints(earliest, { at, events }) > 0 ? earliest : { at, events };
+}
 
-/** Returns a candidate for an action, an outcome, or the answer to the question at the `previous` candidate. */
-function candidateAt(moment: Moment, previous: Candidate | undefined): Candidate | null {
-  const action = factsOfEvent(moment).find((timed) => isAction(timed) && !timed.isAutomatic);
-  const outcomes = [...outcomesSince(moment.outcomes, moment.world.events - 1)].filter(
-    (outcome) => outcome.kind !== 'lost-election' || !outcome.isRepeat,
+/** Collects stops from a run's events, which it must be given in order. */
+class StopDraft {
+  /** The stops by the number of their event. */
+  readonly #stops = new Map<number, DraftedStop>();
+  readonly #news: Moment[] = [];
+  readonly #shownMechanisms = new Set<string>();
+  #latestStopEvent = 0;
+  #latestChange: Moment | null = null;
+
+  addStop(moment: Moment, explains: StopExplanation): void {
+    const { events } = moment.world;
+    if (!this.#stops.has(events)) this.#stops.set(events, { moment, explains });
+    this.#latestStopEvent = Math.max(this.#latestStopEvent, events);
+  }
+
+  addEvent(before: Moment, moment: Moment): void {
+    const outcomes = [...outcomesSince(moment.outcomes, before.world.events)].filter(
+      (outcome) => outcome.kind !== 'lost-election' || !outcome.isRepeat,
+    );
+    if (moment.safety.violations.length > before.safety.violations.length)
+      this.addStop(moment, 'event');
+    else if (isAtAction(moment)) this.#addAction(moment);
+    else if (outcomes[0] !== undefined)
+      this.addStop(moment, isOutcomeInTitle(moment, outcomes[0]) ? 'result' : 'event');
+    else if (answersAction(before, moment)) this.addStop(moment, 'event');
+    for (const outcome of outcomes) this.#addCauses(outcome);
+    if (!isAtNews(moment)) return;
+    if (this.#news.push(moment) > MAX_NEWS_KEPT) this.#news.shift();
+    if (changesCluster(before, moment)) this.#latestChange = moment;
+  }
+
+  /** Adds the cluster's last change, and returns all stops in order. */
+  finish(): readonly DraftedStop[] {
+    if (this.#latestChange !== null && this.#latestChange.world.events > this.#latestStopEvent)
+      this.addStop(this.#latestChange, 'event');
+    return [...this.#stops].toSorted(([a], [b]) => a - b).map(([, stop]) => stop);
+  }
+
+  /** An action replaces the stop of one just before it, if its headline describes both. */
+  #addAction(moment: Moment): void {
+    const previous = findLatestAction(moment)?.repeats.find(
+      ({ event }) => event === this.#latestStopEvent,
+    );
+    if (previous !== undefined && ageOf(previous, moment) <= QUICK_REPEAT_MS)
+      this.#stops.delete(previous.event);
+    this.addStop(moment, 'result');
+  }
+
+  #addCauses(outcome: RunOutcome): void {
+    const mechanisms = mechanismsOf(outcome).filter((one) => !this.#shownMechanisms.has(one));
+    if (mechanisms.length === 0) return;
+    for (const mechanism of mechanisms) this.#shownMechanisms.add(mechanism);
+    for (const cause of findCauses(outcome, this.#news)) this.addStop(cause, 'event');
+  }
+}
+
+const isAtAction = (moment: Moment): boolean =>
+  [...recentFacts(moment, moment.world.events - 1)].some(
+    (timed) => isAction(timed) && !timed.isAutomatic,
   );
-  const hasNews = action !== undefined || outcomes.length > 0;
-  if (!hasNews && !(previous?.isOpen === true && isAtNews(moment))) return null;
-  const report = reportEpisode(moment);
-  const isOpen = report.episode.phase === 'open';
-  if (!hasNews && isOpen) return null;
-  const text = JSON.stringify(episodePhrases(report, false));
-  return { moment, action: action?.fact.kind ?? null, outcomes, isOpen, text };
-}
 
-function addCandidate(chosen: Candidate[], next: Candidate): void {
-  const previous = chosen.at(-1);
-  if (previous !== undefined && isContinuedBy(previous, next)) {
-    chosen.pop();
-    addCandidate(chosen, next);
-  } else if (previous === undefined || !addsLittleTo(previous, next)) chosen.push(next);
-}
-
-const has = ({ outcomes }: Candidate, kind: RunOutcome['kind']): boolean =>
-  outcomes.some((outcome) => outcome.kind === kind);
-
-const hasOnly = ({ outcomes }: Candidate, kind: RunOutcome['kind']): boolean =>
-  outcomes.length > 0 && outcomes.every((outcome) => outcome.kind === kind);
-
-/** Returns whether a candidate needs no stop of its own, because the next one continues it. */
-function isContinuedBy(previous: Candidate, next: Candidate): boolean {
-  const { action, isOpen, outcomes } = previous;
-  if (next.action !== null)
-    return action === next.action && outcomes.every(({ kind }) => has(next, kind));
-  if (action === 'client-asked') return isOpen && has(next, 'committed-write');
-  if (action === 'timed-out-by-hand') return isOpen && has(next, 'lost-election');
-  if (action !== null || has(previous, 'lost-election') || has(previous, 'split-election'))
+/** True if an event concludes an action that has no outcome, such as a read or a change of members. */
+function answersAction(before: Moment, moment: Moment): boolean {
+  if (!moment.world.event.facts.some((fact) => factTrait(fact, 'episode') === 'result'))
     return false;
-  const areRoutineCommits = [previous, next].every((one) => hasOnly(one, 'committed-write'));
-  return isOpen || areRoutineCommits || hasOnly(previous, 'step-down');
+  return (
+    findLatestAction(before)?.isSettled === false && findLatestAction(moment)?.isSettled === true
+  );
 }
 
-/** True for the same headline, and for a quick second action, whose question playback shows on the way to the answer. */
-function addsLittleTo(previous: Candidate, next: Candidate): boolean {
-  if (next.action === null) return previous.text === next.text;
-  const { time: at, events: event } = previous.moment.world;
-  const isQuick = ageOf({ at, event }, next.moment) < QUICK_SUCCESSION_MS;
-  return isQuick && previous.action !== null && previous.isOpen && next.isOpen;
-}
-
-function stopAt({ moment }: Candidate) {
-  const facts = factsOfEvent(moment);
-  const main = facts.findLast(({ fact }) => factTrait(fact, 'story') !== null) ?? facts[0];
-  const { time: at, events } = moment.world;
-  return { at, events, explains: 'result' as const, ...(main && { event: storyEventOf(main) }) };
-}
+const changesCluster = (before: Moment, moment: Moment): boolean =>
+  rolesAndLogsOf(before) !== rolesAndLogsOf(moment) ||
+  moment.world.event.facts.some(({ kind }) => kind === 'leader-recognised');

@@ -7,6 +7,7 @@ import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
 import { formatVerdict } from '../../../i18n/format-verdict.js';
 import {
+  eventsLike,
   highlightAt,
   highlightDurationMs,
   highlightOf,
@@ -45,7 +46,10 @@ import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 /** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
 const DROP_OFFER_MS = 6000;
 
-type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
+type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'> & {
+  /** True at a stop that explains its event. It looks the same however the user got there. */
+  readonly isAtEventStop?: boolean;
+};
 type HighlightState = Pick<AppState, 'span' | 'highlight' | 'struckOutEntries'>;
 
 /**
@@ -174,11 +178,13 @@ export class HighlightFinder {
    * Returns the events to explain at a paused playhead. At an event, those are the events of the user's move. Between
    * events, they are the latest ones that matter.
    */
-  #spanAt(playhead: Playhead, { preferences }: PlaybackState): RecentEvents {
+  #spanAt(playhead: Playhead, { preferences, isAtEventStop }: PlaybackState): RecentEvents {
     const { moment, time } = playhead;
     const { world } = moment;
     const recent = this.#recentEvents(moment);
     const last = recent.at(-1);
+    if (isAtEventStop && last?.after.events === world.events && Math.floor(time) === world.time)
+      return eventsLike(last, recent);
     // A step or an action within one ms keeps the playhead's fraction of that ms.
     const isKnownMove = playhead.spanLength !== undefined || isByUser(world.event);
     const isAtEvent =

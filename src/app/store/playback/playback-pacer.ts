@@ -1,3 +1,4 @@
+import { isAtNews } from '../../../core/history/activity.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { compareRunPoints, isNextEventPast } from '../../../core/history/run-point.js';
 import { axisOf, SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
@@ -25,6 +26,7 @@ import {
   type PlaybackSpeeds,
   type Playhead,
 } from '../state/playhead.js';
+import { planIdleCrossings, travelTimeMs } from './idle-crossings.js';
 import { outcomeReadingMs } from './conclusion.js';
 import { readingTimeMs } from './stop-reading-time.js';
 import { momentAtStop } from './scenario-stops.js';
@@ -41,6 +43,8 @@ interface Stretch {
    */
   readonly untilFirstHighlightMs: number;
   readonly fastForward: FastForwardPlan | null;
+  /** The waits that are shortened. It is null for a written stop, whose waits are intended. */
+  readonly idleCrossings: readonly FoldCrossing[] | null;
 }
 
 /**
@@ -82,9 +86,11 @@ export class PlaybackPacer {
     const axis = axisOf(state.branch);
     const highlightMs = (moment: Moment) => this.#highlightMs(state, moment);
     const fastForward = this.#fastForwardAt(state, time);
+    const crossing = this.#nextCrossing(state, time);
     if (fastForward !== null) {
       const fast = speed * fastForward.factor;
-      return { speed: fast, gapSpeed: fast, highlightMs, axis };
+      const faster = crossing && { ...crossing, speed: Math.max(fast, crossing.speed) };
+      return { speed: fast, gapSpeed: fast, highlightMs, axis, crossing: faster };
     }
     // Playback normally speeds up while no message is in flight. Do not do that during a highlight, because the
     // highlight would disappear before it has been read.
@@ -100,12 +106,17 @@ export class PlaybackPacer {
       highlightMs,
       outcomeMs,
       axis,
-      crossing: this.#nextCrossing(state, time),
+      crossing,
     };
   }
 
-  /** Plans the way through the next fold. It ends with the recorded run, because the present plays normally. */
+  /** Plans the way through the next wait or fold. A fold ends with the recorded run, because the present plays normally. */
   #nextCrossing(state: AppState, time: number): FoldCrossing | undefined {
+    const waits = state.preferences.skipQuiet ? this.#stretchOf(state)?.idleCrossings : null;
+    if (waits) {
+      const wait = waits.find(({ to }) => to > time);
+      return wait && { ...wait, speed: Math.max(wait.speed, state.speed) };
+    }
     const end = state.branch.tip.world.time;
     const isReplaying = state.playing && time < end;
     const fold = isReplaying ? findFoldEndingAfter(this.#foldsOf(state), time) : undefined;
@@ -199,6 +210,9 @@ export class PlaybackPacer {
   #planStretch(from: StoryStop, stop: StoryStop, axis: RunAxis): Stretch {
     const { nextAt, peek } = this.#branch;
     const highlights: HighlightPause[] = [];
+    const newsTimes = [from.at];
+    const planWaits = (): Stretch['idleCrossings'] =>
+      stop.explains ? planIdleCrossings([...newsTimes, stop.at]) : null;
     let moment = momentAtStop(from, this.#branch);
     let [totalMs, untilFirstHighlightMs] = [0, 0];
     for (let count = 0; count < MAX_EVENTS_PLANNED; count++) {
@@ -210,8 +224,11 @@ export class PlaybackPacer {
       totalMs += playingTimeMs(moment, start, end, lastHighlightAt);
       if (highlights.length === 0) untilFirstHighlightMs = totalMs;
       if (isNextEventPast(stop, moment.world, nextAt(moment))) {
-        const fastForward = planFastForward(from.at, stop, highlights, totalMs);
-        return { from, stop, untilFirstHighlightMs, fastForward };
+        const normalMs = stop.explains
+          ? highlights.reduce((sum, { ms }) => sum + ms, travelTimeMs([...newsTimes, stop.at]))
+          : totalMs;
+        const fastForward = planFastForward(from.at, stop, highlights, normalMs);
+        return { from, stop, untilFirstHighlightMs, fastForward, idleCrossings: planWaits() };
       }
       const before = moment;
       moment = peek(before);
@@ -222,9 +239,10 @@ export class PlaybackPacer {
         this.#highlightFinder.highlightMs(moment),
       ];
       if (event !== undefined && ms > 0) highlights.push({ event, ms });
+      if (ms > 0 && isAtNews(moment)) newsTimes.push(moment.world.time);
       totalMs += ms;
     }
-    return { from, stop, untilFirstHighlightMs, fastForward: null };
+    return { from, stop, untilFirstHighlightMs, fastForward: null, idleCrossings: planWaits() };
   }
 }
 

@@ -218,6 +218,7 @@ export class PlayheadController {
       ...this.store.getState(),
       ...position,
       isAtStop: position.isAtStop && explains === undefined,
+      isAtEventStop: explains === 'event',
       playing: explains !== 'event' && (playing || keepsConclusion),
     });
     const state = {
