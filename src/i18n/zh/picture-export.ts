@@ -13,7 +13,7 @@ export const zhPictureExport: PictureExportWords = {
   failed: '这个浏览器无法生成这种文件。',
   handOut: {
     print: '打印或保存为 PDF',
-    note: '每个停靠点占一页，比例为 16:9。要保存为文件，请在打印对话框中选择 PDF。',
+    note: '每一站占一页，比例为 16:9。要保存为文件，请在打印对话框中选择 PDF。',
     progress: '正在生成页面',
     cancel: '取消',
     failed: (title) => `无法打印“${title}”。请确认它能打开，然后重试。`,
