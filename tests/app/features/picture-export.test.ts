@@ -52,6 +52,18 @@ describe('SVG export', () => {
     );
   });
 
+  test('names common Latin fonts before the Chinese ones', () => {
+    const runs = [{ ...textRun, family: "Inter, 'PingFang SC', sans-serif" }];
+    expect(formatSvg([{ ...textLine, runs }], page)).toMatch(
+      /"Inter, Arial, .*'PingFang SC', sans-serif"/,
+    );
+  });
+
+  test('prefixes its IDs and the references to them', () => {
+    const svg = formatSvg([{ ...shape, clip: [0, 0, 10, 10] }], { ...page, idPrefix: 'a-' });
+    expect(svg).toMatch(/id="a-clip-0".*url\(#a-clip-0\)/s);
+  });
+
   test('keeps the width of a line in any font', () => {
     const runs = [textRun, { ...textRun, x: 50, end: 80 }];
     expect(formatSvg([textLine], page)).toContain('textLength="45"');

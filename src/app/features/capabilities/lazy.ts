@@ -1,15 +1,13 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadCapabilities = () => import('./index.js');
+export const loadComparison = () => import('./capability-comparison.js');
 
 export const CapabilityStage = lazyComponent(
   async () => (await loadCapabilities()).CapabilityStage,
 );
 export const CapabilityComparison = lazyComponent(async () => {
   // Load the stage too. A comparison's stages are inert, so Try again would not work inside them.
-  const [comparison] = await Promise.all([
-    import('./capability-comparison.js'),
-    loadCapabilities(),
-  ]);
+  const [comparison] = await Promise.all([loadComparison(), loadCapabilities()]);
   return comparison.CapabilityComparison;
 });

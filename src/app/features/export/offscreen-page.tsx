@@ -9,7 +9,8 @@ import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
 import { DiagramLayersContext, type DiagramLayers } from '../../diagrams/diagram-layers.js';
 import type { ClipFrame } from './clip-timing.js';
 import { paintOnCanvas } from './paint-canvas.js';
-import { loadCapabilities } from '../capabilities/lazy.js';
+import { loadLogQuestions } from '../log-questions/lazy.js';
+import { loadCapabilities, loadComparison } from '../capabilities/lazy.js';
 import { expandSvgMarkers } from './capture-svg.js';
 import type { Drawable } from './drawable.js';
 import { captureDrawables } from './capture-element.js';
@@ -149,8 +150,8 @@ export async function openOffscreenPage(
 /** Loads the code and the styles of an open comparison or logs sheet, which the page itself may never have shown. */
 async function loadOverlayStyles({ store }: Raftarium): Promise<void> {
   const { comparison, sheet } = store.getState();
-  if (comparison !== null) await import('../capabilities/capability-comparison.js');
-  if (sheet === 'logs') await import('../log-questions/index.js');
+  if (comparison !== null) await loadComparison();
+  if (sheet === 'logs') await loadLogQuestions();
 }
 
 /** Skips to the end of all transitions, so that a picture shows nothing of the previous one. */

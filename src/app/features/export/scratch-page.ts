@@ -7,6 +7,7 @@ import { createRaftarium, type Raftarium } from '../../store/store.js';
 export function createScratchPage(page: Raftarium): Raftarium {
   const { run, branch, playhead, runDescription } = page.simulatedPosition();
   const scratch = createRaftarium(run.origin, page.store.getState().preferences);
+  scratch.store.setState({ isScratch: true });
   scratch.openRun(run.copy(), branch, playhead, runDescription);
   return scratch;
 }

@@ -1,7 +1,7 @@
 import { isFollowingScenarioStops } from '../../store/playback/scenario-stops.js';
 import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
-import { outlineOwnRun } from '../presenter/own-run-stops.js';
+import { draftStops } from '../presenter/own-run-stops.js';
 import type { HandOutPart } from './hand-out-pages.js';
 
 /** Returns the page's run as a part of a hand-out. Unless it follows a scenario, its stops are drafted from its start. */
@@ -13,7 +13,7 @@ export function currentRunPart(title: string): HandOutPart {
       if (isFollowingScenarioStops(state) || scratch.run().isRecorded) return;
       const document = toRunDocument(scratch);
       const fromStart = { ...document, view: { ...document.view, events: 0, time: 0 } };
-      const outline = await loadWithProgress(scratch, outlineOwnRun(scratch.run(), fromStart));
+      const outline = await loadWithProgress(scratch, draftStops(scratch.run(), fromStart));
       if (outline === null) return;
       const savedAs = document.runDescription ?? null;
       scratch.setRunDescription({ name: null, title, watch: null, expect: null, outline, savedAs });

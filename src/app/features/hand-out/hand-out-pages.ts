@@ -13,8 +13,8 @@ export interface HandOutPart {
   readonly title: string;
   /** Opens the part on a scratch store, which starts as a copy of the page's run. Throws if the part is damaged. */
   readonly open: (scratch: Raftarium) => Promise<void>;
-  /** The link for all of the part's pages. By default, each page links to its own moment. */
-  readonly link?: string;
+  /** The URL hash that the part's pages link to. By default, each page links to its own moment. */
+  readonly hash?: string;
 }
 
 export interface HandOutPage {
@@ -33,7 +33,7 @@ export function stopsToPrint({ store }: Raftarium): readonly (StoryStop | null)[
 
 /** Draws a part's pages, and reports its progress from 0 to 1. If it is aborted, it throws the signal's reason. */
 export async function drawHandOutPart(
-  { title, open, link }: HandOutPart,
+  { title, open, hash }: HandOutPart,
   scratch: Raftarium,
   options: PictureOptions,
   signal: AbortSignal,
@@ -52,7 +52,7 @@ export async function drawHandOutPart(
       pages.push({
         title,
         svg: await captureInlineSvg(offscreen),
-        link: isLocalLink(pageBaseUrl()) ? null : (link ?? (await createShareLink(scratch))),
+        link: await publicLinkTo(scratch, hash),
       });
       signal.throwIfAborted();
       onProgress(pages.length / stops.length);
@@ -61,4 +61,10 @@ export async function drawHandOutPart(
   } finally {
     offscreen.close();
   }
+}
+
+/** Returns null if readers could not open the link, because the site is local or the run is too long. */
+async function publicLinkTo(scratch: Raftarium, hash: string | undefined): Promise<string | null> {
+  if (isLocalLink(pageBaseUrl())) return null;
+  return hash === undefined ? createShareLink(scratch) : `${pageBaseUrl()}${hash}`;
 }

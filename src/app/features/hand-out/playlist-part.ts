@@ -1,4 +1,4 @@
-import { pageBaseUrl, LESSON_HASH_PREFIX } from '../../urls/page-urls.js';
+import { LESSON_HASH_PREFIX } from '../../urls/page-urls.js';
 import { openPlaylistItem } from '../presenter/open-playlist-item.js';
 import type { PlaylistItem } from '../presenter/playlist.js';
 import type { HandOutPart } from './hand-out-pages.js';
@@ -13,6 +13,6 @@ export function playlistPart(item: PlaylistItem, title: string): HandOutPart {
         if (logSheet !== undefined) scratch.showLogSheet(logSheet);
         if ('comparison' in item) scratch.setComparison(item.comparison);
       }),
-    ...('lesson' in item && { link: `${pageBaseUrl()}${LESSON_HASH_PREFIX}${item.lesson}` }),
+    ...('lesson' in item && { hash: `${LESSON_HASH_PREFIX}${item.lesson}` }),
   };
 }

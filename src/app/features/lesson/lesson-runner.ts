@@ -111,7 +111,7 @@ export function openLessonStep(
   seekOnBranch(raftarium, path, located.range.begins);
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said: otherAnswers });
-  saveCurrentStep(runDescription, step);
+  if (!raftarium.store.getState().isScratch) saveCurrentStep(runDescription, step);
   raftarium.select(null);
   raftarium.toggleSheet(null);
   raftarium.hideControls();

@@ -379,6 +379,8 @@ export interface RunState {
 }
 
 export interface AppState extends RunState {
+  /** True for a store that is only used to make pictures. Opening a lesson in it does not count as progress. */
+  readonly isScratch?: boolean;
   /** The moment that the panels show. The playhead can be a few events ahead. */
   readonly moment: Moment;
   /** What matters in the events that led to a paused playhead. It is null while playing, or if nothing is recent. */
