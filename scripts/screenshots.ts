@@ -1,6 +1,7 @@
 /** Regenerates the pictures of the README, the manual and the getting-started guide from the built page. */
 import { chromium, type Locator } from '@playwright/test';
 import { preview } from 'vite';
+import { planCrashOfLeader } from '../tests/browser/support/class-plan-steps.js';
 import {
   followStep,
   GUIDE_STEPS,
@@ -26,7 +27,7 @@ if (executablePath === null)
 const browser = await chromium.launch({ ...launchOptions, executablePath });
 const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
 try {
-  for (const save of [saveGuidePictures, saveSpaceTime, saveClip]) {
+  for (const save of [saveGuidePictures, saveSpaceTime, saveClassPlan, saveClip]) {
     const page = await browser.newPage({
       baseURL: server.resolvedUrls?.local[0] ?? '',
       viewport: { width: 1200, height: 640 },
@@ -66,6 +67,26 @@ async function saveSpaceTime(app: RaftariumPage): Promise<void> {
   const menu = await app.openShare('picture');
   await menu.getByLabel(words.export.subject).selectOption('space-time');
   await saveDownload(menu.getByRole('button', { name: words.export.png }), 'space-time.png');
+}
+
+async function saveClassPlan(app: RaftariumPage): Promise<void> {
+  const { page } = app;
+  const { plan, ownItem } = words.presenter;
+  await page.setViewportSize({ width: 1366, height: 720 });
+  const stops = await planCrashOfLeader(app);
+  await page.getByRole('textbox', { name: ownItem.title }).fill('A write survives a crash');
+  for (const item of ['lesson/leader', 'scenario/figure-8']) {
+    await page.getByRole('button', { name: plan.addOther }).click();
+    await page.getByLabel(plan.what).selectOption(item);
+    await page.getByRole('button', { name: plan.add, exact: true }).click();
+  }
+  await page.locator('.plan-item').first().click();
+  await stops.nth(2).click();
+  await page
+    .getByRole('textbox', { name: plan.headline })
+    .fill('How many votes does a candidate need?');
+  await stops.last().locator('svg').first().waitFor({ state: 'attached' });
+  await saveScreenshot(app, 'class-plan.png');
 }
 
 async function saveClip(app: RaftariumPage): Promise<void> {

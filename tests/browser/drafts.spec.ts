@@ -47,7 +47,11 @@ const FORMS_BY_GROUP: Readonly<Record<string, readonly Form[]>> = {
     ['Scenarios', sheet('scenarios'), ['[type=search]', 0, 'split']],
   ],
   'the tools for teachers': [
-    ['The lecture', sheet('lessons', sheets.class), ['select', 0, 3]],
+    [
+      'The lecture',
+      sheet('lessons', sheets.class, words.presenter.plan.addOther),
+      ['select', 0, 3],
+    ],
     [
       'The assignment',
       sheet('lessons', sheets.assign),

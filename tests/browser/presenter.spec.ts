@@ -166,24 +166,25 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   await app.open('/?play=no');
   await click(words.page.sheets.lessons);
   await click(words.page.sheets.class);
+  await click(plan.addOther);
   for (const [link, refusal] of [
     ['1 1 2', ownItem.notALink],
     ['?lesson=mine.json', ownItem.remote],
-    [`#logs=1/1/1&${','.repeat(30_000)}`, ownItem.noTitle],
+    [`#logs=1/1/1&${','.repeat(30_000)}`, ownItem.tooLong],
   ] as const) {
     await page.getByLabel(ownItem.link).fill(link);
     await click(ownItem.add);
     await expect(page.locator('.class-plan [role="alert"]')).toHaveText(refusal);
   }
   await page.getByRole('textbox', { name: ownItem.title }).fill('Who leads?');
-  await page.getByLabel(ownItem.hideAnswers).uncheck();
-  await click(ownItem.add);
-  await expect(page.getByText(ownItem.tooLong)).toBeVisible();
   await page.getByLabel(ownItem.hideAnswers).check();
   await page.getByLabel(ownItem.link).fill('https://raftarium.example/#logs=1,1,2/1,1/1,1,2');
   await click(ownItem.add);
+  await expect(page.locator('.plan-item')).toHaveCount(1);
+  await click(plan.addOther);
   await page.getByLabel(plan.what).selectOption('scenario/figure-8');
   await click(plan.add);
+  await page.locator('.plan-item').first().click();
   await click(plan.start);
   await expect(className).toContainText('1/2 Who leads?');
   await expect(hiddenAnswers).toHaveCount(3);

@@ -1,5 +1,6 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
+import { CLASS_PLAN_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { decodeIfEncoded } from '../urls/decode-if-encoded.js';
@@ -98,6 +99,8 @@ async function openRunFromUrlOrTab(
     QUESTION_HASH_PREFIX,
   ].some((one) => hash.startsWith(one));
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
+  if (shouldRestore && raftarium.drafts.read(CLASS_PLAN_OPEN_DRAFT_KEY) === true)
+    raftarium.store.setState({ sheet: 'class' });
   return isOpen;
 }
 

@@ -9,7 +9,7 @@ import {
   type SavedBrowserTab,
   type StoredFreePlayRuns,
 } from '../store/runs/saved-browser-tab.js';
-import { LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
+import { CLASS_PLAN_OPEN_DRAFT_KEY, LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
@@ -20,6 +20,7 @@ import { suspendedLectureItem } from '../store/modes/lecture-item.js';
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
   const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
+  raftarium.drafts.write(CLASS_PLAN_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();

@@ -139,8 +139,8 @@ function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | n
   const { presenting, logSheet } = raftarium.store.getState();
   if (!presenting && logSheet?.hidden.length === 0) return null;
   const step = (direction: 1 | -1) => {
-    if (pageThroughAnswers(direction)) return;
     const state = raftarium.store.getState();
+    if (state.lecture?.slideAt(state) !== 'end' && pageThroughAnswers(direction)) return;
     if (showsPlannedLogs(state)) state.lecture?.stepToItem(direction);
     else raftarium.stepLogAnswers(direction);
   };

@@ -1,5 +1,6 @@
 import { Menu } from 'lucide-react';
 import { Suspense, type ReactNode } from 'react';
+import { ClassPlanButton } from '../features/class-plan/class-plan-button.js';
 import { OpenFullPageLink } from '../features/embed/lazy.js';
 import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
@@ -104,20 +105,25 @@ function ToolButtons() {
   const { raftarium } = useApp();
   const servers = useAppState((state) => state.moment.world.servers.length);
   const presenting = useAppState((state) => state.presenting);
+  // The plan has its own Present button.
+  const isPlanning = useAppState((state) => state.sheet === 'class');
   return (
     <>
       <SheetToggleButton sheet="setup">
         {sheets.setup} <small className="note">{top.nodes(servers)}</small>
       </SheetToggleButton>
       <ShareMenu />
-      <button
-        type="button"
-        className="to-present"
-        aria-pressed={isEmbedded() ? presenting : undefined}
-        onClick={() => raftarium.setPresenting(!presenting)}
-      >
-        {top.presentWord}
-      </button>
+      {!isPlanning && (
+        <button
+          type="button"
+          className="to-present"
+          aria-pressed={isEmbedded() ? presenting : undefined}
+          onClick={() => raftarium.setPresenting(!presenting)}
+        >
+          {top.presentWord}
+        </button>
+      )}
+      <ClassPlanButton />
       <SheetToggleButton sheet="help">{sheets.help}</SheetToggleButton>
     </>
   );

@@ -80,7 +80,6 @@ export const enLessonUi = {
     from: 'Start the step here',
     title: 'Title, shown to students and in their results',
     watch: 'What it is about',
-    mark: 'Add a stop here',
     unmark: 'Remove this stop',
     begin: 'Make a step of each action',
     add: 'Ask another question at this moment',
@@ -97,7 +96,6 @@ export const enLessonUi = {
     shareAnyway: 'Share it anyway',
     step: (number: number, start: string, action: string) =>
       `Step ${number}, at ${start}${action && `: ${action}`}`,
-    scenario: 'Make a scenario without questions',
     refusals: {
       'other-branch':
         'The lesson’s steps are on another branch of the run. Click a step to return to that branch, and pick a moment there.',

@@ -67,7 +67,6 @@ export const zhLessonUi: LessonWords = {
     from: '从这一刻开始',
     title: '标题（显示给学生，也用于结果）',
     watch: '内容简介',
-    mark: '在这里加一站',
     unmark: '去掉这一站',
     begin: '每个操作生成一步',
     add: '就这一刻再出一道题',
@@ -83,7 +82,6 @@ export const zhLessonUi: LessonWords = {
     faulty: '这节课有以下错误，学生上课时会遇到：',
     shareAnyway: '仍然分享',
     step: (number, start, action) => `第 ${number} 步，始于${start}${action && `：${action}`}`,
-    scenario: '制作不带问题的场景',
     refusals: {
       'other-branch': '这节课的步骤在另一个分支上。请点击任意一步回到那个分支，再选择时刻。',
       'no-start':

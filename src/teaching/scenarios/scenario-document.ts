@@ -112,7 +112,7 @@ export function documentForLesson(description: RunDescription, lesson: Lesson): 
   };
 }
 
-export const STOP_LETTERS: readonly string[] = 'abcdefghi'.split('');
+const STOP_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
 export const MAX_EXTRA_LESSON_PARTS = 9;
 

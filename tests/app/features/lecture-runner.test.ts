@@ -141,6 +141,14 @@ describe('A lecture', () => {
     },
   );
 
+  it('keeps its last comparison on screen when it ends', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, '#class=comparison/pre-vote');
+    raftarium.store.getState().lecture?.stepToItem(1);
+    const state = raftarium.store.getState();
+    expect([state.lecture?.slideAt(state), state.comparison]).toEqual(['end', 'pre-vote']);
+  });
+
   it('shows the title slide after skipping to an item, and the closing slide after the last item', async () => {
     const raftarium = newPage();
     const state = () => raftarium.store.getState();

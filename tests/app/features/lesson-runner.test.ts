@@ -24,7 +24,6 @@ import {
   setLessonSteps,
   currentPartSteps,
   updateRunDescription,
-  withLetteredStop,
 } from '../../../src/app/features/lesson/lesson-editing.js';
 import { ignoreDoubleClick } from '../../../src/app/features/lesson/ignore-double-click.js';
 import {
@@ -300,7 +299,7 @@ describe('A lesson made from a run', () => {
     raftarium.seekBy(150);
     raftarium.dispatch({ do: 'kill', node: 'S3' });
     raftarium.seekBy(400);
-    updateRunDescription(raftarium, { title: 'Mine', marks: withLetteredStop(undefined, 449) });
+    updateRunDescription(raftarium, { title: 'Mine', marks: { a: 449 } });
     setLessonSteps(
       raftarium,
       stepsFromUserActions(raftarium, (command) => command.do),

@@ -24,7 +24,8 @@ export function interceptComparisonKeys(
   function step(direction: 1 | -1): void {
     const state = raftarium.store.getState();
     const lecture = presentedLecture(state);
-    const leavesComparison = isAtEdge(direction) && lecture !== null;
+    const leavesComparison =
+      lecture !== null && (isAtEdge(direction) || lecture.slideAt(state) === 'end');
     if (!leavesComparison) runs.step(direction);
     else if (lecture.items[lecture.at] === `comparison/${state.comparison}`)
       lecture.stepToItem(direction);

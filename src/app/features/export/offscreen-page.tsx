@@ -243,7 +243,7 @@ function showClipFrame(
  * Copies the page's current styles. Linked sheets are copied as rules, because Firefox cannot fetch them in a frame
  * without an address.
  */
-function copyStyles(frameDocument: Document): void {
+export function copyStyles(frameDocument: Document): void {
   const inPage = document.querySelectorAll('style');
   frameDocument.head.append(
     ...Array.from(inPage, (style) => frameDocument.importNode(style, true)),

@@ -6,15 +6,8 @@ import { findClusterSettleTime } from '../../../teaching/scenarios/outcome-time.
 import { isAtUserOrScriptCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import type {
-  LetteredStopTimes,
-  LessonPart,
-  RunDescription,
-} from '../../../teaching/scenarios/run-description.js';
-import {
-  STOP_LETTERS,
-  MAX_EXTRA_LESSON_PARTS,
-} from '../../../teaching/scenarios/scenario-document.js';
+import type { LessonPart, RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { MAX_EXTRA_LESSON_PARTS } from '../../../teaching/scenarios/scenario-document.js';
 import {
   LESSON_LIMITS,
   type LessonStep,
@@ -312,15 +305,6 @@ export function addStepAtPlayhead(raftarium: Raftarium): number | EditRejectionR
     );
   }
   return saveStepsOnOpenBranch(raftarium, withStepInserted(others, added)) ?? index;
-}
-
-/** Adds a stop at a time in ms or at a point, with the first free letter. */
-export function withLetteredStop(
-  marks: LetteredStopTimes = {},
-  at: number | RunPoint,
-): LetteredStopTimes {
-  const letter = STOP_LETTERS.find((one) => !(one in marks));
-  return letter === undefined ? marks : { ...marks, [letter]: at };
 }
 
 /** Returns a localized text with one language's version replaced, or undefined if no text is left. */

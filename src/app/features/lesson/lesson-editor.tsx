@@ -1,13 +1,13 @@
-import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
+import { Plus, Trash2 } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../../core/history/run-point.js';
+import { toRunPoint, type RunPoint } from '../../../core/history/run-point.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { LESSON_LIMITS } from '../../../teaching/scenarios/lesson-steps.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import { documentForLesson, STOP_LETTERS } from '../../../teaching/scenarios/scenario-document.js';
+import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
 import {
   useApp,
   useAppState,
@@ -34,10 +34,8 @@ import {
   editableRunDescription,
   stepsFromUserActions,
   setLessonSteps,
-  runPointAtPlayhead,
   currentPartSteps,
   updateRunDescription,
-  withLetteredStop,
   type EditRejectionReason,
 } from './lesson-editing.js';
 import { lessonPartsInEditor, stepsWithStartMoments } from './lesson-editing-parts.js';
@@ -56,10 +54,7 @@ import { useLessonWords, useLocalizer } from './words.js';
 import './lesson.css';
 import './lesson-editor.css';
 
-/**
- * Turns a run into a scenario, with a title and stops, or into a lesson, with steps. The result is shared like
- * any run.
- */
+/** Turns a run into a lesson, which is shared like any run. It also opens earlier drafts that have only lettered stops. */
 export function LessonEditorSheet() {
   const { raftarium } = useApp();
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
@@ -200,7 +195,7 @@ function LessonFields() {
         <p className="note">{words.intro}</p>
       )}
       <details>
-        <summary>{steps.length === 0 ? words.scenario : words.description}</summary>
+        <summary>{words.description}</summary>
         <DescriptionFields draft={draft} />
       </details>
       <p className="note">{words.saveFile}</p>
@@ -262,8 +257,6 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
   const pageWords = useWords();
   const nameOf = (point: RunPoint): string =>
     nameMoment(raftarium.run(), raftarium.branch().id, point, pageWords);
-  const latestEvent = () =>
-    abbreviateRunPoint(runPointAtPlayhead(raftarium, raftarium.playhead().moment.world.time));
   return (
     <div className="stack">
       <LocalizedTextField
@@ -272,19 +265,6 @@ function DescriptionFields({ draft }: { readonly draft: RunDescription }) {
         onChange={(watch) => updateRunDescription(raftarium, { watch: watch ?? null })}
       />
       <p className="row">
-        {draft.lesson === undefined && (
-          <button
-            type="button"
-            disabled={marks.length === STOP_LETTERS.length}
-            onClick={() =>
-              updateRunDescription(raftarium, {
-                marks: withLetteredStop(draft.marks, latestEvent()),
-              })
-            }
-          >
-            <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
-          </button>
-        )}
         {marks.map(([letter, mark]) => (
           <button
             key={letter}

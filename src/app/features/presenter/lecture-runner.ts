@@ -14,6 +14,7 @@ import {
   parsePlaylistHash,
   type PlaylistItem,
 } from './playlist.js';
+import { resumeReturnToPlan } from './return-to-plan.js';
 import { replaceHash } from '../../store/util/browser-address.js';
 import { isLectureItem, showsPlannedLogs } from '../../store/modes/lecture-item.js';
 import { showsImpossibleLogs } from '../log-questions/answer-paging.js';
@@ -51,6 +52,7 @@ export async function resumeLectureFromHash(raftarium: Raftarium, hash: string):
   const content = 'kind' in item ? await readLinkedItem(item) : {};
   await addStopsToOwnRun(raftarium, item, content);
   enterItem(raftarium, { items, at, ...content });
+  resumeReturnToPlan(raftarium);
 }
 
 /** Makes the open run the current item, and shows the item's logs or comparison over it. */
@@ -60,19 +62,21 @@ function enterItem(raftarium: Raftarium, position: LecturePosition): void {
   raftarium.returnToLectureItem();
 }
 
+/** The fields of the state that determine which picture the class sees. */
+const PICTURE_FIELDS = ['moment', 'tool', 'lastStop', 'sheet', 'logSheet', 'comparison'] as const;
+
 function setLecturePosition(
   raftarium: Raftarium,
   position: LecturePosition,
   /**
-   * The app state when the lecture's closing slide appeared. The slide stays until the playhead or the lesson step
-   * changes.
+   * The app state when the lecture's closing slide appeared. The slide stays until the picture changes.
    */
   closedAt?: AppState,
 ): void {
   const { items, at, logSheet = null } = position;
   const item = items[at];
-  const isClosed = ({ moment, tool, lastStop }: AppState) =>
-    moment === closedAt?.moment && tool === closedAt.tool && lastStop === closedAt.lastStop;
+  const isClosed = (state: AppState) =>
+    closedAt !== undefined && PICTURE_FIELDS.every((field) => state[field] === closedAt[field]);
   raftarium.startLecture({
     items: items.map(playlistItemName),
     at,
@@ -83,17 +87,15 @@ function setLecturePosition(
     stepToItem(direction) {
       const state = raftarium.store.getState();
       if (!isLectureItem(state)) return false;
-      if (isClosed(state) && state.sheet === null && state.comparison === null) {
+      if (isClosed(state)) {
         if (direction === -1) showSummary(raftarium, position);
       } else if (logSheet !== null && !showsPlannedLogs(state)) raftarium.returnToLectureItem();
       else if (hasAnswerToStep(state, direction)) stepAnswers(raftarium, direction);
       else if (!isAtItemBoundary(raftarium, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
         showSummary(raftarium, position);
-      else if (at + direction === items.length) {
-        raftarium.setComparison(null);
-        setLecturePosition(raftarium, position, state);
-      } else void openItem(raftarium, items, at + direction, direction);
+      else if (at + direction === items.length) setLecturePosition(raftarium, position, state);
+      else void openItem(raftarium, items, at + direction, direction);
       return true;
     },
     slideAt(state) {

@@ -8,6 +8,7 @@ export function loadDraftPlaylist(): readonly string[] {
   return Array.isArray(stored) ? stored.filter((name) => typeof name === 'string') : [];
 }
 
-export function saveDraftPlaylist(names: readonly string[]): void {
-  writeStored('local', STORAGE_KEY, names);
+/** Saves the playlist. Returns false if the browser refuses. */
+export function saveDraftPlaylist(names: readonly string[]): boolean {
+  return writeStored('local', STORAGE_KEY, names);
 }

@@ -43,24 +43,36 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
 /** Shows the lecture's current item in the top bar, with a menu for skipping to another item. */
 export function LectureMenu() {
   const titles = usePlaylistTitles();
-  const { presenterWindow } = useLocalizedCatalog(presenterWords);
+  const { presenterWindow, end } = useLocalizedCatalog(presenterWords);
+  // Logs and comparisons cover the headline, which otherwise announces the end.
+  const showsEnd = useAppState(
+    (state) =>
+      (state.sheet ?? state.comparison) !== null && state.lecture?.slideAt(state) === 'end',
+  );
   const position = useAppState((state) => state.lecture?.at ?? 0);
   return (
-    <MenuButton
-      className="lecture-name plain"
-      label={presenterWindow.order}
-      button={
-        <>
-          <small className="detail">
-            {position + 1}/{titles.length}
-          </small>{' '}
-          <b className="truncated">{titles[position]}</b>{' '}
-          <ChevronDown size="1em" aria-hidden="true" />
-        </>
-      }
-    >
-      {(close) => <LecturePlaylistView onOpen={close} />}
-    </MenuButton>
+    <>
+      <MenuButton
+        className="lecture-name plain"
+        label={presenterWindow.order}
+        button={
+          <>
+            <small className="detail">
+              {position + 1}/{titles.length}
+            </small>{' '}
+            <b className="truncated">{titles[position]}</b>{' '}
+            <ChevronDown size="1em" aria-hidden="true" />
+          </>
+        }
+      >
+        {(close) => <LecturePlaylistView onOpen={close} />}
+      </MenuButton>
+      {showsEnd && (
+        <p className="lecture-end section-title" role="alert">
+          {end}
+        </p>
+      )}
+    </>
   );
 }
 

@@ -14,7 +14,7 @@ import {
   ExerciseSheet,
   LogQuestionSheet,
 } from '../../features/log-questions/lazy.js';
-import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
+import { ClassPlanSheet } from '../../features/class-plan/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
@@ -26,7 +26,7 @@ import './sheets.css';
 const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   lessons: LessonListSheet,
   make: LessonEditorSheet,
-  class: LecturePlaylistEditor,
+  class: ClassPlanSheet,
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,
   'break-it': BreakItSheet,

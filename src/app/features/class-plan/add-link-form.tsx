@@ -6,8 +6,8 @@ import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { useLocalizer } from '../lesson/words.js';
-import { linkedItemOf, readLinkedItem, withAnswersHidden } from './linked-item.js';
-import { MAX_PLAYLIST_LENGTH, MAX_TITLE_LENGTH, playlistItemName } from './playlist.js';
+import { linkedItemOf, readLinkedItem, withAnswersHidden } from '../presenter/linked-item.js';
+import { MAX_PLAYLIST_LENGTH, MAX_TITLE_LENGTH, playlistItemName } from '../presenter/playlist.js';
 import '../../ui/check.css';
 
 const LINK_DRAFT = textDraftKey('playlist.link', MAX_PLAYLIST_LENGTH);
@@ -19,13 +19,13 @@ interface Props {
   readonly onAdd: (name: string) => void;
 }
 
-function scrollClearOfFooter(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'center' });
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Adds the lecturer's own run, logs or lesson to the playlist, or says why its link cannot be added. */
 export function AddLinkForm({ usedLength, onAdd }: Props) {
-  const words = useLocalizedCatalog(presenterWords).ownItem;
+  const { ownItem: words, plan } = useLocalizedCatalog(presenterWords);
   const problemWords = useLocalizedCatalog(fileProblemWords);
   const localize = useLocalizer();
   const [link = '', setLink] = usePersistedDraft(LINK_DRAFT);
@@ -42,9 +42,9 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
       return problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ');
     const item = {
       ...pasted,
-      title: pasted.title || localize(document?.runDescription?.title ?? ''),
+      title:
+        pasted.title || localize(document?.runDescription?.title ?? '') || plan.kinds[pasted.kind],
     };
-    if (item.title === '') return words.noTitle;
     const name = playlistItemName(
       logSheet && hidesAnswers ? withAnswersHidden(item, logSheet) : item,
     );
@@ -57,7 +57,7 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
 
   return (
     <Form className="stack" onSubmit={() => void add().then(setRefusal)}>
-      <label>
+      <label className="stack">
         {words.link}{' '}
         <input inputMode="url" value={link} onChange={({ target }) => setLink(target.value)} />
       </label>
@@ -83,7 +83,7 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
         <button type="submit">{words.add}</button>
       </div>
       {refusal !== null && (
-        <p role="alert" key={refusal} ref={scrollClearOfFooter}>
+        <p role="alert" key={refusal} ref={reveal}>
           {refusal}
         </p>
       )}

@@ -1,0 +1,113 @@
+import { presenterWords } from '../../../i18n/catalogs/presenter.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
+import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
+import { STOP_TEXT_LIMITS } from '../../../teaching/scenarios/scenario-stops.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
+import { stopHeadlineOf } from '../../diagrams/headline/stop-headline.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { CopyPictureButton } from '../hand-out/copy-picture-button.js';
+import { MAX_TITLE_LENGTH } from '../presenter/playlist.js';
+import { useLocalizedText, useRunTitle, useScenarioWords } from '../scenarios/words.js';
+import type { ClassPlan } from './class-plan.js';
+import { deleteStop, renameItem, restoreText, saveStop } from './plan-actions.js';
+import { editableStopsOf } from './open-entry.js';
+import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-editing.js';
+import { stopLabelOf } from './stop-strip.js';
+import { useTypedText } from './use-typed-text.js';
+
+const START_LIMITS = { title: MAX_TITLE_LENGTH, why: SCENARIO_LIMITS.watch };
+
+/** Returns the run's title and introduction, which are the text of its start. */
+function useStartText(): { readonly title: string; readonly why: string } {
+  const description = useAppState((state) => state.runDescription);
+  const { descriptions } = useScenarioWords();
+  const own = useLocalizedText(description?.watch ?? null);
+  const name = description?.name ?? null;
+  return {
+    title: useRunTitle(description),
+    why: name === null || isBuiltInChallenge(name) ? (own ?? '') : descriptions[name].watch,
+  };
+}
+
+/** The text of the selected stop, and its buttons. */
+export function StopFields({
+  plan,
+  stop,
+}: {
+  readonly plan: ClassPlan;
+  readonly stop: StoryStop;
+}): Markup {
+  const { raftarium: scratch } = useApp();
+  const words = useLocalizedCatalog(presenterWords).plan;
+  const pageWords = useWords();
+  const stops = useAppState(editableStopsOf);
+  const startText = useStartText();
+  const shown = useAppState((state) => stopHeadlineOf(state, pageWords)) ?? startText;
+  const isStart = stop.place === 'start';
+  const limits = isStart ? START_LIMITS : STOP_TEXT_LIMITS;
+  const title = useTypedText(plan, shown.title, limits.title, (text) =>
+    isStart ? renameItem(plan, text) : saveStop(plan, withTypedText(stop, 'title', text)),
+  );
+  const why = useTypedText(plan, shown.why ?? '', limits.why, (text) =>
+    saveStop(plan, withTypedText(stop, 'why', text)),
+  );
+  const index = indexOfStop(stops, stop);
+  return (
+    <>
+      <b>{stopLabelOf(stop, stops, words)}</b>
+      {/* The keys keep the browser's own undo from bringing in another stop's text. */}
+      <label className="stack">
+        {words.headline}
+        <textarea key={stopKeyOf(stop)} rows={2} {...title} />
+      </label>
+      <label className="stack">
+        {words.explanation}
+        <textarea key={stopKeyOf(stop)} rows={4} {...why} />
+      </label>
+      <div className="row">
+        <button
+          type="button"
+          disabled={isStart || !hasTypedText(stop)}
+          onClick={() => restoreText(plan, stop)}
+        >
+          {words.restore}
+        </button>
+        <button type="button" onClick={() => deleteStop(plan, index)}>
+          {words.deleteStop}
+        </button>
+        <CopyPictureButton page={scratch} stop={stop} />
+      </div>
+      {(stop.watch ?? stop.name) !== undefined && (
+        <details key={stopKeyOf(stop)}>
+          <summary>{words.moreText}</summary>
+          <ShortTextField plan={plan} stop={stop} field="watch" />
+          <ShortTextField plan={plan} stop={stop} field="name" />
+        </details>
+      )}
+    </>
+  );
+}
+
+/** Edits a text that only a written scenario has, so that all of it can be translated. */
+function ShortTextField({
+  plan,
+  stop,
+  field,
+}: {
+  readonly plan: ClassPlan;
+  readonly stop: StoryStop;
+  readonly field: 'watch' | 'name';
+}): Markup {
+  const label = useLocalizedCatalog(presenterWords).plan.shortTexts[field];
+  const saved = useLocalizedText(stop[field] ?? null) ?? '';
+  const props = useTypedText(plan, saved, STOP_TEXT_LIMITS[field], (text) =>
+    saveStop(plan, { ...stop, [field]: text }),
+  );
+  return stop[field] === undefined ? null : (
+    <label className="stack">
+      {label}
+      <input {...props} />
+    </label>
+  );
+}

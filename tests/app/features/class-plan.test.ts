@@ -1,0 +1,158 @@
+import { beforeEach, expect, it, vi } from 'vitest';
+import { ClassPlan } from '../../../src/app/features/class-plan/class-plan.js';
+import { editableStopsOf } from '../../../src/app/features/class-plan/open-entry.js';
+import {
+  addCurrentRun,
+  addStopAtPlayhead,
+  continuedEntryOf,
+  continueRun,
+  deleteStop,
+  putRunBack,
+  renameItem,
+  restoreText,
+  saveStop,
+  undoRemoval,
+} from '../../../src/app/features/class-plan/plan-actions.js';
+import { itemOfEntry } from '../../../src/app/features/class-plan/plan-storage.js';
+import { withTypedText } from '../../../src/app/features/class-plan/stop-editing.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { loadLanguage } from '../../../src/i18n/languages.js';
+import type { StoryStop } from '../../../src/teaching/scenarios/story-items.js';
+import { MemoryStorage } from '../../support/memory-storage.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+beforeEach(async () => {
+  vi.stubGlobal('localStorage', new MemoryStorage());
+  await loadLanguage('en');
+});
+
+async function openTab(): Promise<ClassPlan> {
+  const plan = new ClassPlan(createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences));
+  await plan.load();
+  return plan;
+}
+
+async function planRun(): Promise<ClassPlan> {
+  const plan = await openTab();
+  plan.page.seekBy(500);
+  plan.page.dispatch({ do: 'kill', node: 'S1' });
+  await addCurrentRun(plan);
+  return plan;
+}
+
+const stopsOf = (plan: ClassPlan): readonly StoryStop[] =>
+  editableStopsOf(plan.state.scratch!.store.getState());
+const timesOf = (plan: ClassPlan): readonly number[] => stopsOf(plan).map(({ at }) => at);
+const type = (
+  plan: ClassPlan,
+  index: number,
+  text: string,
+  field: 'title' | 'why' = 'title',
+): boolean => saveStop(plan, withTypedText(stopsOf(plan).at(index)!, field, text));
+
+it('names a new run after its actions, and ignores an empty title', async () => {
+  const plan = await planRun();
+  renameItem(plan, ' ');
+  expect(itemOfEntry(plan.state.selected!)).toHaveProperty('title', expect.stringContaining('S1'));
+});
+
+it.each([false, true])(
+  'keeps only the typed text after a reload (link updated: %s)',
+  async (isPacked) => {
+    const plan = await planRun();
+    type(plan, 1, 'Who?');
+    type(plan, 1, '', 'why');
+    type(plan, 2, '');
+    if (isPacked) await plan.pack();
+    expect(plan.state.selected?.file === undefined).toBe(isPacked);
+    const [, first, second] = stopsOf(await openTab());
+    expect([first?.title, first?.why, second?.title]).toEqual(['Who?', '', undefined]);
+  },
+);
+
+it('keeps text from another tab when this tab adds an item', async () => {
+  const plan = await planRun();
+  type(await openTab(), 1, 'Who?');
+  await plan.add(['lesson/leader']);
+  expect(stopsOf(await openTab())[1]?.title).toBe('Who?');
+});
+
+it('undoes the removal of an item and of a stop, and keeps text typed in between', async () => {
+  const plan = await planRun();
+  const times = timesOf(plan);
+  deleteStop(plan, 1);
+  type(plan, 1, 'Later');
+  await plan.remove(plan.state.selected!);
+  await undoRemoval(plan);
+  await undoRemoval(plan);
+  expect([timesOf(plan), stopsOf(plan)[2]?.title]).toEqual([times, 'Later']);
+});
+
+it('trims a run when its first stops are deleted, but keeps the last one', async () => {
+  const plan = await planRun();
+  const times = timesOf(plan);
+  for (const _ of times) deleteStop(plan, 0);
+  expect([plan.state.notice, timesOf(await openTab())]).toEqual(['lastStop', times.slice(-1)]);
+});
+
+it('copies a built-in scenario, whose text can be restored after a reload', async () => {
+  const plan = await openTab();
+  await plan.add(['scenario/replication']);
+  const original = stopsOf(plan)[1]?.title;
+  type(plan, 1, 'Wer?');
+  await plan.pack();
+  const reloaded = await openTab();
+  restoreText(reloaded, stopsOf(reloaded)[1]!);
+  expect(stopsOf(reloaded)[1]?.title).toEqual(original);
+  await undoRemoval(reloaded);
+  expect(stopsOf(reloaded)[1]?.title).toBe('Wer?');
+});
+
+it('saves stops that are added before the start and after the end', async () => {
+  const plan = await openTab();
+  await plan.add(['scenario/replication']);
+  const { length } = stopsOf(plan);
+  for (const ms of [-20.5, 1000]) {
+    plan.state.scratch?.seekBy(ms);
+    addStopAtPlayhead(plan);
+  }
+  expect(stopsOf(plan)).toHaveLength(length + 2);
+  expect(timesOf(await openTab())).toEqual(timesOf(plan));
+});
+
+it('keeps the text before the change when a continued run is put back', async () => {
+  const plan = await planRun();
+  type(plan, -1, 'After');
+  type(plan, 2, 'Before');
+  await continueRun(plan);
+  plan.page.dispatch({ do: 'kill', node: 'S2' });
+  await putRunBack(plan, continuedEntryOf(plan.page, plan.state.entries)!);
+  expect(
+    stopsOf(plan)
+      .map(({ title }) => title)
+      .filter(Boolean),
+  ).toEqual(['Before']);
+  expect(stopsOf(plan).length).toBeGreaterThan(3);
+  await undoRemoval(plan);
+  expect(stopsOf(plan).at(-1)?.title).toBe('After');
+});
+
+it('keeps a run whose text is too long for a link', async () => {
+  const plan = await planRun();
+  for (let i = 0; i < 16; i++) {
+    const why = String.fromCodePoint(
+      ...Array.from({ length: 300 }, (_, j) => 0x4e00 + ((i * 300 + j) ** 2 % 20_011)),
+    );
+    saveStop(plan, {
+      kind: 'stop',
+      place: 'between',
+      number: 0,
+      at: i + 1,
+      explains: 'event',
+      why,
+    });
+  }
+  expect(await plan.pack()).toBe(false);
+  expect(timesOf(await openTab())).toEqual(timesOf(plan));
+});

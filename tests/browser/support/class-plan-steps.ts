@@ -1,0 +1,19 @@
+import type { Locator } from '@playwright/test';
+import { words } from '../../support/words.js';
+import type { RaftariumPage } from './raftarium-page.js';
+
+/** Makes a run with a write and a crash, and adds it to the plan. Returns the buttons of its stops. */
+export async function planCrashOfLeader(app: RaftariumPage): Promise<Locator> {
+  await app.openEmptyRun();
+  await app.advance(1000);
+  await app.sendCommand('SET x = 1');
+  await app.advance(500);
+  await app.action('crashLeader').click();
+  await app.advance(1000);
+  const { sheets } = words.page;
+  for (const name of [sheets.lessons, sheets.class, words.presenter.plan.addRun])
+    await app.page.getByRole('button', { name, exact: true }).click();
+  const stops = app.page.locator('.plan-strip button');
+  await stops.first().waitFor();
+  return stops;
+}
