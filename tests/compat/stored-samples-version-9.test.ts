@@ -90,8 +90,12 @@ it('reads the titles in the class link', () => {
   ]);
 });
 
-it('opens the pasted run in the class link', async () => {
-  expect(summarize(await openClassItem(1))).toMatchObject(RUN_OF_VERSION_9);
+it('opens the pasted run in the class link at its start', async () => {
+  const page = await openClassItem(1);
+  expect(page.playhead().time).toBe(0);
+  page.seekEvent(RUN_OF_VERSION_9.events);
+  page.seekBy(RUN_OF_VERSION_9.time - page.playhead().time);
+  expect(summarize(page)).toMatchObject(RUN_OF_VERSION_9);
 });
 
 it('opens the pasted logs in the class link with their commands, and hides the answers', async () => {

@@ -211,6 +211,18 @@ export const en = {
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
+    stopNotes: {
+      voters: (leader: string, servers: string, isMajority: boolean) =>
+        isMajority
+          ? `A majority voted for ${leader}: ${servers}.`
+          : `${leader} counted the votes of ${servers}.`,
+      copies: (index: number, servers: string, isMajority: boolean) =>
+        isMajority
+          ? `${servers} form the majority that stored entry ${index}.`
+          : `The leader counted ${servers} as having entry ${index}.`,
+      uncommitted: (leader: string, index: number) =>
+        `${leader} has not committed entry ${index} yet.`,
+    },
     rivals: (able: string | null, count: number) =>
       `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>

@@ -200,6 +200,17 @@ export const zh: Words = {
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
+    stopNotes: {
+      voters: (leader, servers, isMajority) =>
+        isMajority
+          ? `${leader} 得到了过半数的票，分别来自 ${servers}。`
+          : `${leader} 计入了 ${servers} 的票。`,
+      copies: (index, servers, isMajority) =>
+        isMajority
+          ? `${servers} 存储了条目 ${index}，构成多数派。`
+          : `领导者认为 ${servers} 存有条目 ${index}。`,
+      uncommitted: (leader, index) => `${leader} 尚未提交条目 ${index}。`,
+    },
     rivals: (able, count) =>
       `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,

@@ -199,8 +199,8 @@ const descriptionValidator = (fileVersion: number) =>
   });
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
-export function scenarioToJson(document: ScenarioDocument): unknown {
-  const { run, view, runDescription, says } = document;
+export function scenarioToJson(saved: ScenarioDocument): unknown {
+  const { run, view, runDescription, says } = saved;
   const {
     name: scenario = null,
     lesson,
@@ -214,9 +214,9 @@ export function scenarioToJson(document: ScenarioDocument): unknown {
   const descriptionVersion = fileVersionOfDescription(runDescription ?? {});
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
-  const from = scenario === null ? (outline?.stops[0]?.at ?? document.from ?? 0) : 0;
+  const from = scenario === null ? (outline?.stops[0]?.at ?? saved.from ?? 0) : 0;
   if (lesson === undefined) {
-    const fromEvents = scenario === null ? (outline ?? document).fromEvents : undefined;
+    const fromEvents = scenario === null ? (outline ?? saved).fromEvents : undefined;
     const hasStarted = view.time >= from && view.events >= (fromEvents ?? 0);
     return {
       ...toRunFileJson(run, view, descriptionVersion),

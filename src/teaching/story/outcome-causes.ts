@@ -52,7 +52,13 @@ export function findCauses(outcome: RunOutcome, earlier: readonly Moment[]): rea
       fact.kind === 'append-accepted' &&
       fact.leader === outcome.leader &&
       outcome.writes.some(({ index }) => fact.from <= index && index < fact.from + fact.stored);
-    return [last(isCopy)].flat();
+    const isAppend = (fact: Fact): boolean =>
+      fact.kind === 'entry-stored' &&
+      fact.node === outcome.leader &&
+      fact.index === outcome.writes[0]?.index;
+    // Unless the request was forwarded, the leader appends it in the event of the action, which has its own stop.
+    const append = [last(isAppend)].flat().filter(({ world }) => world.event.kind !== 'command');
+    return [append, last(isCopy)].flat();
   }
   if (outcome.kind !== 'log-repair') return [];
   const repair = earlier.slice(

@@ -10,7 +10,7 @@ import { loadScenario } from '../scenarios/load-scenario.js';
 import type { RunDescription } from '../scenarios/run-description.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
-import { mainEventsOf } from './main-events.js';
+import { mainEventsOf, type MainEvents } from './main-events.js';
 import {
   storyEventOf,
   toLetteredStops,
@@ -83,16 +83,18 @@ function outlineOf(
   return { script, recordedUntil, fromEvents, stops };
 }
 
-/** Remembers a written stop's text, so that typing over it leaves the picture as it is. */
+/** Remembers a stop's text, or that it had none, so that typing over it leaves the picture as it is. */
 function withOriginalText(stop: StoryStop): StoryStop {
   const { title, why = '', explains } = stop;
-  return title === undefined || explains ? stop : { original: { title, why }, ...stop };
+  if (explains || stop.place === 'start') return stop;
+  return { original: title === undefined ? {} : { title, why }, ...stop };
 }
 
 /** Gives each stop without a name its latest event, unless the stop is far beyond the recorded run. */
 function withNamingEvents(stops: readonly StoryStop[], run: Run, id: number): readonly StoryStop[] {
   const { tip } = run.branch(id);
   let ahead = tip;
+  let mainEvents: MainEvents | undefined;
   return stops.map((stop) => {
     const needsEvent = stop.place === 'between' || stop.explains !== undefined;
     if (!needsEvent || stop.name || stop.event) return stop;
@@ -102,7 +104,10 @@ function withNamingEvents(stops: readonly StoryStop[], run: Run, id: number): re
       moment = run.peek(id, moment);
       if (moment.world.events > ahead.world.events) ahead = moment;
     }
-    return { ...stop, ...namingEventAt(moment) };
+    if (stop.explains) return { ...stop, ...namingEventAt(moment) };
+    mainEvents = mainEventsOf(moment.feed, mainEvents);
+    const event = mainEvents.items.findLast(({ at }) => at === stop.at);
+    return { ...stop, ...(event && { event }) };
   });
 }
 

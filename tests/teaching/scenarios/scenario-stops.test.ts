@@ -28,7 +28,7 @@ describe('The stops of a scenario file', () => {
     [{ from: 200 }, 'stops[0].at: a number from 200 to 600,000 is needed here.'],
     [{ end: { ...end, at: 100 } }, 'end.at: a number from 169 to 600,000 is needed here.'],
     [{ end: { at: 420 } }, 'end.title: text in quotation marks is needed here.'],
-    [{ stops: Array(21).fill(stop) }, 'stops: too many items (21); the limit is 20.'],
+    [{ stops: Array(101).fill(stop) }, 'stops: too many items (101); the limit is 100.'],
   ])('are rejected with an error message when invalid: %#', (change, sentence) => {
     const parsed = parseScenario({ ...file, ...change });
     const problems = parsed.ok ? [] : parsed.problems;

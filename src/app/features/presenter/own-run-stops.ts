@@ -109,6 +109,7 @@ class StopDraft {
     const outcomes = [...outcomesSince(moment.outcomes, before.world.events)].filter(
       (outcome) => outcome.kind !== 'lost-election' || !outcome.isRepeat,
     );
+    for (const outcome of outcomes) this.#separateFromLastLoss(outcome);
     if (moment.safety.violations.length > before.safety.violations.length)
       this.addStop(moment, 'event');
     else if (isAtAction(moment)) this.#addAction(moment);
@@ -135,7 +136,19 @@ class StopDraft {
     );
     if (previous !== undefined && ageOf(previous, moment) <= QUICK_REPEAT_MS)
       this.#stops.delete(previous.event);
-    this.addStop(moment, 'result');
+    const last = this.#stops.get(this.#latestStopEvent);
+    if (last === undefined || !haveSameCommand(last.moment, moment)) this.addStop(moment, 'result');
+    // The same action would get the same title. Its event tells what is different, if anything is.
+    else if (factsAsJson(last.moment) !== factsAsJson(moment)) this.addStop(moment, 'event');
+  }
+
+  /** If a candidate is refused twice in a row, its new election gets a stop between the two equal conclusions. */
+  #separateFromLastLoss(outcome: RunOutcome): void {
+    const last = this.#stops.get(this.#latestStopEvent)?.moment.outcomes.list.last();
+    if (outcome.kind !== 'lost-election' || last?.kind !== 'lost-election') return;
+    if (last.event !== this.#latestStopEvent || last.candidate !== outcome.candidate) return;
+    const [timeout] = findCauses(outcome, this.#news);
+    if (timeout !== undefined) this.addStop(timeout, 'event');
   }
 
   #addCauses(outcome: RunOutcome): void {
@@ -145,6 +158,13 @@ class StopDraft {
     for (const cause of findCauses(outcome, this.#news)) this.addStop(cause, 'event');
   }
 }
+
+const haveSameCommand = ({ world: a }: Moment, { world: b }: Moment): boolean =>
+  a.event.kind === 'command' &&
+  b.event.kind === 'command' &&
+  JSON.stringify(a.event.command) === JSON.stringify(b.event.command);
+
+const factsAsJson = ({ world }: Moment): string => JSON.stringify(world.event.facts);
 
 const isAtAction = (moment: Moment): boolean =>
   [...recentFacts(moment, moment.world.events - 1)].some(

@@ -87,13 +87,15 @@ function toSavedStop(stop: StoryStop): ScenarioStop {
 function toSavedEnd(stop: StoryStop): ScenarioEnd {
   const { original, title = original?.title, why = original?.why, watch, about, picture } = stop;
   const explains = stop.explains ?? (original ? undefined : 'event');
-  const isReplaced = original !== undefined && (title !== original.title || why !== original.why);
+  const needsOriginal =
+    original !== undefined &&
+    (title === undefined || title !== original.title || why !== original.why);
   return {
     ...savedPointOf(stop),
     ...(explains && { explains }),
     ...(title !== undefined && { title }),
     ...(why !== undefined && { why }),
-    ...(isReplaced && { original }),
+    ...(needsOriginal && { original }),
     ...(watch !== undefined && { watch }),
     ...(about && { about }),
     ...(picture && { picture }),

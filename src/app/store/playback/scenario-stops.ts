@@ -90,7 +90,8 @@ export const explainsLatestMove = (state: AppState): boolean =>
 export function picturedStopText(state: AppState): StopText | null {
   const stop = currentStop(state);
   if (stop === null || stop.explains) return null;
-  return stop.original ?? (stop.title === undefined ? null : stop);
+  const text = stop.original ?? stop;
+  return text.title === undefined ? null : text;
 }
 
 /** Returns the stop after the playhead, or null if the scenario has ended or playback no longer follows its stops. */

@@ -14,8 +14,8 @@ export const readingTimeMs = (text: string, language: Language): number =>
   text.length * MS_PER_CHARACTER[language];
 
 /** The real time in ms for which a playing run lingers at a stop. */
-export function stopReadingTimeMs({ title, why = '' }: StoryStop, language: Language): number {
-  if (title === undefined) return UNWRITTEN_STOP_MS;
-  const text = localizeText(title, language) + localizeText(why, language);
-  return LOOKING_MS + readingTimeMs(text, language);
+export function stopReadingTimeMs({ title, why, explains }: StoryStop, language: Language): number {
+  const hasGeneratedText = title === undefined || (explains !== undefined && why === undefined);
+  const text = localizeText(title ?? '', language) + localizeText(why ?? '', language);
+  return (hasGeneratedText ? UNWRITTEN_STOP_MS : LOOKING_MS) + readingTimeMs(text, language);
 }

@@ -1,0 +1,84 @@
+import { range } from 'd3';
+import { expect, it } from 'vitest';
+import type { Raftarium } from '../../src/app/store/store.js';
+import { findServer } from '../../src/core/simulation/world.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
+import { improviseRun } from '../browser/support/improvised-run.js';
+import {
+  openAsItem,
+  openItemNamed,
+  openMovesAsItem,
+  statesAtStops,
+  textAtStop,
+} from '../support/drafted-class.js';
+import { crash, timeOut, write } from '../support/short-runs.js';
+
+/** Checks the notes at each stop against the servers' own state. Returns how many there were. */
+function checkStops(page: Raftarium): number {
+  let [count, previousTitle] = [0, ''];
+  for (const state of statesAtStops(page)) {
+    const { title, why } = textAtStop(state);
+    const { world } = state.moment;
+    const nodesIn = (text: string) => text.match(/S\d/g)!.map((id) => findServer(world, id)!.node);
+    expect.soft(title, `at ${world.time} ms`).not.toBe(previousTitle);
+    previousTitle = title;
+    const votes =
+      /A majority voted for (S\d): ([^.]+)/.exec(why) ??
+      /(S\d) counted the votes of ([^.]+)/.exec(why);
+    expect(votes !== null).toBe(world.event.facts.some(({ kind }) => kind === 'became-leader'));
+    if (votes) {
+      const [[leader], voters] = [nodesIn(votes[1]!), nodesIn(votes[2]!)];
+      expect(2 * voters.length).toBeGreaterThan(world.servers.length);
+      for (const { votedFor, currentTerm } of voters)
+        expect(votedFor === leader!.id || currentTerm > leader!.currentTerm).toBe(true);
+    }
+    const copies =
+      /([^.]+) form the majority that stored entry (\d+)/.exec(why) ??
+      /counted ([^.]+) as having entry (\d+)/.exec(why);
+    if (copies) {
+      const terms = nodesIn(copies[1]!).map(({ log }) => log.at(Number(copies[2])).term);
+      expect(2 * terms.length).toBeGreaterThan(world.servers.length);
+      expect(new Set(terms).size).toBe(1);
+    }
+    const open = /(S\d) has not committed entry (\d+) yet/.exec(why);
+    if (open) expect(nodesIn(open[1]!)[0]!.commitIndex).toBeLessThan(Number(open[2]));
+    for (const fact of world.event.facts)
+      if (fact.kind === 'term-adopted' && fact.role === 'leader')
+        expect.soft(`${title} ${why}`).toMatch(/step(s|ped)? down/);
+    count += [votes, copies, open].filter(Boolean).length;
+  }
+  return count;
+}
+
+it('names the voters and the copies, and says that a stored entry is not committed', async () => {
+  expect(checkStops(await openMovesAsItem([crash('S2'), timeOut('S1'), 50, write(1)]))).toBe(3);
+});
+
+it(
+  'says only what the leader counted once a bug has changed a decision',
+  { tags: 'slow' },
+  async () => {
+    const { run, view } = loadScenario('figure-8-mistake');
+    const author = await openItemNamed('scenario/figure-8-mistake');
+    const events = statesAtStops(author).at(-1)!.moment.world.events;
+    const page = await openAsItem({
+      run: { ...run, branches: [{ ...run.branches[0]!, events }] },
+      view,
+    });
+    expect(checkStops(page)).toBeGreaterThan(3);
+    expect(
+      statesAtStops(page)
+        .map((state) => textAtStop(state).why)
+        .join(),
+    ).toMatch(/counted the votes of/);
+  },
+);
+
+it.each(range(1, 31))(
+  'gives improvised run %i true notes and changing titles',
+  { tags: 'slow' },
+  async (seed) => {
+    const page = await openAsItem(improviseRun(seed, seed % 2 === 0 ? 3 : 5).document);
+    expect(checkStops(page)).toBeGreaterThan(3);
+  },
+);
