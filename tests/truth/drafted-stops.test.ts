@@ -22,29 +22,30 @@ function checkStops(page: Raftarium): number {
     const nodesIn = (text: string) => text.match(/S\d/g)!.map((id) => findServer(world, id)!.node);
     expect.soft(title, `at ${world.time} ms`).not.toBe(previousTitle);
     previousTitle = title;
+    const check = (isTrue: boolean): void => expect(isTrue, `${title} ${why}`).toBe(true);
     const votes =
       /A majority voted for (S\d): ([^.]+)/.exec(why) ??
       /(S\d) counted the votes of ([^.]+)/.exec(why);
     expect(votes !== null).toBe(world.event.facts.some(({ kind }) => kind === 'became-leader'));
     if (votes) {
       const [[leader], voters] = [nodesIn(votes[1]!), nodesIn(votes[2]!)];
-      expect(2 * voters.length).toBeGreaterThan(world.servers.length);
+      check(2 * voters.length > world.servers.length);
       for (const { votedFor, currentTerm } of voters)
-        expect(votedFor === leader!.id || currentTerm > leader!.currentTerm).toBe(true);
+        check(votedFor === leader!.id || currentTerm > leader!.currentTerm);
     }
     const copies =
       /([^.]+) form the majority that stored entry (\d+)/.exec(why) ??
       /counted ([^.]+) as having entry (\d+)/.exec(why);
     if (copies) {
       const terms = nodesIn(copies[1]!).map(({ log }) => log.at(Number(copies[2])).term);
-      expect(2 * terms.length).toBeGreaterThan(world.servers.length);
-      expect(new Set(terms).size).toBe(1);
+      check(2 * terms.length > world.servers.length);
+      check(new Set(terms).size === 1);
     }
     const open = /(S\d) has not committed entry (\d+) yet/.exec(why);
-    if (open) expect(nodesIn(open[1]!)[0]!.commitIndex).toBeLessThan(Number(open[2]));
+    if (open) check(nodesIn(open[1]!)[0]!.commitIndex < Number(open[2]));
     for (const fact of world.event.facts)
       if (fact.kind === 'term-adopted' && fact.role === 'leader')
-        expect.soft(`${title} ${why}`).toMatch(/step(s|ped)? down/);
+        check(/step(s|ped)? down/.test(title + why));
     count += [votes, copies, open].filter(Boolean).length;
   }
   return count;

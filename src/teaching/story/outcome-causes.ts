@@ -21,6 +21,8 @@ export function mechanismsOf(outcome: RunOutcome): readonly string[] {
   }
 }
 
+const isDeletion = ({ kind }: Fact): boolean => kind === 'entries-deleted';
+
 const having =
   (matches: (fact: Fact) => boolean) =>
   ({ world }: Moment): boolean =>
@@ -68,6 +70,5 @@ export function findCauses(outcome: RunOutcome, earlier: readonly Moment[]): rea
     fact.kind === 'append-refused' &&
     fact.reason !== 'stale-term' &&
     outcome.followers.includes(fact.node);
-  const isDeletion = ({ kind }: Fact): boolean => kind === 'entries-deleted';
   return [isRejection, isDeletion].flatMap((matches) => repair.find(having(matches)) ?? []);
 }

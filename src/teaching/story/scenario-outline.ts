@@ -106,7 +106,10 @@ function withNamingEvents(stops: readonly StoryStop[], run: Run, id: number): re
     }
     if (stop.explains) return { ...stop, ...namingEventAt(moment) };
     mainEvents = mainEventsOf(moment.feed, mainEvents);
-    const event = mainEvents.items.findLast(({ at }) => at === stop.at);
+    const events = mainEvents.items.filter(({ at }) => at === stop.at);
+    const [event] = KINDS_BY_IMPORTANCE.flatMap(
+      (kinds) => events.findLast(({ kind }) => kinds.includes(kind)) ?? [],
+    );
     return { ...stop, ...(event && { event }) };
   });
 }

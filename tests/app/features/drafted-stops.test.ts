@@ -9,10 +9,9 @@ import {
   scenarioToJson,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import {
-  hasChallengeGoal,
+  isBuiltInChallenge,
   SCENARIO_NAMES,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type { StoryStop } from '../../../src/teaching/scenarios/story-items.js';
 import {
   openAsItem,
@@ -112,41 +111,37 @@ const picturesOf = (page: Raftarium): readonly unknown[] =>
     state.highlight?.events.map(({ annotations }) => annotations),
   ]);
 
-async function expectTypingToKeepPictures(page: Raftarium): Promise<void> {
-  const typed = { title: 'What now?', why: '' };
-  const copy = await openAsItem(
-    documentWithStops(
-      page,
-      'Mine',
-      stopsOf(page).map((stop) => ({ ...stop, ...typed })),
-    ),
-  );
-  expect
-    .soft(picturesOf(copy), page.store.getState().runDescription?.name ?? '')
-    .toEqual(picturesOf(page));
-  for (const text of textsOf(copy)) expect(text).toEqual(typed);
-  const restored = stopsOf(copy).map(({ title: _, why: __, ...stop }) => stop);
-  expect
-    .soft(textsOf(await openAsItem(documentWithStops(copy, 'Mine', restored))))
-    .toEqual(textsOf(page));
+const TYPED = { title: 'What now?', why: '' };
+const withTypedText = (stop: StoryStop): StoryStop => ({ ...stop, ...TYPED });
+
+function withoutText(stop: StoryStop): StoryStop {
+  const { title: _, why: __, ...rest } = stop;
+  return rest;
 }
 
+const editStops = (page: Raftarium, edit: (stop: StoryStop) => StoryStop): Promise<Raftarium> =>
+  openAsItem(documentWithStops(page, 'Mine', stopsOf(page).map(edit)));
+
 describe('A run that is saved with its stops', () => {
-  it('keeps its pictures when its text is replaced', async () => {
-    await expectTypingToKeepPictures(await openMovesAsItem([...ELECT, write(1)]));
+  it.each([
+    ['a draft', () => openMovesAsItem([...ELECT, write(1)])],
+    ['a scenario whose text names variables', () => openItemNamed('scenario/four-indexes')],
+    ['a scenario without text', () => openItemNamed('scenario/wiped-follower')],
+  ])('keeps the pictures of %s when text is typed', async (_, open) => {
+    const page = await open();
+    const copy = await editStops(page, withTypedText);
+    expect(picturesOf(copy)).toEqual(picturesOf(page));
+    for (const text of textsOf(copy)) expect(text).toEqual(TYPED);
   });
 
-  it('keeps the marks and commands that a built-in scenario’s text named', async () => {
-    await expectTypingToKeepPictures(await openItemNamed('scenario/four-indexes'));
-  });
-
-  it(
-    'keeps the pictures of every built-in scenario',
-    { tags: 'slow', timeout: 120_000 },
-    async () => {
-      for (const name of SCENARIO_NAMES)
-        if (!hasChallengeGoal({ ...loadScenario(name).runDescription!, name }))
-          await expectTypingToKeepPictures(await openItemNamed(`scenario/${name}`));
+  it.each(SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)))(
+    'keeps the pictures of %s, and can restore its text',
+    { tags: 'slow' },
+    async (name) => {
+      const page = await openItemNamed(`scenario/${name}`);
+      const copy = await editStops(page, withTypedText);
+      expect(picturesOf(copy)).toEqual(picturesOf(page));
+      expect(textsOf(await editStops(copy, withoutText))).toEqual(textsOf(page));
     },
   );
 
