@@ -40,6 +40,8 @@ export function findCauses(outcome: RunOutcome, earlier: readonly Moment[]): rea
     const candidates = 'candidates' in outcome ? outcome.candidates : [outcome.candidate];
     return [
       last((fact) => startsElection(fact) && fact.term === term && candidates.includes(fact.node)),
+      // A rival that times out later would otherwise appear in the picture unexplained.
+      last((fact) => startsElection(fact) && fact.term === term),
       last(
         (fact) =>
           fact.kind === 'vote-granted' &&

@@ -68,6 +68,7 @@ describe('The drafted stops of a run', () => {
       [crash('S2'), crash('S3'), timeOut('S1'), 30, timeOut('S1')],
       /S1 timed out.*\n.*term 2/,
     ],
+    ['a rival’s timeout', [160, timeOut('S1')], /S1 timed out.*\nS1 and S3 each start/],
     ['a split vote', [timeOut('S1'), timeOut('S2'), timeOut('S3')], /\nSplit vote/],
     ['a candidate without a majority', [...ELECT, isolate('S3'), 400, write(1)], /\nS3 cannot win/],
     [

@@ -2,7 +2,7 @@ import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import type { InitialDisk, Origin } from '../../../core/simulation/world.js';
 import type { RunClaim } from '../../scenarios/claim.js';
 import type { ScenarioDocument } from '../../scenarios/scenario-document.js';
-import { MAX_STOPS, type ScenarioStop } from '../../scenarios/scenario-stops.js';
+import type { ScenarioStop } from '../../scenarios/scenario-stops.js';
 import type { HighlightTarget } from '../../scenarios/highlight-target.js';
 import type { EntryId, LogQuestion, LeaderRound, TermLog } from '../log-question.js';
 import {
@@ -19,6 +19,9 @@ import type { CommandSource } from '../typed-commands.js';
 import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
 import { findLastCommit } from '../../../core/history/commit-history.js';
 import { createFirstMoment, nextMoment } from '../../../core/history/moment.js';
+
+/** Of a longer history, only the last rounds get stops. */
+const MAX_STOPS = 20;
 
 /** What a scenario that continues from the question's logs should demonstrate. */
 export type LogDemoGoal =
