@@ -40,7 +40,7 @@ beforeAll(async () => {
       pictures.push({
         place: `${name} at ${at} ms`,
         hasStruckEntries: visibleStruckOutEntries(state).length > 0,
-        text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
+        text: `${localizeText(title ?? '', 'en')} ${localizeText(why, 'en')}`,
         highlight,
         messages: withLostMessages(state.moment.world.exchanges, highlight?.messages ?? []).filter(
           isInFlight,
