@@ -134,7 +134,6 @@ export async function openOffscreenPage(
       for (const draw of drawCallbacks) draw(copy.playhead());
       // Let React render first, because the log rows change when a highlight animation ends.
       await Promise.resolve();
-      if (clipFrame === undefined) finishAnimations(frameDocument);
       const restoreMarkers = expandSvgMarkers(frameDocument.body);
       const drawables = captureDrawables(frameDocument.body, measurer);
       restoreMarkers();
@@ -152,12 +151,6 @@ async function loadOverlayStyles({ store }: Raftarium): Promise<void> {
   const { comparison, sheet } = store.getState();
   if (comparison !== null) await loadComparison();
   if (sheet === 'logs') await loadLogQuestions();
-}
-
-/** Skips to the end of all transitions, so that a picture shows nothing of the previous one. */
-function finishAnimations(frameDocument: Document): void {
-  for (const animation of frameDocument.getAnimations())
-    if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
 }
 
 /** A copy of the run with its own playhead. */
