@@ -4,6 +4,7 @@ import { buildCommit, findCommit } from '../scripts/build-commit.mjs';
 import { withBenchBrowser, type BenchBrowser } from './bench-browser.js';
 import { measureEngine } from './engine.js';
 import { formatMeasurements, reportProgress, type Measurement } from './measurements.js';
+import { measureHandOut } from './hand-out.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureKeys } from './keys.js';
@@ -52,6 +53,7 @@ const groups: Readonly<
       ...(await measureLinkStartup(bench, release)),
     ]),
   marking: () => withBenchBrowser(measureMarking),
+  'hand-out': () => withBenchBrowser(measureHandOut),
   strangers: () => withBenchBrowser(measureDamagedInputs),
   http: measureHttp,
 };

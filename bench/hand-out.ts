@@ -1,0 +1,99 @@
+import type { Page } from '@playwright/test';
+import { encodeRunLink } from '../src/formats/run-link.js';
+import { enPictureExport } from '../src/i18n/en/picture-export.js';
+import { en } from '../src/i18n/en/words.js';
+import { parseScenario } from '../src/teaching/scenarios/scenario-document.js';
+import { waitForConsole, waitForPaint, type BenchBrowser } from './bench-browser.js';
+import { median, type Measurement } from './measurements.js';
+
+const TYPED = 'Who wins the vote?';
+
+/** Returns a class item with the given number of pages. Its logs grow by one entry for every ten pages. */
+async function itemWithPages(pages: number): Promise<string> {
+  const times = Array.from({ length: pages - 2 }, (_, i) => 400 + 20 * i);
+  const scenario = parseScenario({
+    raftarium: 11,
+    seed: 1,
+    title: 'Writes',
+    agenda: times
+      .filter((_, i) => i % 10 === 0)
+      .map((at, i) => ({ at, do: 'request', command: `SET x = ${i}` })),
+    stops: times.map((at) => ({ at, explains: 'event' })),
+    end: { at: 400 + 20 * pages, explains: 'result' },
+  });
+  if (!scenario.ok) throw new Error(JSON.stringify(scenario.problems));
+  return `run/Writes/${await encodeRunLink(scenario.value)}`;
+}
+
+async function openPlan({ browser, url }: BenchBrowser, pages: number): Promise<Page> {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  await page.addInitScript(
+    (item) => {
+      localStorage.setItem('raftarium.class', JSON.stringify([item]));
+      window.print = () => {};
+    },
+    await itemWithPages(pages),
+  );
+  await page.goto(`${url}?play=no`);
+  await waitForConsole(page);
+  await page.getByRole('button', { name: en.top.myClass }).click();
+  await page.locator('.plan-strip button').nth(1).click();
+  return page;
+}
+
+/** Returns the median ms from a key press to the next paint. */
+async function timeTyping(page: Page): Promise<number> {
+  await page.locator('.plan-fields textarea').first().fill('?');
+  const times: number[] = [];
+  for (const key of TYPED) {
+    const start = performance.now();
+    await page.keyboard.type(key);
+    await page.evaluate(waitForPaint);
+    times.push(performance.now() - start);
+  }
+  return median(times);
+}
+
+/** Times typing before and after the strip's pictures are drawn, and printing from the click to the finished PDF. */
+async function timePlan(
+  bench: BenchBrowser,
+  pages: number,
+): Promise<Record<'busy' | 'idle' | 'print', number>> {
+  const page = await openPlan(bench, pages);
+  const waitForAll = (selector: string): Promise<unknown> =>
+    page.waitForFunction(
+      ([all, count]) => document.querySelectorAll(all).length === count,
+      [selector, pages] as const,
+      { timeout: 300_000, polling: 50 },
+    );
+  const busy = await timeTyping(page);
+  await waitForAll('.plan-thumbnail > svg');
+  const start = performance.now();
+  await page.getByRole('button', { name: enPictureExport.handOut.print }).click();
+  await waitForAll('.hand-out > section');
+  await page.pdf({ preferCSSPageSize: true });
+  const print = performance.now() - start;
+  const idle = await timeTyping(page);
+  await page.close();
+  return { busy, idle, print };
+}
+
+/** Measures how printing grows with the number of pages, and whether missing pictures delay typing. */
+export async function measureHandOut(
+  bench: BenchBrowser,
+  { few, many } = { few: 10, many: 100 },
+): Promise<readonly Measurement[]> {
+  const small = await timePlan(bench, few);
+  const large = await timePlan(bench, many);
+  return [
+    { name: 'hand-out.many-pages', value: large.print, unit: 'ms' },
+    { name: 'hand-out.growth', value: large.print / small.print, unit: '×', atMost: 12 },
+    { name: 'hand-out.key-press', value: large.busy, unit: 'ms' },
+    {
+      name: 'hand-out.key-press.pending-pictures',
+      value: large.busy / large.idle,
+      unit: '×',
+      atMost: 1.5,
+    },
+  ];
+}
