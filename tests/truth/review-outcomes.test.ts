@@ -55,19 +55,21 @@ describe('Story and Space-time', { tags: 'slow' }, () => {
       (id) => nodeOf(worlds[1], 'S2').log.length < nodeOf(worlds[1], id).log.length,
     );
     expect(story[0]).toContain(
-      `S2 has not won term 2: ${ahead.join(' and ')} refused, because S2’s log was less up to date`,
+      `S2 cannot win term 2 for now: ${ahead.join(' and ')} refused, because S2’s log was less up to date`,
     );
     expect(lanes.filter((text) => text.includes('S2’s log')).toSorted()).toEqual(
       ahead.map((id) => `${id} refuses: S2’s log is behind`),
     );
-    expect(lanes).toContain('S2 gets too few votes');
+    expect(lanes).toContain('S2 lacks votes for now');
   });
 
   it('name the candidates of a split vote', () => {
     const rivals = ['S2', 'S3', 'S4'];
     const { worlds, story, lanes } = review([crash('S1'), ...rivals.map(timeOut)]);
     expect(rivals.map((id) => nodeOf(worlds[0], id).votedFor)).toEqual(rivals);
-    expect(story).toEqual(['Term 2 has a split vote: the votes are divided between S2, S3 and S4']);
+    expect(story).toEqual([
+      'Term 2 has a split vote without S1: S2 got one vote, S3 got one vote and S4 got two votes',
+    ]);
     expect(lanes).toEqual(expect.arrayContaining(rivals.map((id) => `${id} splits the vote`)));
   });
 
@@ -94,7 +96,7 @@ describe('Story and Space-time', { tags: 'slow' }, () => {
 
   it('give one reason for a series of elections without a majority', () => {
     const { story } = review([isolate('S2')]);
-    expect(story).toEqual(['S2 has not won term 2: S2 cannot reach a majority']);
+    expect(story).toEqual(['S2 cannot win term 2 for now: S2 cannot reach a majority']);
   });
 });
 

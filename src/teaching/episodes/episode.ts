@@ -114,7 +114,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     action,
     sideEffects: sideEffects.filter((one) => one.kind !== news?.kind),
     news,
-    lateWin: findLateWin(before),
+    lateWin: findLateWin(before, sideEffects),
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter,
     initialDisks: moment.initialDisks,
@@ -160,10 +160,12 @@ function findNewestOutcome(
   return null;
 }
 
-function findLateWin(moment: Moment): WonElection | null {
+function findLateWin(moment: Moment, effects: readonly SideEffect[]): WonElection | null {
+  // A win stays in the headline if the user acted during its animation.
+  const isStillTold = effects.some(({ kind }) => kind === 'won');
   const win = findLastFact(
     moment,
-    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
+    (fact, timed) => fact.kind === 'became-leader' || (isAction(timed) && !isStillTold),
   );
   if (win?.fact.kind !== 'became-leader') return null;
   const outcome = [...outcomesSince(moment.outcomes, win.event - 1)].findLast(

@@ -182,9 +182,14 @@ const explainsWin: Check = (one, account, all) => {
     ({ view, event }) =>
       view === one.view && event >= win.end && event < (nextAction?.events ?? Infinity),
   );
+  // After an action in the same millisecond, the explanation comes together with that action.
+  const atOnce = all.filter(
+    ({ view, event }) =>
+      view === one.view && account.worlds[event]?.time === account.worlds[win.end]?.time,
+  );
   return later.length === 0
     ? null
-    : later.some(({ text }) => text.includes(`${win.candidate} regained contact`));
+    : [...later, ...atOnce].some(({ text }) => text.includes(`${win.candidate} regained contact`));
 };
 
 /** A late refusal may add a server to a reason, which does not make it another reason. */
