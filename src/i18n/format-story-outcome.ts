@@ -18,7 +18,7 @@ import { commandInSentence } from './short-command-formats.js';
 const MAX_NAMED_WRITES = 3;
 
 /** Says why an election was lost, in the headline's words. */
-export const formatLossReason = (loss: LostElection, facts: PhraseTemplates): string =>
+const formatLossReason = (loss: LostElection, facts: PhraseTemplates): string =>
   formatPhrases(facts, lossReasonPhrases(loss));
 
 /** Formats the row of the Story tab for an outcome. The detail is its reason. */

@@ -6,7 +6,7 @@ import { RunAccount, type Candidacy } from '../run-account.js';
 
 export type Contact = 'connected' | 'requests-lost' | 'replies-lost';
 
-export const nodeIn = (world: World, id: string): RaftNode => findServer(world, id)!.node;
+const nodeIn = (world: World, id: string): RaftNode => findServer(world, id)!.node;
 
 const receiversOf = ({ servers, cuts }: World, from: string): readonly RaftNode[] =>
   servers

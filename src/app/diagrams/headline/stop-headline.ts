@@ -17,7 +17,7 @@ export function stopHeadlineOf(state: AppState, words: Words): HeadlineContent |
 }
 
 /** Returns the text that the current stop has if nobody types over it. A written scenario has its original text. */
-export function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
+function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
   const stop = currentStop(state);
   if (stop === null || stop.place === 'start') return null;
   if (stop.explains !== undefined) return headlineWithNotes(state, stop.explains, words);
