@@ -156,3 +156,16 @@ it('keeps a run whose text is too long for a link', async () => {
   expect(await plan.pack()).toBe(false);
   expect(timesOf(await openTab())).toEqual(timesOf(plan));
 });
+
+it('takes over the plan that an earlier release kept in this tab, once', async () => {
+  const plan = await openTab();
+  const names = () => plan.state.entries.map(({ name }) => name);
+  await plan.add(['lesson/leader']);
+  const ofTab = ['lesson/leader', 'lesson/write'];
+  plan.page.drafts.write({ name: 'playlist', validate: () => ofTab }, ofTab);
+  await plan.load();
+  expect(names()).toEqual(ofTab);
+  await plan.remove(plan.state.entries[1]!);
+  await plan.load();
+  expect(names()).toEqual(['lesson/leader']);
+});

@@ -1,11 +1,15 @@
 import { createStore } from 'zustand/vanilla';
-import { integerRangeValidator } from '../../../core/history/json-validators.js';
+import {
+  boundedStringValidator,
+  integerRangeValidator,
+  listValidator,
+} from '../../../core/history/json-validators.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
 import type { PresenterWords } from '../../../i18n/en/presenter.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { textDraftKey, type DraftKey } from '../../store/state/drafts.js';
 import type { Raftarium } from '../../store/store.js';
-import { playlistItemName } from '../presenter/playlist.js';
+import { findPlaylistItem, playlistItemName } from '../presenter/playlist.js';
 import { itemOfEntry, loadPlanEntries, savePlanEntries, type PlanEntry } from './plan-storage.js';
 import { editableStopsOf, openPlanEntry, unpackedDocumentOf } from './open-entry.js';
 
@@ -13,6 +17,12 @@ const SELECTED_ITEM = textDraftKey('playlist.item');
 const SELECTED_STOP: DraftKey<number> = {
   name: 'playlist.stop',
   validate: integerRangeValidator(0, 1000),
+};
+
+/** Earlier releases kept a separate plan in each tab. */
+const PLAN_OF_TAB: DraftKey<readonly string[]> = {
+  name: 'playlist',
+  validate: listValidator(Infinity, boundedStringValidator(Infinity)),
 };
 
 type PlanNotice = keyof PresenterWords['plan']['notices'];
@@ -64,6 +74,7 @@ export class ClassPlan {
 
   /** Reads the stored plan, and reopens the selected item if another tab has edited it. */
   async load(): Promise<void> {
+    this.#adoptPlanOfTab();
     const entries = this.#latestEntries();
     const before = this.state.selected;
     const selected =
@@ -144,6 +155,18 @@ export class ClassPlan {
     }
     this.store.setState({ oversized });
     return oversized.length === 0;
+  }
+
+  /** Appends the items that only this tab's earlier plan has. */
+  #adoptPlanOfTab(): void {
+    const names = this.page.drafts.read(PLAN_OF_TAB);
+    if (names === undefined) return;
+    const entries = this.#latestEntries();
+    const missing = names.filter(
+      (name) => findPlaylistItem(name) && !entries.some((entry) => entry.name === name),
+    );
+    this.#save([...entries, ...missing.map((name) => ({ id: randomId(), name }))]);
+    if (this.#isSaved) this.page.drafts.write(PLAN_OF_TAB, undefined);
   }
 
   #latestEntries(): readonly PlanEntry[] {
