@@ -34,7 +34,7 @@ function checkStops(page: Raftarium): number {
         check(votedFor === leader!.id || currentTerm > leader!.currentTerm);
     }
     const copies =
-      /([^.]+) form the majority that stored entry (\d+)/.exec(why) ??
+      /([^.]+) form the majority that confirmed entry (\d+)/.exec(why) ??
       /counted ([^.]+) as having entry (\d+)/.exec(why);
     if (copies) {
       const terms = nodesIn(copies[1]!).map(({ log }) => log.at(Number(copies[2])).term);

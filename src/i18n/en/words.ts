@@ -218,7 +218,7 @@ export const en = {
           : `${leader} counted the votes of ${servers}.`,
       copies: (index: number, servers: string, isMajority: boolean) =>
         isMajority
-          ? `${servers} form the majority that stored entry ${index}.`
+          ? `${servers} form the majority that confirmed entry ${index}.`
           : `The leader counted ${servers} as having entry ${index}.`,
       uncommitted: (leader: string, index: number) =>
         `${leader} has not committed entry ${index} yet.`,

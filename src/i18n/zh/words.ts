@@ -207,7 +207,7 @@ export const zh: Words = {
           : `${leader} 计入了 ${servers} 的票。`,
       copies: (index, servers, isMajority) =>
         isMajority
-          ? `${servers} 存储了条目 ${index}，构成多数派。`
+          ? `${servers} 已确认存有条目 ${index}，构成多数派。`
           : `领导者认为 ${servers} 存有条目 ${index}。`,
       uncommitted: (leader, index) => `${leader} 尚未提交条目 ${index}。`,
     },

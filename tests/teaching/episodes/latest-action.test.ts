@@ -66,6 +66,7 @@ describe('The latest action', () => {
       expect(actionOf(write(1, 'S2'), ms)?.request).toEqual({
         command: 'SET x = 1',
         key: null,
+        isStuck: false,
         takenBy,
       });
     },
