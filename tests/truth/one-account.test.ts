@@ -126,6 +126,10 @@ describe('The views agree with the run and with each other', () => {
     expect(contradictionsIn(judgeRun(seed, nodes, moves))).toEqual([]);
   });
 
+  it('when an action follows a late win within a millisecond', () => {
+    expect(contradictionsIn(judgeRun(30_020, 3))).toEqual([]);
+  });
+
   it('in random runs of three and five servers', { timeout: 30_000 + RUNS * 5000 }, () => {
     const seeds = ONLY_RUN
       ? [Number(ONLY_RUN)]

@@ -12,15 +12,20 @@ import { pausesForAnimations } from './visible-highlight.js';
 /** The real time in ms for reading a conclusion, at the default speed. */
 const CONCLUSION_MS = 3500;
 
-/** True if the cluster may go on at once, and replace the conclusion. The other conclusions last until the next action. */
-const isShortLived = (outcome: RunOutcome): boolean =>
-  isRefusedCandidate(outcome) || (outcome.kind === 'log-repair' && outcome.deletions.length > 0);
+/**
+ * True if the cluster may go on at once, and replace the conclusion, or if a win corrects an earlier conclusion. The
+ * other conclusions last until the next action.
+ */
+const needsReadingTime = (outcome: RunOutcome): boolean =>
+  isRefusedCandidate(outcome) ||
+  (outcome.kind === 'won-election' && outcome.regained.length > 0) ||
+  (outcome.kind === 'log-repair' && outcome.deletions.length > 0);
 
 /** Returns how long playback waits at a moment's event, in real ms. A scenario or a lesson has its own text instead. */
 export function outcomeReadingMs(state: AppState, { outcomes, world }: Moment): number {
   if (outcomes.list.last()?.event !== world.events || !pausesForAnimations(state)) return 0;
   if (followsLessonStep(state) || nextStop(state) !== null) return 0;
-  const needsTime = [...outcomesSince(outcomes, world.events - 1)].some(isShortLived);
+  const needsTime = [...outcomesSince(outcomes, world.events - 1)].some(needsReadingTime);
   return needsTime ? CONCLUSION_MS * animationTimeScaleAt(state.speed) : 0;
 }
 
