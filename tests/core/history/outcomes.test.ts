@@ -161,6 +161,11 @@ describe('A lost election', () => {
     });
   });
 
+  it('names the voter that is back, even if it is cut off again while its vote travels', () => {
+    const moves = [crash('S1'), isolate('S3'), timeOut('S3'), heal, 115, cutOneWay('S3', 'S2'), 10];
+    expect(outcomesOf(playWithLeader(moves)).at(-1)).toMatchObject({ regained: ['S2'] });
+  });
+
   it('says nothing about a rival that wins the same term', () => {
     const moment = playWithLeader([isolate('S3'), timeOut('S3'), timeOut('S2'), 30]);
     expect(outcomesOf(moment).at(-1)).toMatchObject({ candidate: 'S2', regained: [] });

@@ -203,11 +203,12 @@ function winOf(
       return one.kind === 'lost-election' && one.candidate === candidate ? one.absent : [];
     }),
   );
-  // A vote can have been on its way since before the fault, so its arrival proves no repair.
+  // A vote can have been on its way since before the fault, so its arrival proves no repair. The deciding vote does,
+  // even if a new fault has cut its voter off since.
+  const deciding = world.event.facts.find((fact) => fact.kind === 'vote-counted')?.voter;
   const regained = world.servers
-    .filter(
-      (one) => voters.includes(one.id) && absent.has(one.id) && canReplyTo(world, one, candidate),
-    )
+    .filter(({ id }) => voters.includes(id) && absent.has(id))
+    .filter((one) => one.id === deciding || canReplyTo(world, one, candidate))
     .map(({ id }) => id);
   return { kind: 'won-election', ...now, candidate, term, voters, regained };
 }
