@@ -189,7 +189,7 @@ test('Among five servers, only the leader and its client have words, and no serv
   }
 });
 
-test('With seven servers, only the next to time out and the clicked one are labelled', async ({
+test('With seven servers, all show their time left, and only the clicked one has words', async ({
   app,
   page,
 }) => {
@@ -199,7 +199,8 @@ test('With seven servers, only the next to time out and the clicked one are labe
   const labels = page
     .locator('.stage-box text')
     .filter({ hasText: new RegExp(`${roles.follower}|${stage.electionIn}`) });
-  await expect(labels).toHaveCount(2);
+  await expect(page.locator('.countdown .ms')).toHaveCount(7);
+  await expect(labels).toHaveCount(0);
   await app.node('S4').click();
-  await expect(labels).toHaveCount(4);
+  await expect(labels).toHaveCount(2);
 });

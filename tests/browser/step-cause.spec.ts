@@ -12,7 +12,8 @@ test('The request that caused a vote stays labelled in both diagrams, and a clic
   const cause = page.locator('.message.request[role="button"][data-part="cause"]');
   await expect(cause).toContainText(words.messageLabels.texts['asks-vote']);
   await expect(page.locator('.message.reply[data-part="effect"] .message-label')).toHaveCount(1);
-  await expect(page.locator('[role="button"][data-part="unrelated"]').first()).not.toHaveCSS(
+  // Among three servers, the other request for a vote does not turn pale.
+  await expect(page.locator('.message.request[role="button"]:not([data-part])').first()).toHaveCSS(
     'opacity',
     '1',
   );

@@ -74,9 +74,12 @@ function subjectOfEpisode(
   return {
     discussed: entries.flatMap((entry) => entry?.index ?? []),
     marks: isElectionResult(episode) ? ['votes'] : [],
-    keepsClients: disagreement !== null || abandoned.length > 0,
+    keepsClients: disagreement !== null || abandoned.length > 0 || hasUnconfirmedWrite(episode),
   };
 }
+
+const hasUnconfirmedWrite = (episode: Episode): boolean =>
+  episode.phase === 'decided' && 'pending' in episode.outcome && episode.outcome.pending !== null;
 
 function isElectionResult(episode: Episode): boolean {
   if (episode.phase === 'open') return false;

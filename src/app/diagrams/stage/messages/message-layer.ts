@@ -42,6 +42,8 @@ interface DrawnMessage {
 
 /** Everything besides the playhead that the picture depends on. */
 export interface MessageLayerState extends Required<MessageFilter> {
+  /** True while causes are numbered on the servers' rings. */
+  readonly showsCauses?: boolean;
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
   /** False if messages move too fast for anyone to read a label. */
@@ -138,13 +140,18 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const cause = placed.find(({ message }) => message.part === 'cause');
     const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
+    // The number of a cause reaches up to 1 em beyond its server's ring.
+    const outerRadius = Math.max(
+      geometry.outerRadius,
+      view.showsCauses ? geometry.ring + geometry.em : 0,
+    );
     const labels = placeStillLabels(
       [
         cause && step ? [{ ...cause, text: formatCauseLabel(step, words, vocabulary) }] : [],
         labelTextsOf(effects, world, view),
       ],
       placed,
-      { geometry, texts },
+      { geometry: { ...geometry, outerRadius }, texts },
     );
     stillErasers = [
       ...(cause ? [drawCauseHighlight(groupsOf(cause.message).trail, cause, geometry.em)] : []),
