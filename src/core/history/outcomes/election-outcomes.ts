@@ -204,8 +204,9 @@ function winOf(
     }),
   );
   // A vote can have been on its way since before the fault, so its arrival proves no repair. The deciding vote does,
-  // even if a new fault has cut its voter off since.
-  const deciding = world.event.facts.find((fact) => fact.kind === 'vote-counted')?.voter;
+  // even if a new fault has cut its voter off since, unless a bug has counted an old vote.
+  const lastVote = world.event.facts.find((fact) => fact.kind === 'vote-counted');
+  const deciding = lastVote?.despite === undefined ? lastVote?.voter : null;
   const regained = world.servers
     .filter(({ id }) => voters.includes(id) && absent.has(id))
     .filter((one) => one.id === deciding || canReplyTo(world, one, candidate))
