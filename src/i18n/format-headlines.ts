@@ -1,5 +1,5 @@
 import type { ClusterSituation } from '../teaching/explain/situations/situation-types.js';
-import type { EpisodeResult } from '../teaching/episodes/episode.js';
+import type { EpisodeResult } from '../teaching/episodes/episode-types.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
 import type { EventSummary } from '../teaching/explain/event-summary.js';
 import type { Fact } from '../core/simulation/facts.js';

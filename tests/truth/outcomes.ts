@@ -102,7 +102,7 @@ const hasMajorityWhere = (
 ): boolean =>
   isQuorum(configurationIn(is(id)), after.servers.map((server) => server.id).filter(holds));
 
-/** True if a server's requests arrive at a majority, whatever happens to the replies. */
+/** True if a server's requests arrive at a majority, even if the replies are lost. */
 export const sendsToMajority = (scene: Scene, id: NodeId): boolean =>
   hasMajorityWhere(
     scene,

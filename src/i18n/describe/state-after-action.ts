@@ -1,4 +1,4 @@
-import type { ClosedEpisode } from '../../teaching/episodes/episode.js';
+import type { ClosedEpisode } from '../../teaching/episodes/episode-types.js';
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
 

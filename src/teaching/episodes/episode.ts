@@ -6,20 +6,12 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import type {
-  RunOutcome,
-  SplitElection,
-  WonElection,
-} from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome, WonElection } from '../../core/history/outcomes/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import {
-  areCommitsSafe,
-  isCorrectFixedMemberCluster,
-  isEntryCommitted,
-} from '../explain/entry-status.js';
+import { isCorrectFixedMemberCluster, isEntryCommitted } from '../explain/entry-status.js';
 import {
   isCausedByNonMembers,
   type ClusterSituation,
@@ -32,32 +24,26 @@ import {
   type ElectionCause,
   type SettingCausingElections,
 } from './election-cause.js';
+import {
+  describesOutcome,
+  findLateWin,
+  findNewestOutcome,
+  findNews,
+  findUnstatedEffects,
+} from './effect-selection.js';
+import { conclusionOf, type ClosedEpisode, type Episode } from './episode-types.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type CurrentLoss } from './lost-election.js';
 import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
-import { findClusterResult, type ClusterResult } from './cluster-result.js';
+import { findClusterResult } from './cluster-result.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
-import { findNoOpCommitter, findRequestResult, type RequestResult } from './request-result.js';
+import { findNoOpCommitter, findRequestResult } from './request-result.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
 import type { InitialDisks } from '../../core/history/placeholder-command.js';
-
-/** The state of the latest episode, such as a write or an election. */
-export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
-
-export type EpisodeResult = ClusterResult | RequestResult | CurrentLoss | SplitElection;
-
-export type ClosedEpisode =
-  | { readonly phase: 'decided'; readonly outcome: EpisodeResult }
-  /** Nothing has happened yet, or nothing can progress. */
-  | {
-      readonly phase: 'waiting';
-      readonly situation: ClusterSituation;
-      readonly canAnyLead: boolean;
-    };
 
 /** The data for the headline during playback. */
 export interface EpisodeReport {
@@ -145,73 +131,8 @@ const CONCLUSIONS_BY_OUTCOME: Readonly<
 export function isOutcomeInTitle(moment: Moment, outcome: RunOutcome): boolean {
   const { episode, news } = reportEpisode(moment);
   if (episode.phase === 'open') return false;
-  if (news !== null) return tellsOutcome(news, outcome);
+  if (news !== null) return describesOutcome(news, outcome);
   return CONCLUSIONS_BY_OUTCOME[outcome.kind].includes(conclusionOf(episode).kind);
-}
-
-/** Returns the newest outcome that followed the action. A candidate's repeated failure is none. */
-function findNewestOutcome(
-  { outcomes, world }: Moment,
-  action: LatestAction | null,
-): RunOutcome | null {
-  for (const outcome of outcomesSince(outcomes, action?.event ?? 0))
-    if (outcome.event <= world.events && !(outcome.kind === 'lost-election' && outcome.isRepeat))
-      return outcome;
-  return null;
-}
-
-function findLateWin(moment: Moment, effects: readonly SideEffect[]): WonElection | null {
-  // A win stays in the headline if the user acted during its animation.
-  const isStillTold = effects.some(({ kind }) => kind === 'won');
-  const win = findLastFact(
-    moment,
-    (fact, timed) => fact.kind === 'became-leader' || (isAction(timed) && !isStillTold),
-  );
-  if (win?.fact.kind !== 'became-leader') return null;
-  const outcome = [...outcomesSince(moment.outcomes, win.event - 1)].findLast(
-    (one) => one.kind === 'won-election',
-  );
-  return outcome?.regained.length ? outcome : null;
-}
-
-/**
- * Returns the side effect that takes the title, because it tells the newest outcome. A question keeps the title until
- * it is answered, and so does a conclusion that already covers the outcome.
- */
-function findNews(
-  effects: readonly SideEffect[],
-  newest: RunOutcome | null,
-  episode: Episode,
-): SideEffect | null {
-  if (episode.phase === 'open' || coversOutcome(episode, newest)) return null;
-  // Some commits, such as that of a no-op, have no outcome, but still make earlier news old.
-  const effect = effects.find((one) => one.kind === 'committed' || tellsOutcome(one, newest));
-  return effect === undefined || effect.kind === 'committed' || statesEffect(episode, effect)
-    ? null
-    : effect;
-}
-
-const ANSWERED_REQUESTS: ReadonlySet<string> = new Set<RequestResult['kind']>([
-  'committed',
-  'read',
-  'reconfigured',
-]);
-
-function coversOutcome(episode: ClosedEpisode, outcome: RunOutcome | null): boolean {
-  if (episode.phase === 'waiting')
-    return !episode.canAnyLead || isCausedByNonMembers(episode.situation);
-  const result = episode.outcome;
-  if (result.kind === 'still-leads')
-    return outcome?.kind === 'log-repair' && result.caughtUp.length > 0;
-  // A request also repairs the logs that it reaches, and its answer must follow its question.
-  if (ANSWERED_REQUESTS.has(result.kind)) return outcome?.kind === 'log-repair';
-  return result.kind === 'lost-election' && outcome?.kind === 'step-down';
-}
-
-function tellsOutcome({ kind, node }: SideEffect, outcome: RunOutcome | null): boolean {
-  if (outcome?.kind === 'log-repair') return kind === 'deleted' || kind === 'caught-up';
-  if (outcome?.kind === 'step-down') return kind === 'stepped-down' && node === outcome.leader;
-  return outcome?.kind === 'lost-election' && kind === 'no-majority' && node === outcome.candidate;
 }
 
 /** Returns the results of recent reads, except for the result that is the episode's outcome. */
@@ -236,68 +157,6 @@ export function findLatestClientDisagreement(moment: Moment): ClientDisagreement
   const facts = Array.from(recentFacts(moment, (start?.event ?? 1) - 1), ({ fact }) => fact);
   return findClientDisagreement(moment, facts);
 }
-
-/**
- * Maps a side effect to the earlier effects that stay in the headline instead of it. Without this priority, a log
- * repair or a client's timeout would replace their text before the user has read it.
- */
-const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
-  searching: ['deleted', 'caught-up', 'older-writes'],
-  'client-gave-up': ['older-writes'],
-  'no-majority': ['deleted', 'caught-up', 'older-writes'],
-  'caught-up': ['deleted', 'older-writes'],
-};
-
-/**
- * Selects the side effects to display, searching from the newest. The search stops at a win or commit that the title
- * already mentions, because earlier effects are outdated.
- */
-function findUnstatedEffects(
-  moment: Moment,
-  effects: Iterable<SideEffect>,
-  episode: Episode,
-): readonly SideEffect[] {
-  let found: SideEffect | null = null;
-  let inVain: readonly SideEffect[] = [];
-  for (const effect of effects) {
-    if (effect.kind === 'older-writes' && !areCommitsSafe(moment)) continue;
-    const isStated = statesEffect(episode, effect);
-    if (isStated && (effect.kind === 'caught-up' || effect.kind === 'no-majority')) continue;
-    if (isStated) break;
-    if (found?.kind === 'older-writes' && effect.kind === 'committed')
-      return [effect, found, ...inVain];
-    // A candidate whose replies are lost still deposes the leader, which must not hide why it cannot win.
-    if (found?.kind === 'stepped-down' && effect.kind === 'no-majority') return [found, effect];
-    if (found !== null && !(found.kind in YIELDS_TO)) break;
-    if (found !== null && !YIELDS_TO[found.kind]?.includes(effect.kind)) continue;
-    // A failed election is an outcome too, so it follows the effect to which it yields.
-    if (found?.kind === 'no-majority') inVain = [found];
-    found = effect;
-  }
-  // After a lost election, omit low-priority effects such as a log repair, so that the headline can say why it was
-  // lost.
-  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
-  return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found, ...inVain];
-}
-
-function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
-  if (kind === 'no-majority') return episode.phase === 'waiting' && !episode.canAnyLead;
-  if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
-  const conclusion = conclusionOf(episode);
-  if (conclusion.kind === 'still-leads')
-    return kind === 'caught-up'
-      ? conclusion.caughtUp.includes(node)
-      : conclusion.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
-  if (conclusion.kind === 'lost-election' && kind === 'stepped-down')
-    return conclusion.leader !== null;
-  // Without a majority, the title names no leader.
-  if (episode.phase === 'waiting' && !episode.canAnyLead) return false;
-  if (kind === 'won') return 'leader' in conclusion && conclusion.leader === node;
-  return kind === 'committed' && ANSWERED_REQUESTS.has(conclusion.kind);
-}
-
-export const conclusionOf = (episode: ClosedEpisode): EpisodeResult | ClusterSituation =>
-  episode.phase === 'decided' ? episode.outcome : episode.situation;
 
 /**
  * Returns the lost election that takes the title. A candidate without a majority is only a side effect, and servers

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
-import type { Episode } from './episode.js';
+import type { Episode } from './episode-types.js';
 
 /** A step of the first-visit introduction: an election, one write, a crash of the leader, and its outcome. */
 export type GreetingStep =

@@ -9,11 +9,13 @@ import {
 } from '../../../teaching/episodes/election-cause.js';
 import {
   findLatestClientDisagreement,
+  type EpisodeReport,
+} from '../../../teaching/episodes/episode.js';
+import {
   conclusionOf,
   type ClosedEpisode,
   type Episode,
-  type EpisodeReport,
-} from '../../../teaching/episodes/episode.js';
+} from '../../../teaching/episodes/episode-types.js';
 import {
   isViableElectionStart,
   type LatestAction,

@@ -3,12 +3,8 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { PanicCause } from '../../../core/server/panic-cause.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findClientDisagreement } from '../../../teaching/episodes/client-disagreement.js';
-import {
-  conclusionOf,
-  findClosedEpisode,
-  type Episode,
-  type EpisodeReport,
-} from '../../../teaching/episodes/episode.js';
+import { findClosedEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
+import { conclusionOf, type Episode } from '../../../teaching/episodes/episode-types.js';
 import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
 import { explainsLatestMove } from '../../store/playback/scenario-stops.js';
