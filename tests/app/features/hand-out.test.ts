@@ -8,6 +8,10 @@ import {
 import { playlistPart } from '../../../src/app/features/hand-out/playlist-part.js';
 import { activeStops, currentStop } from '../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
+import { createStopLinker } from '../../../src/app/features/hand-out/stop-links.js';
+import { openRunDocumentWithProgress } from '../../../src/app/store/runs/run-document.js';
+import { decodeRunLink } from '../../../src/formats/run-link.js';
+import { openMovesAsItem, textAtStop } from '../../support/drafted-class.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 async function opened(part: HandOutPart, page = scenarioAt('figure-8')): Promise<Raftarium> {
@@ -42,6 +46,21 @@ test('shows an edited stop without playing the run on the page', () => {
   showStop(scratch, edited);
   expect(currentStop(scratch.store.getState())).toBe(edited);
   expect(page.branch().tip).toBe(tip);
+});
+
+test('links a drafted stop to its moment and its headline', async () => {
+  const page = await openMovesAsItem([400]);
+  vi.stubGlobal('window', { location: new URL('https://raftarium.example/') });
+  vi.stubGlobal('document', { baseURI: window.location.href, querySelector: () => null });
+  const createLink = createStopLinker(page, 'Run');
+  for (const stop of activeStops(page.store.getState()).slice(1)) {
+    showStop(page, stop);
+    const decoded = await decodeRunLink((await createLink())!.split('#run=')[1]!);
+    const reader = scenarioAt('figure-8');
+    if (decoded.ok) await openRunDocumentWithProgress(reader, decoded.value);
+    expect(reader.playhead().moment.world.events).toBe(stop.events);
+    expect(textAtStop(reader.store.getState())).toEqual(textAtStop(page.store.getState()));
+  }
 });
 
 test('gives typed logs one page, and keeps their hidden answers hidden', async () => {

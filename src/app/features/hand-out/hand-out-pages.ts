@@ -6,7 +6,7 @@ import { pageBaseUrl } from '../../urls/page-urls.js';
 import { openOffscreenPage, type PictureOptions } from '../export/offscreen-page.js';
 import { showStop } from '../export/scratch-page.js';
 import { captureInlineSvg } from '../export/stop-pictures.js';
-import { createShareLink } from '../share/use-share-link.js';
+import { createStopLinker } from './stop-links.js';
 
 /** A run, a lesson, a comparison or typed logs. `playlistPart` makes one for an item of a class. */
 export interface HandOutPart {
@@ -43,6 +43,7 @@ export async function drawHandOutPart(
   await open(scratch);
   signal.throwIfAborted();
   const stops = stopsToPrint(scratch);
+  const createLink = createStopLinker(scratch, title);
   const note = scratch.store.getState().runDescription?.lesson === undefined ? '' : title;
   const offscreen = await openOffscreenPage(scratch, { ...options, note });
   try {
@@ -52,7 +53,7 @@ export async function drawHandOutPart(
       pages.push({
         title,
         svg: await captureInlineSvg(offscreen),
-        link: await publicLinkTo(scratch, hash),
+        link: await publicLinkTo(createLink, hash),
       });
       signal.throwIfAborted();
       onProgress(pages.length / stops.length);
@@ -64,7 +65,10 @@ export async function drawHandOutPart(
 }
 
 /** Returns null if readers could not open the link, because the site is local or the run is too long. */
-async function publicLinkTo(scratch: Raftarium, hash: string | undefined): Promise<string | null> {
+async function publicLinkTo(
+  createLink: () => Promise<string | null>,
+  hash: string | undefined,
+): Promise<string | null> {
   if (isLocalLink(pageBaseUrl())) return null;
-  return hash === undefined ? createShareLink(scratch) : `${pageBaseUrl()}${hash}`;
+  return hash === undefined ? createLink() : `${pageBaseUrl()}${hash}`;
 }
