@@ -1,6 +1,7 @@
 import { range } from 'd3';
 import { expect, it } from 'vitest';
 import type { Raftarium } from '../../src/app/store/store.js';
+import type { Moment } from '../../src/core/history/moment.js';
 import { findServer } from '../../src/core/simulation/world.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
@@ -11,7 +12,14 @@ import {
   statesAtStops,
   textAtStop,
 } from '../support/drafted-class.js';
-import { crash, timeOut, write } from '../support/short-runs.js';
+import { crash, heal, isolate, timeOut, write } from '../support/short-runs.js';
+
+function wasCandidate({ world, timeline }: Moment, id: string, term: number): boolean {
+  const lane = timeline.lanes[world.servers.findIndex((server) => server.id === id)]!;
+  return range(1, lane.length + 1).some(
+    (i) => lane.at(i).role === 'candidate' && lane.at(i).term === term,
+  );
+}
 
 /** Checks the notes at each stop against the servers' own state. Returns how many there were. */
 function checkStops(page: Raftarium): number {
@@ -23,6 +31,18 @@ function checkStops(page: Raftarium): number {
     expect.soft(title, `at ${world.time} ms`).not.toBe(previousTitle);
     previousTitle = title;
     const check = (isTrue: boolean): void => expect(isTrue, `${title} ${why}`).toBe(true);
+    check(why !== '');
+    for (const [, id, times, from, to] of why.matchAll(
+      /(S\d) timed out (\d+) times in a row, which raised its term from (\d+) to (\d+)/g,
+    )) {
+      check(Number(to) - Number(from) === Number(times));
+      for (const term of range(Number(from) + 1, Number(to) + 1))
+        check(wasCandidate(state.moment, id!, term));
+    }
+    for (const [, id, term] of why.matchAll(
+      /(S\d) timed out and started an election in term (\d+)/g,
+    ))
+      check(wasCandidate(state.moment, id!, Number(term)));
     const votes =
       /A majority voted for (S\d): ([^.]+)/.exec(why) ??
       /(S\d) counted the votes of ([^.]+)/.exec(why);
@@ -53,6 +73,11 @@ function checkStops(page: Raftarium): number {
 
 it('names the voters and the copies, and says that a stored entry is not committed', async () => {
   expect(checkStops(await openMovesAsItem([crash('S2'), timeOut('S1'), 50, write(1)]))).toBe(3);
+});
+
+it('counts the timeouts of a server that was cut off', async () => {
+  const page = await openMovesAsItem([timeOut('S1'), 50, isolate('S3'), write(1), 800, heal, 900]);
+  expect(checkStops(page)).toBeGreaterThan(3);
 });
 
 it(

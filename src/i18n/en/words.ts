@@ -212,6 +212,24 @@ export const en = {
       atRest: 'Nothing will change until you act.',
     },
     stopNotes: {
+      /** The rule behind each kind of fact or open question. */
+      rules: {
+        'election-started': 'A candidate votes for itself and asks the others for their votes.',
+        'vote-granted':
+          'A server has one vote per term, and gives it only to a candidate whose log is at least as up to date as its own.',
+        'append-accepted':
+          'A follower accepts new entries only if its log matches the leader’s before them.',
+        'commit-learned': 'The leader’s messages say how much of the log is committed.',
+        election:
+          'To become leader, a server must start an election and get the votes of a majority.',
+        write: 'A leader commits an entry only after a majority has stored it.',
+        repair: 'A leader keeps resending until each follower has all its entries.',
+      },
+      requests: (commands: string) => `The requests are ${commands}.`,
+      timeouts: (node: string, from: number, to: number) =>
+        to - from === 1
+          ? `${node} timed out and started an election in term ${to}.`
+          : `${node} timed out ${to - from} times in a row, which raised its term from ${from} to ${to}.`,
       voters: (leader: string, servers: string, isMajority: boolean) =>
         isMajority
           ? `A majority voted for ${leader}: ${servers}.`

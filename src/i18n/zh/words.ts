@@ -201,6 +201,20 @@ export const zh: Words = {
       atRest: '在你操作之前，集群不会再有变化。',
     },
     stopNotes: {
+      rules: {
+        'election-started': '候选人先投票给自己，再请求其他服务器投票。',
+        'vote-granted': '每台服务器每个任期只有一票，而且只投给日志至少和自己一样新的候选人。',
+        'append-accepted': '只有新条目之前的日志与领导者一致，跟随者才会接受这些条目。',
+        'commit-learned': '领导者的消息会说明日志已提交到哪里。',
+        election: '服务器必须发起选举并得到过半数的票，才能成为领导者。',
+        write: '多数派存储条目之后，领导者才能提交它。',
+        repair: '领导者会不断重发，直到每个跟随者都存有它的全部条目。',
+      },
+      requests: (commands) => `这些请求是 ${commands}。`,
+      timeouts: (node, from, to) =>
+        to - from === 1
+          ? `${node} 选举超时，在任期 ${to} 发起了选举。`
+          : `${node} 连续 ${to - from} 次选举超时，任期从 ${from} 升到了 ${to}。`,
       voters: (leader, servers, isMajority) =>
         isMajority
           ? `${leader} 得到了过半数的票，分别来自 ${servers}。`

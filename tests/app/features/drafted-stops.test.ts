@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { indexVariableLabels } from '../../../src/app/diagrams/log/index-values.js';
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { loadedWords } from '../../../src/i18n/languages.js';
 import { subjectOf } from '../../../src/app/diagrams/subject/subject.js';
 import { documentWithStops } from '../../../src/app/features/scenarios/document-with-stops.js';
 import { activeStops, currentStop } from '../../../src/app/store/playback/scenario-stops.js';
@@ -54,6 +56,11 @@ describe('The drafted stops of a run', () => {
       /leads term 1.\nYou crashed S2 and S3/,
     ],
     [
+      'each of two quick isolations',
+      [...ELECT, { do: 'isolate', node: 'S1' }, 5, { do: 'isolate', node: 'S2' }],
+      /\nYou cut .*S1.*\nYou cut .*S2/,
+    ],
+    [
       'slower actions one by one',
       [...ELECT, crash('S2'), 21, crash('S3')],
       /crashed S2.*\n.*crashed S3/,
@@ -88,6 +95,33 @@ describe('The drafted stops of a run', () => {
     ],
   ])('show %s', async (_, moves, pattern) => {
     expect(await titlesOf(moves)).toMatch(pattern);
+  });
+
+  it.each<[string, readonly Move[], RegExp]>([
+    ['merged requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
+    [
+      'merged cuts',
+      [...ELECT, { do: 'cut', from: 'S1', to: 'S2' }, { do: 'cut', from: 'S1', to: 'S3' }],
+      /link S1.*S2.*link S1.*S3/,
+    ],
+    [
+      'a returning candidate’s term',
+      [...ELECT, isolate('S3'), 800, heal],
+      /from 1 to 4. To become leader/,
+    ],
+    ['a commit that followers learn', [...ELECT, write(1)], /how much of the log is committed.$/],
+    ['grouped votes', ELECT, /one vote per term/],
+    [
+      'a later election',
+      [...ELECT, isolate('S3'), write(1), 800, heal, 900],
+      /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. A majority voted for S2: S1 and S2. S3/s,
+    ],
+  ])('explain %s', async (_, moves, pattern) => {
+    expect(
+      textsOf(await openMovesAsItem(moves))
+        .map(({ why }) => why)
+        .join('\n'),
+    ).toMatch(pattern);
   });
 
   it('begin at the start of a run that was linked at its end', async () => {
@@ -145,6 +179,14 @@ describe('A run that is saved with its stops', () => {
       expect(textsOf(await editStops(copy, withoutText))).toEqual(textsOf(page));
     },
   );
+
+  it('keeps a typed headline until the next stop', async () => {
+    const page = await editStops(await openMovesAsItem([400]), withTypedText);
+    page.goToStop(stopsOf(page)[1]!);
+    page.stepByStop(1);
+    for (let now = 0; page.store.getState().isAtStop; now += 50) page.tick(50, now);
+    expect(currentHeadline(page.store.getState(), loadedWords('en'))).toEqual(TYPED);
+  });
 
   it('starts at its first stop if the earlier ones are deleted', async () => {
     const page = await openMovesAsItem([...ELECT, write(1)]);

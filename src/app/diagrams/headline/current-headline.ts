@@ -5,7 +5,7 @@
  *    For a real server's log file, its latest line.
  * 2. While paused, the summary of the span of events or of the fold that led there, unless a conclusion is kept.
  * 3. An event that an edited rule changed, while it is animated.
- * 4. A line that says what to watch for (`nextStopHint`).
+ * 4. The text that was typed for the last stop, or a line that says what to watch for (`nextStopHint`).
  * 5. The current episode, such as a write or an election.
  * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
  */
@@ -23,7 +23,7 @@ import {
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { currentStop, explainsLatestMove } from '../../store/playback/scenario-stops.js';
-import { nextStopHint } from '../../store/playback/stop-hint.js';
+import { nextStopHint, textAfterEditedStop } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment } from './headline-content.js';
@@ -47,7 +47,12 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   return headline;
 }
 
-function chooseHeadline(state: AppState, words: Words): HeadlineContent {
+/** Like `currentHeadline`, but uncached. It leaves the phrases with the given keys out of an episode's explanation. */
+export function chooseHeadline(
+  state: AppState,
+  words: Words,
+  omittedReasons: readonly string[] = [],
+): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
   const special =
@@ -60,6 +65,8 @@ function chooseHeadline(state: AppState, words: Words): HeadlineContent {
   const { moment, cellsShowCommands } = state;
   if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
     return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
+  const kept = textAfterEditedStop(state, words);
+  if (kept !== null) return kept;
   const title = state.playing && !currentStop(state)?.explains ? nextStopHint(state, words) : null;
   return title === null
     ? withClusterNotes(
@@ -68,6 +75,7 @@ function chooseHeadline(state: AppState, words: Words): HeadlineContent {
           withoutBrokenRules(words, moment.deviations.lines),
           !pausesForAnimations(state),
           cellsShowCommands,
+          omittedReasons,
         ),
         state,
         words,

@@ -1,12 +1,16 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
+import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { formatPhrase, joinSentences } from '../../../i18n/phrases.js';
 import type { StopExplanation, StopText } from '../../../teaching/scenarios/scenario-stops.js';
+import { mainChangeOf } from '../../../teaching/spans/summarize-span.js';
 import { listStopNotes, type StopNote } from '../../../teaching/story/stop-notes.js';
 import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { currentHeadline } from './current-headline.js';
+import { currentEpisode } from '../../store/state/current-episode.js';
+import { chooseHeadline } from './current-headline.js';
 import type { HeadlineContent } from './episode-headline.js';
 import { headlineForMoment } from './headline-content.js';
 
@@ -26,22 +30,52 @@ function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent
   return headlineForMoment(state.moment, words, stop.event && [stop.event.fact]);
 }
 
-/** Returns the run's own headline. The voters replace its general sentence about them, and other notes follow it. */
+/** The notes that come before the headline's own explanation, because they describe what led to the stop. */
+const LEADING_NOTES: ReadonlySet<StopNote['kind']> = new Set([
+  'action',
+  'requests',
+  'timeouts',
+  'voters',
+]);
+
+/** Returns the run's own headline with the stop's notes. The voters replace its general sentence about them. */
 function headlineWithNotes(
   state: AppState,
   explains: StopExplanation,
   words: Words,
 ): HeadlineContent {
   const notes = listStopNotes(state.moment, explains);
-  if (notes.length === 0) return currentHeadline(state, words);
   const format = (note: StopNote): readonly string[] =>
     formatNote(note, state.moment.deviations.lines.length === 0, words);
-  const voters = notes.filter(({ kind }) => kind === 'voters');
-  const texts = { ...words.facts.texts, ...(voters.length > 0 && { 'majority-voted': '' }) };
-  const headline = currentHeadline(state, { ...words, facts: { ...words.facts, texts } });
-  const others = notes.filter((note) => !voters.includes(note));
-  const sentences = [voters.flatMap(format), headline.why || [], others.flatMap(format)].flat();
-  return { ...headline, why: joinSentences(words.facts, sentences) };
+  const hasVoters = notes.some(({ kind }) => kind === 'voters');
+  const headline = chooseHeadline(state, words, hasVoters ? ['majority-voted'] : []);
+  const sentences = new Set([
+    ...notes.filter(({ kind }) => LEADING_NOTES.has(kind)).flatMap(format),
+    ...(headline.why ? [headline.why] : fallbackExplanation(state, explains, words)),
+    ...notes.filter(({ kind }) => !LEADING_NOTES.has(kind)).flatMap(format),
+  ]);
+  return { ...headline, why: joinSentences(words.facts, [...sentences]) };
+}
+
+/** Returns the rule of Raft that applies to a stop's event or open question, or else a description of its last event. */
+function fallbackExplanation(
+  state: AppState,
+  explains: StopExplanation,
+  words: Words,
+): readonly string[] {
+  const { moment, span } = state;
+  const { facts } = moment.world.event;
+  const { episode } = currentEpisode(state);
+  const rules: Readonly<Partial<Record<string, string>>> = words.headline.stopNotes.rules;
+  const topic =
+    explains === 'result' && episode.phase === 'open'
+      ? episode.opening
+      : mainChangeOf(span?.changes ?? [])?.fact;
+  const rule = topic && rules[topic.kind];
+  if (rule !== undefined && moment.deviations.lines.length === 0) return [rule];
+  const { title, why } = headlineForMoment(moment, words, facts);
+  // The explanation can refer to the title's subject as "it".
+  return why ? [title, why] : [headlineForMoment(moment, words, []).title];
 }
 
 function formatNote(
@@ -50,6 +84,14 @@ function formatNote(
   { facts, headline: { stopNotes } }: Words,
 ): readonly string[] {
   switch (note.kind) {
+    case 'action':
+      return [formatFactHeadline(facts, note.fact).title];
+    case 'requests':
+      return [
+        stopNotes.requests(facts.grammar.list(note.commands.map((one) => commandInSentence(one)))),
+      ];
+    case 'timeouts':
+      return [stopNotes.timeouts(note.node, note.from, note.to)];
     case 'voters':
       return [stopNotes.voters(note.leader, facts.grammar.list(note.servers), isCorrectRaft)];
     case 'copies':

@@ -29,6 +29,7 @@ import {
   numberStops,
   pickEvenly,
 } from '../../../teaching/story/scenario-outline.js';
+import { canShareStop } from '../../../teaching/story/stop-notes.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
 
 /** A run with random faults can have thousands of outcomes. The draft leaves room for the lecturer's own stops. */
@@ -134,11 +135,12 @@ class StopDraft {
     const previous = findLatestAction(moment)?.repeats.find(
       ({ event }) => event === this.#latestStopEvent,
     );
-    if (previous !== undefined && ageOf(previous, moment) <= QUICK_REPEAT_MS)
-      this.#stops.delete(previous.event);
+    const isQuickRepeat = previous !== undefined && ageOf(previous, moment) <= QUICK_REPEAT_MS;
+    if (isQuickRepeat && canShareStop(previous.fact)) this.#stops.delete(previous.event);
     const last = this.#stops.get(this.#latestStopEvent);
-    if (last === undefined || !haveSameCommand(last.moment, moment)) this.addStop(moment, 'result');
-    // The same action would get the same title. Its event tells what is different, if anything is.
+    if (last === undefined || !(isQuickRepeat || haveSameCommand(last.moment, moment)))
+      this.addStop(moment, 'result');
+    // A repeated action could get the same title. Its event shows what is different, if anything is.
     else if (factsAsJson(last.moment) !== factsAsJson(moment)) this.addStop(moment, 'event');
   }
 

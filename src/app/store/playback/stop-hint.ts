@@ -2,6 +2,7 @@ import { betweenStopsWords } from '../../../i18n/catalogs/between-stops.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
+import type { Headline } from '../../../i18n/phrases.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
 import { nextStop } from './scenario-stops.js';
@@ -20,4 +21,19 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
 export function nextStopHint(state: AppState, { language }: Words): string | null {
   const stop = nextStop(state);
   return stop === null || stop.explains ? null : hintBeforeStop(stop, language);
+}
+
+/**
+ * Returns the last stop's typed text while the run plays on to a generated stop, or else null. The run's own headline
+ * would bring back the text that the author has replaced.
+ */
+export function textAfterEditedStop(state: AppState, { language }: Words): Headline | null {
+  const { playing, isAtStop, lastStop } = state;
+  if (!playing || isAtStop || lastStop === null || lastStop.place === 'start') return null;
+  const { title, why } = lastStop;
+  if ((title ?? why) === undefined || !nextStop(state)?.explains) return null;
+  return {
+    title: localizeText(title ?? betweenStopsWords[language].unnamed, language),
+    why: localizeText(why ?? '', language),
+  };
 }
