@@ -23,13 +23,18 @@ test('A typed headline shows at once, and survives a reload, presenting and a se
   await page.reload();
   await expect(headlineField(page)).toHaveValue(QUESTION);
   await expect(stops.nth(2)).toContainText('leads');
+  await expect(stops.nth(2)).toHaveAccessibleName(/Who leads next/);
+  await expect(page.locator('.plan-item')).toContainText(plan.stopCount((await stops.count()) - 2));
 
   await button(page, plan.start).click();
   await expect(app.headlineRegion).toContainText(QUESTION);
   await page.reload();
   await expect(app.headlineRegion).toContainText(QUESTION);
   await page.keyboard.press('PageDown');
+  await expect(app.headlineRegion).toContainText('leads term 1');
   await button(page, words.page.top.exit).click();
+  await expect(stops.nth(3)).toHaveAttribute('aria-current', 'true');
+  await stops.nth(2).click();
   await expect(headlineField(page)).toHaveValue(QUESTION);
 
   const second = await page.context().newPage();
@@ -39,6 +44,25 @@ test('A typed headline shows at once, and survives a reload, presenting and a se
   await expect(headlineField(second)).toHaveValue(QUESTION);
   await headlineField(second).fill('Why?');
   await expect(headlineField(page)).toHaveValue('Why?');
+});
+
+test('The keyboard presents from the start, and Escape returns to the stop that was shown', async ({
+  app,
+  page,
+}) => {
+  const stops = await planCrashOfLeader(app);
+  await stops.nth(1).click();
+  const firstHeadline = await headlineField(page).inputValue();
+  await stops.nth(3).click();
+  await headlineField(page).focus();
+  for (let i = 0; i < 5; i++) await page.keyboard.press('Shift+Tab');
+  await expect(button(page, plan.start)).toBeFocused();
+  await button(page, plan.startAtBeginning).press('Enter');
+  await expect(page).toHaveURL(/#class=/);
+  await page.keyboard.press('PageDown');
+  await expect(app.headline).toHaveText(firstHeadline);
+  await page.keyboard.press('Escape');
+  await expect(stops.nth(1)).toHaveAttribute('aria-current', 'true');
 });
 
 test('The keyboard selects, deletes, restores and adds stops', async ({ app, page }) => {

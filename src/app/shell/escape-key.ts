@@ -1,3 +1,4 @@
+import { STARTED_FROM_PLAN } from '../features/presenter/plan-drafts.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
@@ -5,7 +6,10 @@ import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
 import { isOnLectureDetour } from '../store/modes/lecture-item.js';
 
-/** The modes that Escape exits in presenter mode. Some clickers send Escape, and it must never end the lecture. */
+/**
+ * The modes that Escape exits in presenter mode. Some clickers send Escape, so it ends a lecture only if that leads back
+ * to the plan, which keeps the lecturer's place.
+ */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
   'sheet',
   'tool',
@@ -38,6 +42,8 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.setPanelExpanded(false);
   } else if (mayExit && canExitPageMode(state)) {
     exitPageMode(raftarium);
+  } else if (raftarium.drafts.read(STARTED_FROM_PLAN) === true) {
+    raftarium.setPresenting(false);
   }
 }
 

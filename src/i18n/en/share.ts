@@ -10,6 +10,7 @@ export const enShare = {
   },
   link: 'Link to this run',
   copy: 'Copy link',
+  addToClass: 'Add to my class',
   localLink: {
     warning: 'This link opens only on this computer.',
     advice:

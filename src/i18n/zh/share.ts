@@ -4,6 +4,7 @@ export const zhShare: ShareWords = {
   tabs: { link: '链接', picture: '图片', clip: '动画', pdf: 'PDF', embed: '嵌入', file: '文件' },
   link: '这次运行的链接',
   copy: '复制链接',
+  addToClass: '加入备课',
   localLink: {
     warning: '这个链接只能在这台电脑上打开。',
     advice:

@@ -11,10 +11,13 @@ import {
   renameItem,
   restoreText,
   saveStop,
-  undoRemoval,
+  openPlan,
+  startAtStop,
 } from '../../../src/app/features/class-plan/plan-actions.js';
 import { itemOfEntry } from '../../../src/app/features/class-plan/plan-storage.js';
+import { redoAddition, undoPlanChange } from '../../../src/app/features/class-plan/plan-undo.js';
 import { withTypedText } from '../../../src/app/features/class-plan/stop-editing.js';
+import { ADDS_CURRENT_RUN } from '../../../src/app/features/presenter/plan-drafts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { loadLanguage } from '../../../src/i18n/languages.js';
@@ -84,8 +87,8 @@ it('undoes the removal of an item and of a stop, and keeps text typed in between
   deleteStop(plan, 1);
   type(plan, 1, 'Later');
   await plan.remove(plan.state.selected!);
-  await undoRemoval(plan);
-  await undoRemoval(plan);
+  await undoPlanChange(plan);
+  await undoPlanChange(plan);
   expect([timesOf(plan), stopsOf(plan)[2]?.title]).toEqual([times, 'Later']);
 });
 
@@ -105,7 +108,7 @@ it('copies a built-in scenario, whose text can be restored after a reload', asyn
   const reloaded = await openTab();
   restoreText(reloaded, stopsOf(reloaded)[1]!);
   expect(stopsOf(reloaded)[1]?.title).toEqual(original);
-  await undoRemoval(reloaded);
+  await undoPlanChange(reloaded);
   expect(stopsOf(reloaded)[1]?.title).toBe('Wer?');
 });
 
@@ -134,7 +137,7 @@ it('keeps the text before the change when a continued run is put back', async ()
       .filter(Boolean),
   ).toEqual(['Before']);
   expect(stopsOf(plan).length).toBeGreaterThan(3);
-  await undoRemoval(plan);
+  await undoPlanChange(plan);
   expect(stopsOf(plan).at(-1)?.title).toBe('After');
 });
 
@@ -168,4 +171,63 @@ it('takes over the plan that an earlier release kept in this tab, once', async (
   await plan.remove(plan.state.entries[1]!);
   await plan.load();
   expect(names()).toEqual(['lesson/leader']);
+});
+
+it('adds the current run once when Share asks for it', async () => {
+  const plan = await openTab();
+  plan.page.drafts.write(ADDS_CURRENT_RUN, true);
+  await openPlan(plan);
+  await openPlan(plan);
+  expect(plan.state.entries).toHaveLength(1);
+});
+
+it('starts a run at a stop, and brings all earlier stops back with one Undo', async () => {
+  const plan = await planRun();
+  const times = timesOf(plan);
+  startAtStop(plan, 3);
+  expect(timesOf(await openTab())).toEqual(times.slice(3));
+  await undoPlanChange(plan);
+  expect(timesOf(await openTab())).toEqual(times);
+});
+
+it('undoes and redoes an added item, but keeps it once it is edited', async () => {
+  const plan = await planRun();
+  await undoPlanChange(plan);
+  expect(plan.state.entries).toEqual([]);
+  await redoAddition(plan);
+  type(plan, 1, 'Who?');
+  await undoPlanChange(plan);
+  expect([plan.state.notice, stopsOf(plan)[1]?.title]).toEqual(['editsKept', 'Who?']);
+});
+
+it('adds a stop without an explanation, and undoes that unless it has typed text', async () => {
+  const plan = await planRun();
+  const times = timesOf(plan);
+  plan.state.scratch?.seekBy(5);
+  addStopAtPlayhead(plan);
+  await undoPlanChange(plan);
+  expect(timesOf(plan)).toEqual(times);
+  await redoAddition(plan);
+  type(plan, 1, 'Who?');
+  await undoPlanChange(plan);
+  expect(stopsOf(plan)[1]).toMatchObject({ title: 'Who?', why: '' });
+});
+
+it.each(['lesson/leader', 'comparison/pre-vote'])('renames %s', async (name) => {
+  const plan = await openTab();
+  await plan.add([name]);
+  const item = itemOfEntry(plan.state.selected!);
+  renameItem(plan, 'A/B, 甲');
+  expect(itemOfEntry((await openTab()).state.selected!)).toEqual({ ...item, title: 'A/B, 甲' });
+});
+
+it('names runs after their outcome, and numbers equal titles', async () => {
+  const plan = await openTab();
+  plan.page.seekBy(500);
+  await addCurrentRun(plan);
+  await addCurrentRun(plan);
+  expect(plan.state.entries.map((entry) => itemOfEntry(entry).title)).toEqual([
+    'Election',
+    'Election (2)',
+  ]);
 });

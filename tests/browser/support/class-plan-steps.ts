@@ -10,8 +10,7 @@ export async function planCrashOfLeader(app: RaftariumPage): Promise<Locator> {
   await app.advance(500);
   await app.action('crashLeader').click();
   await app.advance(1000);
-  const { sheets } = words.page;
-  for (const name of [sheets.lessons, sheets.class, words.presenter.plan.addRun])
+  for (const name of [words.page.share.title, words.share.addToClass])
     await app.page.getByRole('button', { name, exact: true }).click();
   const stops = app.page.locator('.plan-strip button');
   await stops.first().waitFor();

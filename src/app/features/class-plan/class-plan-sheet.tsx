@@ -9,8 +9,9 @@ import { ClassPlan } from './class-plan.js';
 import { ItemEditor } from './item-editor.js';
 import { ItemHeader } from './item-header.js';
 import { ItemList } from './item-list.js';
-import { undoRemoval } from './plan-actions.js';
+import { openPlan } from './plan-actions.js';
 import { PlanToolbar } from './plan-toolbar.js';
+import { redoAddition, undoPlanChange } from './plan-undo.js';
 import './class-plan.css';
 
 /** The pause in typing, in ms, after which the links are updated. */
@@ -34,7 +35,7 @@ export function ClassPlanSheet(): Markup {
   const element = useRef<HTMLDivElement>(null);
   useOnSaveInOtherTab(() => void plan.load());
   useEffect(() => {
-    void plan.load();
+    void openPlan(plan);
     return listenForUndoKey(plan, element.current?.ownerDocument ?? document);
   }, [plan]);
   useEffect(() => {
@@ -44,8 +45,8 @@ export function ClassPlanSheet(): Markup {
   }, [plan, entries]);
   return (
     <div className="class-plan" ref={element}>
-      <PlanToolbar plan={plan} />
       <ItemList plan={plan} />
+      <PlanToolbar plan={plan} />
       {selected && <ItemHeader plan={plan} entry={selected} />}
       {scratch === null ? (
         <p className="plan-placeholder muted">{selected ? words.opening : words.intro}</p>
@@ -56,14 +57,13 @@ export function ClassPlanSheet(): Markup {
   );
 }
 
-/** Handles Ctrl+Z and ⌘Z outside text fields. Returns a function that removes the listener. */
+/** Handles Ctrl+Z and ⌘Z outside text fields; with Shift, they redo. Returns a function that removes the listener. */
 function listenForUndoKey(plan: ClassPlan, page: Document): () => void {
   function onKeyDown(event: KeyboardEvent): void {
-    const isUndo =
-      (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'z';
+    const isUndo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z';
     if (!isUndo || page.activeElement?.matches(':read-write') === true) return;
     event.preventDefault();
-    void undoRemoval(plan);
+    void (event.shiftKey ? redoAddition(plan) : undoPlanChange(plan));
   }
   page.addEventListener('keydown', onKeyDown);
   return () => page.removeEventListener('keydown', onKeyDown);

@@ -9,6 +9,7 @@ import type { PresenterWords } from '../../../i18n/en/presenter.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { textDraftKey, type DraftKey } from '../../store/state/drafts.js';
 import type { Raftarium } from '../../store/store.js';
+import { LEFT_CLASS_AT } from '../presenter/plan-drafts.js';
 import { findPlaylistItem, playlistItemName } from '../presenter/playlist.js';
 import { itemOfEntry, loadPlanEntries, savePlanEntries, type PlanEntry } from './plan-storage.js';
 import { editableStopsOf, openPlanEntry, unpackedDocumentOf } from './open-entry.js';
@@ -27,17 +28,22 @@ const PLAN_OF_TAB: DraftKey<readonly string[]> = {
 
 type PlanNotice = keyof PresenterWords['plan']['notices'];
 
-/** Something that Undo puts back. Undo only ever adds to the plan, so it cannot lose text that was typed since. */
-type Removal =
-  | { readonly entry: PlanEntry; readonly index: number }
-  | { readonly id: string; readonly stop: StoryStop };
+/** Neighbouring items of the plan, or stops of the item with this ID. */
+export type PlanPart =
+  | { readonly entries: readonly PlanEntry[]; readonly index: number }
+  | { readonly id: string; readonly stops: readonly StoryStop[] };
+
+/** A part that was removed or added. Undo reverses only that, so text that was typed since stays. */
+type PlanChange = PlanPart & { readonly isAddition?: true };
 
 interface PlanState {
   readonly entries: readonly PlanEntry[];
   readonly selected: PlanEntry | undefined;
   /** The store that has the selected item open; null while it loads. */
   readonly scratch: Raftarium | null;
-  readonly removals: readonly Removal[];
+  readonly changes: readonly PlanChange[];
+  /** The additions that Undo has taken out, and that Redo puts back. */
+  readonly undone: readonly PlanPart[];
   readonly notice: PlanNotice | null;
   /** The IDs of the entries whose edits do not fit into a link. */
   readonly oversized: readonly string[];
@@ -51,7 +57,8 @@ export class ClassPlan {
     entries: [],
     selected: undefined,
     scratch: null,
-    removals: [],
+    changes: [],
+    undone: [],
     notice: null,
     oversized: [],
   }));
@@ -72,7 +79,7 @@ export class ClassPlan {
     return this.page.drafts.read(SELECTED_STOP) ?? 0;
   }
 
-  /** Reads the stored plan, and reopens the selected item if another tab has edited it. */
+  /** Reads the stored plan, and reopens the selected item if another tab has edited it. After a class, selects its last shown stop. */
   async load(): Promise<void> {
     this.#adoptPlanOfTab();
     const entries = this.#latestEntries();
@@ -80,7 +87,11 @@ export class ClassPlan {
     const selected =
       entries.find(({ id }) => id === this.page.drafts.read(SELECTED_ITEM)) ?? entries[0];
     this.store.setState({ entries, selected });
-    if (selected?.id !== before?.id || selected?.revision !== before?.revision)
+    const left = this.page.drafts.read(LEFT_CLASS_AT);
+    if (left !== undefined) {
+      this.page.drafts.write(LEFT_CLASS_AT, undefined);
+      await this.select((entries[left.item] ?? selected)?.id, left.stop);
+    } else if (selected?.id !== before?.id || selected?.revision !== before?.revision)
       await this.select(selected?.id, this.stopIndex);
   }
 
@@ -106,10 +117,9 @@ export class ClassPlan {
 
   /** Appends items, and selects the first of them. */
   add(names: readonly string[]): Promise<void> {
-    return this.insert(
-      names.map((name) => ({ id: randomId(), name })),
-      Infinity,
-    );
+    const entries = names.map((name) => ({ id: randomId(), name }));
+    this.notify(null, { entries, index: Infinity, isAddition: true });
+    return this.insert(entries, Infinity);
   }
 
   insert(added: readonly PlanEntry[], index: number): Promise<void> {
@@ -119,13 +129,18 @@ export class ClassPlan {
   }
 
   move(entry: PlanEntry, to: number): void {
-    this.#save(this.#entriesWithout(entry).toSpliced(to, 0, entry));
+    this.#save(this.#entriesWithout([entry]).toSpliced(to, 0, entry));
   }
 
   remove(entry: PlanEntry): Promise<void> {
     const index = this.state.entries.findIndex(({ id }) => id === entry.id);
-    const rest = this.#entriesWithout(entry);
-    this.notify('itemRemoved', { entry, index });
+    this.notify('itemRemoved', { entries: [entry], index });
+    return this.takeOut([entry], index);
+  }
+
+  /** Removes items without recording that for Undo, and selects the item at an index. */
+  takeOut(entries: readonly PlanEntry[], index: number): Promise<void> {
+    const rest = this.#entriesWithout(entries);
     this.#save(rest);
     return this.select((rest[index] ?? rest.at(-1))?.id);
   }
@@ -134,9 +149,9 @@ export class ClassPlan {
     this.#save(this.#latestEntries().map((one) => (one.id === entry.id ? entry : one)));
   }
 
-  /** Shows a notice, and records what Undo can put back. */
-  notify(notice: PlanNotice | null, ...removed: readonly Removal[]): void {
-    this.store.setState(({ removals }) => ({ notice, removals: [...removals, ...removed] }));
+  /** Shows a notice, and records what Undo can reverse. */
+  notify(notice: PlanNotice | null, ...latest: readonly PlanChange[]): void {
+    this.store.setState(({ changes }) => ({ notice, changes: [...changes, ...latest] }));
   }
 
   /** Compresses the edited scenarios into their items' names. Returns false if one of them is too long. */
@@ -173,8 +188,8 @@ export class ClassPlan {
     return this.#isSaved ? loadPlanEntries() : this.state.entries;
   }
 
-  #entriesWithout(entry: PlanEntry): readonly PlanEntry[] {
-    return this.#latestEntries().filter(({ id }) => id !== entry.id);
+  #entriesWithout(entries: readonly PlanEntry[]): readonly PlanEntry[] {
+    return this.#latestEntries().filter(({ id }) => entries.every((entry) => entry.id !== id));
   }
 
   #save(entries: readonly PlanEntry[]): void {

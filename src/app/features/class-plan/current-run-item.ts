@@ -1,3 +1,5 @@
+import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
+import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
@@ -7,18 +9,31 @@ import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { findPlaylistItem, MAX_TITLE_LENGTH, type PlaylistItem } from '../presenter/playlist.js';
 
-const ACTIONS_IN_TITLE = 3;
+const ACTIONS_IN_TITLE = 2;
+
+/** The outcomes after which a run can be named, the most remarkable first. */
+const TOPICS: readonly RunOutcome['kind'][] = [
+  'lost-write',
+  'log-repair',
+  'stuck-write',
+  'split-election',
+  'lost-election',
+  'step-down',
+  'won-election',
+  'committed-write',
+];
 
 /** Returns the open run as an item that plays from its start, or the reason why a class cannot contain it. */
 export async function itemOfCurrentRun(
   page: Raftarium,
+  takenTitles: readonly string[] = [],
 ): Promise<PlaylistItem | 'notSimulated' | 'runTooLong'> {
   const { liveSource, runDescription, branch } = page.store.getState();
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
   const scenario = findPlaylistItem(`scenario/${runDescription?.name}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const document = toRunDocument(page);
-  const title = defaultTitleOf(page).slice(0, MAX_TITLE_LENGTH);
+  const title = distinctTitle(defaultTitleOf(page), takenTitles);
   const start = runDescription?.outline?.stops[0];
   const time = start?.at ?? 0;
   const events =
@@ -30,7 +45,14 @@ export async function itemOfCurrentRun(
   return text === null ? 'runTooLong' : { kind: 'run', title, text };
 }
 
-/** Returns the run's own title, or else names its last few actions. */
+/** Shortens a title to the limit, and numbers it if it is taken. */
+function distinctTitle(title: string, taken: readonly string[], number = 1): string {
+  const suffix = number === 1 ? '' : ` (${number})`;
+  const numbered = title.slice(0, MAX_TITLE_LENGTH - suffix.length) + suffix;
+  return taken.includes(numbered) ? distinctTitle(title, taken, number + 1) : numbered;
+}
+
+/** Returns the run's own title, or else names its last actions and the main outcome since them. */
 function defaultTitleOf({ store }: Raftarium): string {
   const {
     runDescription,
@@ -38,13 +60,14 @@ function defaultTitleOf({ store }: Raftarium): string {
     preferences: { language },
   } = store.getState();
   const { commandLabels } = loadedWords(language);
-  const { separator, untitled } = presenterWords[language].plan;
-  const labels = new Set(
-    branch.actions.map(({ timed }) => commandLabel(commandLabels, timed.command)),
-  );
-  return (
-    localizeText(runDescription?.title ?? '', language) ||
-    [...labels].slice(-ACTIONS_IN_TITLE).join(separator) ||
-    untitled
-  );
+  const { separator, untitled, topics, runTitle } = presenterWords[language].plan;
+  const latest = branch.actions.slice(-ACTIONS_IN_TITLE);
+  const labels = new Set(latest.map(({ timed }) => commandLabel(commandLabels, timed.command)));
+  const actions = [...labels].join(separator);
+  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
+  const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
+  const ownTitle = localizeText(runDescription?.title ?? '', language);
+  if (ownTitle !== '') return ownTitle;
+  if (topic === undefined) return actions || untitled;
+  return actions === '' ? topics[topic] : runTitle(topics[topic], actions);
 }

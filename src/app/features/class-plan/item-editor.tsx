@@ -88,6 +88,15 @@ function StopEditor({ plan }: { readonly plan: ClassPlan }): Markup {
   }
   return (
     <>
+      <StopStrip plan={plan} />
+      <div className="plan-fields stack scrolling" ref={fields}>
+        {stop === null ? (
+          <p className="muted">{words.betweenStops}</p>
+        ) : (
+          <StopFields plan={plan} stop={stop} />
+        )}
+      </div>
+      {/* The timeline has a button for each stop, so it comes last in the tab order. */}
       <div className="plan-steps row">
         <button
           type="button"
@@ -113,14 +122,6 @@ function StopEditor({ plan }: { readonly plan: ClassPlan }): Markup {
         <div className="plan-timeline">
           <Timeline {...timelineItems} onPress={(item) => goToStoryItem(scratch, item)} />
         </div>
-      </div>
-      <StopStrip plan={plan} />
-      <div className="plan-fields stack scrolling" ref={fields}>
-        {stop === null ? (
-          <p className="muted">{words.betweenStops}</p>
-        ) : (
-          <StopFields plan={plan} stop={stop} />
-        )}
       </div>
     </>
   );

@@ -38,11 +38,7 @@ export function ItemHeader({
   ] as const;
   return (
     <div className="plan-title row">
-      {'kind' in item || 'scenario' in item ? (
-        <input aria-label={ownItem.title} readOnly={scratch === null} {...field} />
-      ) : (
-        <p>{title}</p>
-      )}
+      <input aria-label={ownItem.title} readOnly={scratch === null} {...field} />
       {hasStops && (
         <button type="button" onClick={() => void continueRun(plan)}>
           {words.openAsRun}

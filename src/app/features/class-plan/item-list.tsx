@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react';
-import { useId } from 'react';
+import { use, useId } from 'react';
 import { useStore } from 'zustand';
 import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
@@ -13,6 +13,8 @@ import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../../ui/menu.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
+import { countLessonSteps } from '../lesson/step-lookup.js';
+import { loadCourseLessons } from '../lesson/syllabus.js';
 import { ALL_PLAYLIST_ITEMS, playlistItemName, type PlaylistItem } from '../presenter/playlist.js';
 import { usePlaylistTitleLookup } from '../presenter/use-playlist-titles.js';
 import { useScenarioWords } from '../scenarios/words.js';
@@ -20,7 +22,8 @@ import { AddLinkForm } from './add-link-form.js';
 import type { ClassPlan } from './class-plan.js';
 import { addCurrentRun, continuedEntryOf, putRunBack } from './plan-actions.js';
 import { classLinkOf } from './plan-links-menu.js';
-import { itemOfEntry } from './plan-storage.js';
+import { itemOfEntry, type PlanEntry } from './plan-storage.js';
+import { useStopCounts } from './use-stop-counts.js';
 
 const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_PLAYLIST_ITEMS.map(playlistItemName));
 
@@ -38,6 +41,16 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
   const continued = continuedEntryOf(plan.page, entries);
   const openItems = useAppState(({ lecture }) => lecture?.items) ?? [];
   const missing = openItems.filter((name) => entries.every((entry) => entry.name !== name));
+  const course = use(loadCourseLessons());
+  const stopCountOf = useStopCounts(plan);
+  function captionOf(entry: PlanEntry): string {
+    const item = itemOfEntry(entry);
+    const kind = words.kinds[kindOf(item)];
+    const lesson = 'lesson' in item ? course[LESSON_NAMES.indexOf(item.lesson)]?.lesson : undefined;
+    if (lesson !== undefined) return `${kind} · ${words.stepCount(countLessonSteps(lesson))}`;
+    const count = stopCountOf(entry) ?? 0;
+    return count === 0 ? kind : `${kind} · ${words.stopCount(count)}`;
+  }
   const plus = <Plus size={16} aria-hidden="true" />;
   return (
     <div className="plan-items stack scrolling">
@@ -53,7 +66,7 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
               <b>
                 {i + 1}. {titleOf(itemOfEntry(entry))}
               </b>{' '}
-              <span className="caption">{words.kinds[kindOf(itemOfEntry(entry))]}</span>
+              <span className="caption">{captionOf(entry)}</span>
             </button>
           </li>
         ))}

@@ -8,6 +8,7 @@ import { textDraftKey } from '../../store/state/drafts.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { openLectureFromHash } from '../presenter/lecture-runner.js';
+import { ADDS_CURRENT_RUN } from '../presenter/plan-drafts.js';
 import { formatPlaylistHash, playlistItemName } from '../presenter/playlist.js';
 import { returnToPlanAfterPresenting } from '../presenter/return-to-plan.js';
 import { documentWithStops } from '../scenarios/document-with-stops.js';
@@ -17,11 +18,11 @@ import { itemOfEntry, type PlanEntry } from './plan-storage.js';
 import { editableStopsOf, openPlanEntry } from './open-entry.js';
 import {
   canonicalJson,
-  hasTypedText,
+  countNumberedStops,
   indexOfStop,
   lastSharedPoint,
   mergeStops,
-  withoutStop,
+  withoutStops,
   withRestoredText,
   withStop,
 } from './stop-editing.js';
@@ -29,7 +30,7 @@ import {
 /** The ID of the entry that was last opened as a run, and that run's origin. */
 const CONTINUED_ITEM = textDraftKey('playlist.continued');
 
-const stopsOf = (page: Raftarium | null): readonly StoryStop[] =>
+export const stopsOf = (page: Raftarium | null): readonly StoryStop[] =>
   page === null ? [] : editableStopsOf(page.store.getState());
 
 /** Returns whether a stop comes later than a scenario file allows, so that the saved item could not be reopened. */
@@ -39,7 +40,10 @@ const isTooLate = (stops: readonly StoryStop[]): boolean =>
 function runTitleOf({ page }: ClassPlan, entry: PlanEntry): string {
   const item = itemOfEntry(entry);
   if ('scenario' in item)
-    return scenarioTitle(item.scenario, scenarioWords[page.store.getState().preferences.language]);
+    return (
+      item.title ??
+      scenarioTitle(item.scenario, scenarioWords[page.store.getState().preferences.language])
+    );
   return 'kind' in item ? item.title : '';
 }
 
@@ -67,7 +71,7 @@ function saveRun(
 }
 
 /** Gives the selected run these stops, and selects the one at an index. */
-function setStops(
+export function setStops(
   plan: ClassPlan,
   stops: readonly StoryStop[],
   index: number,
@@ -81,61 +85,54 @@ function setStops(
   scratch.goToStop(stop);
 }
 
-/** Adds a stop to the selected run, or replaces the stop at the same moment. Returns false if there is no room. */
-export function saveStop(plan: ClassPlan, stop: StoryStop): boolean {
-  const stops = withStop(stopsOf(plan.state.scratch), stop);
-  const fits = stops.filter(({ place }) => place === 'between').length <= MAX_STOPS;
+/** Adds stops to the selected run, in place of any at the same moments. Returns false if there is no room. */
+export function saveStop(plan: ClassPlan, stop: StoryStop, ...more: readonly StoryStop[]): boolean {
+  const stops = [stop, ...more].reduce(withStop, stopsOf(plan.state.scratch));
+  const fits = countNumberedStops(stops) <= MAX_STOPS;
   plan.notify(fits ? null : 'tooManyStops');
   if (fits) setStops(plan, stops, indexOfStop(stops, stop));
-  return fits;
+  return fits && !isTooLate(stops);
 }
 
+/** Adds a stop without an explanation, because the generated one may not suit the headline that the lecturer types. */
 export function addStopAtPlayhead(plan: ClassPlan): void {
-  if (plan.state.scratch === null) return;
-  const { time, moment } = plan.state.scratch.playhead();
+  const { selected, scratch } = plan.state;
+  if (selected === undefined || scratch === null) return;
+  const { time, moment } = scratch.playhead();
   const point = { at: Math.floor(time), events: moment.world.events };
-  const stops = stopsOf(plan.state.scratch);
-  saveStop(
-    plan,
-    stops[indexOfStop(stops, point)] ?? {
-      ...point,
-      kind: 'stop',
-      place: 'between',
-      number: 0,
-      explains: 'event',
-    },
-  );
+  const existing = stopsOf(scratch)[indexOfStop(stopsOf(scratch), point)];
+  if (existing !== undefined) return scratch.goToStop(existing);
+  const stop: StoryStop = {
+    ...point,
+    kind: 'stop',
+    place: 'between',
+    number: 0,
+    explains: 'event',
+    why: '',
+  };
+  if (saveStop(plan, stop))
+    plan.notify(plan.state.notice, { id: selected.id, stops: [stop], isAddition: true });
 }
 
-export function deleteStop(plan: ClassPlan, index: number): void {
+function deleteStops(plan: ClassPlan, index: number, count: number): void {
   const { selected, scratch } = plan.state;
-  const [stop, rest] = [stopsOf(scratch)[index], withoutStop(stopsOf(scratch), index)];
-  if (selected === undefined || stop === undefined) return;
+  const stops = stopsOf(scratch).slice(index, index + count);
+  const rest = withoutStops(stopsOf(scratch), index, count);
+  if (selected === undefined || stops.length === 0) return;
   if (rest === null) return plan.notify('lastStop');
-  plan.notify('stopDeleted', { id: selected.id, stop });
+  plan.notify(count === 1 ? 'stopDeleted' : 'runTrimmed', { id: selected.id, stops });
   setStops(plan, rest, index);
 }
 
+export const deleteStop = (plan: ClassPlan, index: number): void => deleteStops(plan, index, 1);
+
+/** Deletes all stops before the one at an index. */
+export const startAtStop = (plan: ClassPlan, index: number): void => deleteStops(plan, 0, index);
+
 /** Replaces the typed text of a stop with its original text. Undo brings the typed text back. */
 export function restoreText(plan: ClassPlan, stop: StoryStop): void {
-  if (plan.state.selected) plan.notify(null, { id: plan.state.selected.id, stop });
+  if (plan.state.selected) plan.notify(null, { id: plan.state.selected.id, stops: [stop] });
   saveStop(plan, withRestoredText(stop));
-}
-
-/** Puts back the stop or item that was removed last. */
-export async function undoRemoval(plan: ClassPlan): Promise<void> {
-  const { removals, selected, scratch } = plan.state;
-  const removal = removals.at(-1);
-  if (removal === undefined) return;
-  plan.store.setState({ removals: removals.slice(0, -1) });
-  if ('entry' in removal) return plan.insert([removal.entry], removal.index);
-  if (!plan.state.entries.some(({ id }) => id === removal.id)) return;
-  if (removal.id !== selected?.id || scratch === null) await plan.select(removal.id);
-  if (plan.state.selected?.id !== removal.id) return;
-  const stops = stopsOf(plan.state.scratch);
-  const newer = stops[indexOfStop(stops, removal.stop)];
-  if (!saveStop(plan, newer && hasTypedText(newer) ? newer : removal.stop))
-    plan.store.setState({ removals });
 }
 
 /** Renames the selected item, unless the title is empty. */
@@ -145,12 +142,22 @@ export function renameItem(plan: ClassPlan, typed: string): void {
   if (selected === undefined || scratch === null || title === '') return;
   const [item, stops] = [itemOfEntry(selected), stopsOf(scratch)];
   if (stops.length > 0) setStops(plan, stops, plan.stopIndex, title);
-  else if ('kind' in item)
-    plan.replace({ ...selected, name: playlistItemName({ ...item, title }) });
+  else plan.replace({ ...selected, name: playlistItemName({ ...item, title }) });
+}
+
+/** Loads the plan, and adds the current run if Share has asked for that. */
+export async function openPlan(plan: ClassPlan): Promise<void> {
+  const addsRun = plan.page.drafts.read(ADDS_CURRENT_RUN) === true;
+  plan.page.drafts.write(ADDS_CURRENT_RUN, undefined);
+  await plan.load();
+  if (addsRun) await addCurrentRun(plan);
 }
 
 export async function addCurrentRun(plan: ClassPlan): Promise<void> {
-  const item = await itemOfCurrentRun(plan.page);
+  const item = await itemOfCurrentRun(
+    plan.page,
+    plan.state.entries.map((entry) => runTitleOf(plan, entry)),
+  );
   if (typeof item === 'string') return plan.notify(item);
   plan.page.drafts.write(CONTINUED_ITEM, undefined);
   await plan.add([playlistItemName(item)]);
@@ -193,13 +200,14 @@ export async function putRunBack(plan: ClassPlan, entry: PlanEntry): Promise<voi
   const edited = stopsOf(before).map((stop) => (stop.place === 'start' ? { ...stop, why } : stop));
   const stops = mergeStops(edited, stopsOf(after), change);
   if (stops.length > MAX_STOPS) return plan.notify('tooManyStops');
-  // Stops that were deleted earlier belong to the earlier version.
+  // Stops that were added or deleted earlier belong to the earlier version.
   const id = randomId();
-  plan.store.setState(({ removals }) => ({
-    removals: removals.map((one) => ('id' in one && one.id === entry.id ? { ...one, id } : one)),
+  plan.store.setState(({ changes, undone }) => ({
+    changes: changes.map((one) => ('id' in one && one.id === entry.id ? { ...one, id } : one)),
+    undone: undone.filter((one) => !('id' in one) || one.id !== entry.id),
   }));
   plan.notify('stopsReplaced', {
-    entry: { ...entry, id },
+    entries: [{ ...entry, id }],
     index: plan.state.entries.findIndex((one) => one.id === entry.id),
   });
   plan.page.drafts.write(CONTINUED_ITEM, undefined);
@@ -229,4 +237,9 @@ export async function presentPlan(plan: ClassPlan): Promise<void> {
   const stop = stopsOf(page)[stopIndex];
   if (stop !== undefined) page.goToStop(stop);
   returnToPlanAfterPresenting(page);
+}
+
+export async function presentPlanFromStart(plan: ClassPlan): Promise<void> {
+  await plan.select(plan.state.entries[0]?.id);
+  await presentPlan(plan);
 }

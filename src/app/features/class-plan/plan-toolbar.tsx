@@ -1,4 +1,4 @@
-import { Presentation, Undo2 } from 'lucide-react';
+import { Presentation, Redo2, Undo2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { useLocalizedCatalog, useWords } from '../../ui/app-context.js';
@@ -7,16 +7,17 @@ import { PrintButton } from '../hand-out/print-button.js';
 import { usePlaylistTitleLookup } from '../presenter/use-playlist-titles.js';
 import type { ClassPlan } from './class-plan.js';
 import { handOutPartOf } from './open-entry.js';
-import { presentPlan, undoRemoval } from './plan-actions.js';
+import { presentPlan, presentPlanFromStart } from './plan-actions.js';
 import { PlanLinksMenu } from './plan-links-menu.js';
 import { itemOfEntry } from './plan-storage.js';
+import { redoAddition, undoPlanChange } from './plan-undo.js';
 
 /** The buttons for the whole class, and the latest notice. */
 export function PlanToolbar({ plan }: { readonly plan: ClassPlan }): Markup {
   const words = useLocalizedCatalog(presenterWords).plan;
-  const { undo } = useWords().playback;
+  const { undo, redo } = useWords().playback;
   const titleOf = usePlaylistTitleLookup();
-  const { entries, notice, removals, oversized } = useStore(plan.store);
+  const { entries, notice, changes, undone, oversized } = useStore(plan.store);
   const tooLong = entries.find(({ id }) => oversized.includes(id));
   const isReady = entries.length > 0 && tooLong === undefined;
   return (
@@ -26,12 +27,18 @@ export function PlanToolbar({ plan }: { readonly plan: ClassPlan }): Markup {
           ? words.itemTooLong(titleOf(itemOfEntry(tooLong)))
           : notice && words.notices[notice]}
       </p>
+      {/* Redo comes first, so that Undo stays under the pointer when Redo appears. */}
+      {undone.length > 0 && (
+        <button type="button" className="plain" onClick={() => void redoAddition(plan)}>
+          <Redo2 size="1.25em" aria-hidden="true" /> {redo}
+        </button>
+      )}
       <button
         type="button"
         className="plain"
-        disabled={removals.length === 0}
+        disabled={changes.length === 0}
         aria-keyshortcuts="Control+Z Meta+Z"
-        onClick={() => void undoRemoval(plan)}
+        onClick={() => void undoPlanChange(plan)}
       >
         <Undo2 size="1.25em" aria-hidden="true" /> {undo}
       </button>
@@ -39,6 +46,9 @@ export function PlanToolbar({ plan }: { readonly plan: ClassPlan }): Markup {
         parts={entries.map((entry) => handOutPartOf(entry, titleOf(itemOfEntry(entry))))}
       />
       {isReady && <PlanLinksMenu plan={plan} />}
+      <button type="button" disabled={!isReady} onClick={() => void presentPlanFromStart(plan)}>
+        {words.startAtBeginning}
+      </button>
       <button
         type="button"
         className="primary"

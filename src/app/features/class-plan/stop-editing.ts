@@ -36,9 +36,9 @@ export function withStop(stops: Stops, added: StoryStop): Stops {
   return arrange([...others, added]);
 }
 
-/** Removes a stop. Returns null if nothing but the start would be left. */
-export function withoutStop(stops: Stops, index: number): Stops | null {
-  const rest = stops.toSpliced(index, 1);
+/** Removes `count` stops from an index on. Returns null if nothing but the start would be left. */
+export function withoutStops(stops: Stops, index: number, count = 1): Stops | null {
+  const rest = stops.toSpliced(index, count);
   return rest.some(({ place }) => place !== 'start') ? arrange(rest) : null;
 }
 
@@ -54,6 +54,16 @@ export function withRestoredText({ title: _title, why: _why, ...stop }: StorySto
 
 export const hasTypedText = ({ title, why, original }: StoryStop): boolean =>
   JSON.stringify([title, why]) !== JSON.stringify([original?.title, original?.why]);
+
+/** Like `hasTypedText`, but an empty explanation, with which an added stop starts, does not count. */
+export const hasTypedWords = (stop: StoryStop): boolean =>
+  stop.why === ''
+    ? JSON.stringify(stop.title) !== JSON.stringify(stop.original?.title)
+    : hasTypedText(stop);
+
+/** Counts the stops that have a number. The start and the end have none. */
+export const countNumberedStops = (stops: Stops): number =>
+  stops.filter(({ place }) => place === 'between').length;
 
 /** Serializes an action so that the order of its fields does not matter. */
 const keyOf = (action: UserCommandAtEvent | undefined): string => canonicalJson(action ?? null);

@@ -10,7 +10,7 @@ import { CopyPictureButton } from '../hand-out/copy-picture-button.js';
 import { MAX_TITLE_LENGTH } from '../presenter/playlist.js';
 import { useLocalizedText, useRunTitle, useScenarioWords } from '../scenarios/words.js';
 import type { ClassPlan } from './class-plan.js';
-import { deleteStop, renameItem, restoreText, saveStop } from './plan-actions.js';
+import { deleteStop, renameItem, restoreText, saveStop, startAtStop } from './plan-actions.js';
 import { editableStopsOf } from './open-entry.js';
 import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-editing.js';
 import { stopLabelOf } from './stop-strip.js';
@@ -75,6 +75,14 @@ export function StopFields({
         </button>
         <button type="button" onClick={() => deleteStop(plan, index)}>
           {words.deleteStop}
+        </button>
+        <button
+          type="button"
+          title={words.startHereHint}
+          disabled={index === 0}
+          onClick={() => startAtStop(plan, index)}
+        >
+          {words.startHere}
         </button>
         <CopyPictureButton page={scratch} stop={stop} />
       </div>

@@ -8,7 +8,7 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import type { ClassPlan } from './class-plan.js';
 import { deleteStop } from './plan-actions.js';
 import { editableStopsOf } from './open-entry.js';
-import { indexOfStop, stopKeyOf } from './stop-editing.js';
+import { countNumberedStops, indexOfStop, stopKeyOf } from './stop-editing.js';
 import { useStopThumbnails } from './use-stop-thumbnails.js';
 
 /** Names a stop by the number that it has on the timeline and in class. */
@@ -17,9 +17,7 @@ export const stopLabelOf = (
   stops: readonly StoryStop[],
   words: PresenterWords['plan'],
 ): string =>
-  place === 'between'
-    ? words.stopOf(number, stops.filter((stop) => stop.place === place).length)
-    : words.places[place];
+  place === 'between' ? words.stopOf(number, countNumberedStops(stops)) : words.places[place];
 
 const Thumbnail = memo(function Thumbnail({ svg }: { readonly svg: string }): Markup {
   // The picture export has escaped all text in the SVG.
@@ -62,7 +60,9 @@ export function StopStrip({ plan }: { readonly plan: ClassPlan }): Markup {
         <button
           key={stopKeyOf(stop)}
           type="button"
-          aria-label={stopLabelOf(stop, stops, words)}
+          aria-label={[stopLabelOf(stop, stops, words), thumbnails[i]?.headline]
+            .filter(Boolean)
+            .join(words.separator)}
           aria-current={isAtStop && i === index}
           tabIndex={i === index ? 0 : -1}
           onKeyDown={onKeyDown}
@@ -74,7 +74,7 @@ export function StopStrip({ plan }: { readonly plan: ClassPlan }): Markup {
           }}
         >
           {stop.place === 'between' && stop.number}
-          <Thumbnail svg={thumbnails[i] ?? ''} />
+          <Thumbnail svg={thumbnails[i]?.svg ?? ''} />
         </button>
       ))}
     </div>

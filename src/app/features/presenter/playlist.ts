@@ -21,11 +21,13 @@ export interface LinkedItem {
   readonly text: string;
 }
 
-export type PlaylistItem =
-  | LinkedItem
+type BuiltInItem =
   | { readonly lesson: LessonName }
   | { readonly scenario: ScenarioName }
   | { readonly comparison: CapabilityName };
+
+/** A built-in item has a title only if the lecturer has renamed it. */
+export type PlaylistItem = LinkedItem | (BuiltInItem & { readonly title?: string });
 
 /** The items of a lecture, the index of the current one, and any unknown names in its link. */
 export interface LecturePlaylist {
@@ -52,6 +54,11 @@ const unescapePart = (text: string): string => decodeIfEncoded(text.replaceAll('
 /** Returns an item's name as used in URLs, such as `scenario/figure-8`. */
 export function playlistItemName(item: PlaylistItem): string {
   if ('kind' in item) return [item.kind, item.title, item.text].map(escapePart).join('/');
+  const name = builtInItemName(item);
+  return item.title === undefined ? name : `${name}/${escapePart(item.title)}`;
+}
+
+function builtInItemName(item: BuiltInItem): string {
   if ('comparison' in item) return `comparison/${item.comparison}`;
   return 'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
 }
@@ -63,10 +70,14 @@ export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
 ];
 
 export function findPlaylistItem(name: string): PlaylistItem | undefined {
-  const [kind, title, text] = name.split('/').map(unescapePart);
-  if ((kind === 'run' || kind === 'logs') && title && text)
-    return { kind, title: title.slice(0, MAX_TITLE_LENGTH), text };
-  return ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name);
+  const [kind, ...parts] = name.split('/').map(unescapePart);
+  if (kind === 'run' || kind === 'logs') {
+    const [title, text] = parts;
+    return title && text ? { kind, title: title.slice(0, MAX_TITLE_LENGTH), text } : undefined;
+  }
+  const [id, title] = parts;
+  const item = ALL_PLAYLIST_ITEMS.find((one) => playlistItemName(one) === `${kind}/${id}`);
+  return item && title ? { ...item, title: title.slice(0, MAX_TITLE_LENGTH) } : item;
 }
 
 export function parsePlaylistHash(hash: string): LecturePlaylist {

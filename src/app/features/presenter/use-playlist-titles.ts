@@ -17,6 +17,7 @@ export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
   const course = use(loadCourseLessons());
   return (item) => {
     if ('kind' in item) return item.title;
+    if (item.title !== undefined) return item.title;
     if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
     return 'lesson' in item
       ? localize(course[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')

@@ -9,12 +9,14 @@ import {
   useIsRecorded,
   useWords,
 } from '../../ui/app-context.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
 import { TabList } from '../../ui/tab-list.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { PrintRunTab } from '../hand-out/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
+import { ADDS_CURRENT_RUN } from '../presenter/plan-drafts.js';
 import { noteDraftKey } from './note-draft-key.js';
 import { ShareFileTab } from './share-file-tab.js';
 import { EmbedTab, ShareLinkTab } from './link-and-embed-tabs.js';
@@ -27,7 +29,7 @@ type ShareTab = (typeof TABS)[number];
 const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
 
 /** The content of the Share menu: a tab for each way to share the run. The user's note goes with all of them. */
-export function ShareForm() {
+export function ShareForm({ onClose }: { readonly onClose: () => void }) {
   const words = useLocalizedCatalog(shareWords);
   const { title } = useWords().share;
   const { raftarium } = useApp();
@@ -54,6 +56,13 @@ export function ShareForm() {
   const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
   const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
+  const isInClass = useAppState(({ sheet, presenting }) => sheet === 'class' || presenting);
+  const offersClass = acceptsNote && !isLesson && !isInClass && !isEmbedded();
+  function addToClass(): void {
+    onClose();
+    raftarium.drafts.write(ADDS_CURRENT_RUN, true);
+    raftarium.toggleSheet('class');
+  }
   return (
     <div className="share">
       <TabList
@@ -89,6 +98,13 @@ export function ShareForm() {
           <DiscardDraftButton draft={note === senderNote ? undefined : note} onChange={setDraft} />
         )}
       </div>
+      {offersClass && (
+        <div className="share-to-class">
+          <button type="button" onClick={addToClass}>
+            {words.addToClass}
+          </button>
+        </div>
+      )}
     </div>
   );
 }

@@ -7,7 +7,7 @@ export function ShareMenu() {
   const { title } = useWords().share;
   return (
     <MenuButton className="to-share" label={title} button={title}>
-      {() => <ShareForm />}
+      {(close) => <ShareForm onClose={close} />}
     </MenuButton>
   );
 }
