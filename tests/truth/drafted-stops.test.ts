@@ -108,3 +108,15 @@ it.each(range(1, 31))(
     expect(checkStops(page)).toBeGreaterThan(3);
   },
 );
+
+it('lists the requests that share a stop in the order of the leader’s log', async () => {
+  const page = await openMovesAsItem([timeOut('S1'), 50, write(7), write(3), write(5), 100]);
+  const lists = [...statesAtStops(page)].flatMap((state) => {
+    const listed = /The requests are ([^.]+)/.exec(textAtStop(state).why)?.[1];
+    const { log } = findServer(state.moment.world, 'S1')!.node;
+    const stored = range(1, log.length + 1).map((index) => log.at(index).command.at(-1));
+    return listed === undefined ? [] : { listed: listed.match(/\d/g), stored };
+  });
+  expect(lists).toHaveLength(1);
+  expect(lists[0]!.listed).toEqual(lists[0]!.stored);
+});
