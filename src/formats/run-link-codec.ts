@@ -237,4 +237,5 @@ export const runLinkCodec = objectCodec({
   edits: asIs,
   stops: asIs,
   end: asIs,
+  headline: asIs,
 });

@@ -53,6 +53,11 @@ const DESCRIPTION_VERSIONS: readonly {
       stops.length > 20 ||
       [...stops, end].some((stop) => (stop?.explains ?? stop?.original) !== undefined),
   },
+  {
+    // A headline for the start
+    version: 11,
+    isNeededBy: ({ headline }) => headline !== undefined,
+  },
 ];
 
 export const fileVersionOfDescription = (description: Description): number =>

@@ -13,6 +13,8 @@ export interface RunDescription extends ScenarioStopFields {
   /** The name of a recording that comes with the page. */
   readonly recording?: BuiltInTraceName;
   readonly title: LocalizedText | null;
+  /** The headline at the start. Default: the title. */
+  readonly headline?: LocalizedText;
   /** Hint for viewers. */
   readonly watch: LocalizedText | null;
   readonly expect: readonly Expectation[] | null;

@@ -61,7 +61,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     );
     const fields = validate(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
-    const { challenge: challengeFields, version, stops, end, ...first } = rest;
+    const { challenge: challengeFields, version, headline, stops, end, ...first } = rest;
     const versionField = version === null ? {} : { version };
     const { run, view, steps, expect, marks } = first;
     if (steps.length > 0 || next.length > 0) {
@@ -73,7 +73,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const { from, ...startEvent } = startFieldsOf(first.from);
     checkStopTimes(fields, toRunPoint(first.from));
     const hasRunDescription =
-      (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
+      (name ?? title ?? headline ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
     if (challenge !== null) {
       if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
@@ -82,6 +82,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     }
     const optionalFields = {
       ...(marks && { marks }),
+      ...(headline !== null && { headline }),
       ...(stops && { stops }),
       ...(end && { end }),
       ...(challenge && { challenge }),
@@ -186,6 +187,7 @@ const descriptionValidator = (fileVersion: number) =>
     scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
     lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
     title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
+    headline: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
     watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
     says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
     version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),

@@ -20,6 +20,7 @@ import { withTypedText } from '../../../src/app/features/class-plan/stop-editing
 import { ADDS_CURRENT_RUN } from '../../../src/app/features/presenter/plan-drafts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
+import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { loadLanguage } from '../../../src/i18n/languages.js';
 import type { StoryStop } from '../../../src/teaching/scenarios/story-items.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
@@ -230,4 +231,15 @@ it('names runs after their outcome, and numbers equal titles', async () => {
     'Election',
     'Election (2)',
   ]);
+});
+
+it('keeps the opening sentence of a copied scenario', async () => {
+  const plan = await openTab();
+  await plan.add(['scenario/replication']);
+  renameItem(plan, 'Mine');
+  await plan.pack();
+  expect((await openTab()).state.scratch?.store.getState().runDescription).toMatchObject({
+    title: 'Mine',
+    headline: { en: enScenarios.descriptions.replication.about },
+  });
 });

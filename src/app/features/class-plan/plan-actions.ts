@@ -11,7 +11,7 @@ import { openLectureFromHash } from '../presenter/lecture-runner.js';
 import { ADDS_CURRENT_RUN } from '../presenter/plan-drafts.js';
 import { formatPlaylistHash, playlistItemName } from '../presenter/playlist.js';
 import { returnToPlanAfterPresenting } from '../presenter/return-to-plan.js';
-import { documentWithStops } from '../scenarios/document-with-stops.js';
+import { documentWithStops, introductionOf } from '../scenarios/document-with-stops.js';
 import { randomId, type ClassPlan } from './class-plan.js';
 import { itemOfCurrentRun } from './current-run-item.js';
 import { itemOfEntry, type PlanEntry } from './plan-storage.js';
@@ -196,8 +196,10 @@ export async function putRunBack(plan: ClassPlan, entry: PlanEntry): Promise<voi
   const after = await openPlanEntry(plan.page, { id: '', name: playlistItemName(item) });
   if (stopsOf(after).length === 0 || isTooLate(stopsOf(after))) return plan.notify('runTooLong');
   const change = lastSharedPoint(before.branch().actions, after.branch().actions);
-  const why = documentWithStops(before, '', stopsOf(before)).runDescription?.watch ?? '';
-  const edited = stopsOf(before).map((stop) => (stop.place === 'start' ? { ...stop, why } : stop));
+  const intro = introductionOf(before.store.getState().runDescription);
+  const edited = stopsOf(before).map((stop) =>
+    stop.place === 'start' ? { ...stop, ...intro } : stop,
+  );
   const stops = mergeStops(edited, stopsOf(after), change);
   if (stops.length > MAX_STOPS) return plan.notify('tooManyStops');
   // Stops that were added or deleted earlier belong to the earlier version.

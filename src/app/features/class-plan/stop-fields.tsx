@@ -1,6 +1,5 @@
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
-import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { STOP_TEXT_LIMITS } from '../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { stopHeadlineOf } from '../../diagrams/headline/stop-headline.js';
@@ -8,7 +7,8 @@ import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { CopyPictureButton } from '../hand-out/copy-picture-button.js';
 import { MAX_TITLE_LENGTH } from '../presenter/playlist.js';
-import { useLocalizedText, useRunTitle, useScenarioWords } from '../scenarios/words.js';
+import { introductionOf } from '../scenarios/document-with-stops.js';
+import { useLocalizedText, useRunTitle } from '../scenarios/words.js';
 import type { ClassPlan } from './class-plan.js';
 import { deleteStop, renameItem, restoreText, saveStop, startAtStop } from './plan-actions.js';
 import { editableStopsOf } from './open-entry.js';
@@ -16,17 +16,19 @@ import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-edit
 import { stopLabelOf } from './stop-strip.js';
 import { useTypedText } from './use-typed-text.js';
 
-const START_LIMITS = { title: MAX_TITLE_LENGTH, why: SCENARIO_LIMITS.watch };
-
-/** Returns the run's title and introduction, which are the text of its start. */
-function useStartText(): { readonly title: string; readonly why: string } {
+/** Returns the text of the run's start, and whether its headline is the run's title. */
+function useStartText(): {
+  readonly title: string;
+  readonly why: string;
+  readonly isRunTitle: boolean;
+} {
   const description = useAppState((state) => state.runDescription);
-  const { descriptions } = useScenarioWords();
-  const own = useLocalizedText(description?.watch ?? null);
-  const name = description?.name ?? null;
+  const { title = null, why = null } = introductionOf(description);
+  const runTitle = useRunTitle(description);
   return {
-    title: useRunTitle(description),
-    why: name === null || isBuiltInChallenge(name) ? (own ?? '') : descriptions[name].watch,
+    title: useLocalizedText(title) ?? runTitle,
+    why: useLocalizedText(why) ?? '',
+    isRunTitle: title === null,
   };
 }
 
@@ -45,9 +47,12 @@ export function StopFields({
   const startText = useStartText();
   const shown = useAppState((state) => stopHeadlineOf(state, pageWords)) ?? startText;
   const isStart = stop.place === 'start';
-  const limits = isStart ? START_LIMITS : STOP_TEXT_LIMITS;
+  const renames = isStart && startText.isRunTitle;
+  const limits = isStart
+    ? { title: renames ? MAX_TITLE_LENGTH : SCENARIO_LIMITS.watch, why: SCENARIO_LIMITS.watch }
+    : STOP_TEXT_LIMITS;
   const title = useTypedText(plan, shown.title, limits.title, (text) =>
-    isStart ? renameItem(plan, text) : saveStop(plan, withTypedText(stop, 'title', text)),
+    renames ? renameItem(plan, text) : saveStop(plan, withTypedText(stop, 'title', text)),
   );
   const why = useTypedText(plan, shown.why ?? '', limits.why, (text) =>
     saveStop(plan, withTypedText(stop, 'why', text)),

@@ -1,19 +1,23 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { isNextEventPast, type RunPoint } from '../../../core/history/run-point.js';
 import type { Run } from '../../../core/history/run.js';
+import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
-import type { ScenarioEnd, ScenarioStop } from '../../../teaching/scenarios/scenario-stops.js';
+import type {
+  ScenarioEnd,
+  ScenarioStop,
+  StopText,
+} from '../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { momentBeforeTime } from '../../../teaching/story/scenario-outline.js';
-import type { AppState } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
  * Returns the page's current branch as a scenario with exactly these stops, which must be in time order. It starts at
- * the first of them and ends at the last. The `why` of a start replaces the scenario's introduction.
+ * the first of them and ends at the last. The text of a start replaces the scenario's introduction.
  */
 export function documentWithStops(
   page: Raftarium,
@@ -29,6 +33,7 @@ export function documentWithStops(
   // A script needs no recorded future, which Space-time would give away.
   const isScripted = actions.length === 0 && (run.origin.agenda ?? []).length > 0;
   const events = Math.max(eventsAt(isScripted ? start : last), (actions.at(-1)?.after ?? -1) + 1);
+  const intro = { ...introductionOf(state.runDescription), ...(first.place === 'start' && first) };
   const between = stops.slice(0, -1).filter(({ place }) => place !== 'start');
   return {
     run: {
@@ -47,7 +52,8 @@ export function documentWithStops(
     runDescription: {
       name: null,
       title,
-      watch: (first.place === 'start' ? first.why : undefined) ?? introductionOf(state),
+      ...(intro.title !== undefined && { headline: intro.title }),
+      watch: intro.why ?? null,
       expect: null,
       stops: between.map(toSavedStop),
       end: toSavedEnd(last),
@@ -62,15 +68,19 @@ function playTo(run: Run, id: number, point: RunPoint): Moment {
   return moment;
 }
 
-function introductionOf({ runDescription }: AppState): LocalizedText | null {
-  const { name = null, watch = null } = runDescription ?? {};
-  if (name === null || isBuiltInChallenge(name)) return watch;
-  return Object.fromEntries(
-    Object.entries(scenarioWords).map(([language, words]) => [
-      language,
-      words.descriptions[name].watch,
-    ]),
-  );
+/** Returns the text at a run's start. It has no `title` if the run's own title is shown there. */
+export function introductionOf(description: RunDescription | null): StopText {
+  const { name = null, watch = null, headline } = description ?? {};
+  if (name === null || isBuiltInChallenge(name))
+    return {
+      ...(headline !== undefined && { title: headline }),
+      ...(watch !== null && { why: watch }),
+    };
+  return {
+    title:
+      headline ?? inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].about),
+    why: inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].watch),
+  };
 }
 
 const savedPointOf = ({ at, events }: RunPoint): RunPoint => ({

@@ -8,6 +8,7 @@ export function RunIntroHeadline() {
   const { descriptions, challengeDescriptions, recorded } = useScenarioWords();
   const runDescription = useAppState((state) => state.runDescription);
   const ownTitle = useRunTitle(runDescription);
+  const headline = useLocalizedText(runDescription?.headline ?? null);
   const ownText = useLocalizedText(
     runDescription?.challenge?.goal ?? runDescription?.watch ?? null,
   );
@@ -16,11 +17,11 @@ export function RunIntroHeadline() {
       <HeadlineText title={recorded.descriptions[runDescription.recording].about} isAnnounced />
     );
   const name = runDescription?.name ?? null;
-  if (name === null) return <HeadlineText title={ownTitle} why={ownText} isAnnounced />;
+  if (name === null) return <HeadlineText title={headline ?? ownTitle} why={ownText} isAnnounced />;
   if (isBuiltInChallenge(name)) {
     const { title, goal } = challengeDescriptions[name];
     return <HeadlineText title={title} why={goal} isAnnounced />;
   }
   const { about, watch } = descriptions[name];
-  return <HeadlineText title={about} why={watch} isAnnounced />;
+  return <HeadlineText title={headline ?? about} why={watch} isAnnounced />;
 }
