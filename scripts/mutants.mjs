@@ -53,7 +53,7 @@ const AREAS = {
   },
   outcomes: {
     mutate: ['src/core/history/outcomes/*.ts'],
-    testFiles: ['tests/core/history/outcomes.test.ts'],
+    testFiles: ['tests/core/history/outcomes/*.test.ts'],
   },
   requests: {
     mutate: ['src/core/history/client-calls.ts'],

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import {
+  crash,
+  heal,
+  isolate,
+  playWithLeader,
+  restart,
+  timeOut,
+  write,
+  type Move,
+} from '../../../support/short-runs.js';
+import { deaf, kindsOf, mute, outcomesOf } from './examples.js';
+
+describe('A write', () => {
+  it('is not lost when the write before it is committed', () => {
+    expect(kindsOf(playWithLeader([write(1), 5, write(2), 60]))).toEqual([
+      'committed-write',
+      'committed-write',
+    ]);
+  });
+
+  it.each([
+    ['no-majority', mute('S1')],
+    ['no-replies', deaf('S1')],
+  ])('is stuck with the reason %s', (reason, cuts) => {
+    expect(outcomesOf(playWithLeader([write(1), write(2), ...cuts]))).toMatchObject([
+      { kind: 'stuck-write', leader: 'S1', reason, writes: [{ index: 1 }, { index: 2 }] },
+    ]);
+  });
+
+  it('is no longer stuck after a repair, and is stuck again at the next cut', () => {
+    const moves = [isolate('S1'), write(1), heal];
+    expect(playWithLeader(moves).outcomes.writes).toMatchObject([{ stuckBy: null }]);
+    expect(kindsOf(playWithLeader([...moves, isolate('S1')]))).toEqual([
+      'stuck-write',
+      'stuck-write',
+    ]);
+  });
+
+  it('is no longer stuck once its leader has stepped down', () => {
+    const moment = playWithLeader([...mute('S1'), write(1), timeOut('S2'), 10]);
+    expect(moment.outcomes.writes).toMatchObject([{ stuckBy: null }]);
+  });
+
+  it('is not stuck at a leader that has crashed', () => {
+    expect(kindsOf(playWithLeader([write(1), crash('S1')]))).toEqual([]);
+  });
+
+  it('is committed', () => {
+    expect(outcomesOf(playWithLeader([write(1), 30]))).toMatchObject([
+      { kind: 'committed-write', leader: 'S1', writes: [{ command: 'SET x = 1', index: 1 }] },
+    ]);
+  });
+
+  it('is stuck once, and can then still be committed', () => {
+    const moves = [write(1), crash('S2'), crash('S3'), isolate('S2'), heal, restart('S2'), 200];
+    expect(kindsOf(playWithLeader(moves))).toEqual([
+      'stuck-write',
+      'log-repair',
+      'committed-write',
+    ]);
+  });
+
+  it('is lost only when a later leader commits an entry', () => {
+    const moves = [isolate('S1'), write(1), write(2), timeOut('S2'), 50];
+    expect(kindsOf(playWithLeader(moves))).not.toContain('lost-write');
+    expect(outcomesOf(playWithLeader([...moves, write(3, 'S2'), 30])).at(-1)).toMatchObject({
+      kind: 'lost-write',
+      leader: 'S2',
+      writes: [{ index: 1 }, { index: 2 }],
+    });
+  });
+
+  it('has no outcome if it is an automatic request', () => {
+    expect(kindsOf(playWithLeader([{ do: 'stream', to: 'leader', every: 20 }, 200]))).toEqual([]);
+  });
+
+  it('is committed at once by a single server', () => {
+    expect(outcomesOf(playWithLeader([write(1)], { nodes: 1 }))).toMatchObject([
+      { kind: 'committed-write', at: 50 },
+    ]);
+  });
+
+  it('is reported once when it gets stuck behind another write', () => {
+    const moves = [isolate('S1'), write(1), write(2), crash('S3')];
+    expect(outcomesOf(playWithLeader(moves))).toMatchObject([
+      { writes: [{ index: 1 }] },
+      { writes: [{ index: 2 }] },
+    ]);
+  });
+
+  it('is not stuck if the replies that commit it are on their way', () => {
+    const moves = [write(1), 15, write(2), ...mute('S1'), 10];
+    expect(outcomesOf(playWithLeader(moves))).toMatchObject([
+      { kind: 'stuck-write', writes: [{ index: 2 }] },
+      { kind: 'committed-write', writes: [{ index: 1 }] },
+    ]);
+  });
+
+  it.each<[string, Move[]]>([
+    ['is frozen', [{ do: 'freeze', node: 'S1' }]],
+    ['has restarted as a follower', [crash('S1'), isolate('S1'), restart('S1')]],
+    ['now leads a later term', [crash('S1'), restart('S1'), timeOut('S1'), 20, isolate('S1')]],
+  ])('is not stuck at a server that %s', (_, moves) => {
+    expect(kindsOf(playWithLeader([write(1), ...moves]))).not.toContain('stuck-write');
+  });
+});
+
+it('A read has no outcome, even if it goes through the log', () => {
+  const moment = playWithLeader([{ do: 'request', to: 'leader', command: 'GET x' }, 30]);
+  expect(moment.safety.committed.length).toBe(1);
+  expect(kindsOf(moment)).toEqual([]);
+});
