@@ -44,7 +44,7 @@ function checkStops(page: Raftarium): number {
     ))
       check(wasCandidate(state.moment, id!, Number(term)));
     const votes =
-      /A majority voted for (S\d): ([^.]+)/.exec(why) ??
+      /(S\d) had a majority as soon as it counted the votes of ([^.]+)/.exec(why) ??
       /(S\d) counted the votes of ([^.]+)/.exec(why);
     expect(votes !== null).toBe(world.event.facts.some(({ kind }) => kind === 'became-leader'));
     if (votes) {

@@ -232,7 +232,7 @@ export const en = {
           : `${node} timed out ${to - from} times in a row, which raised its term from ${from} to ${to}.`,
       voters: (leader: string, servers: string, isMajority: boolean) =>
         isMajority
-          ? `A majority voted for ${leader}: ${servers}.`
+          ? `${leader} had a majority as soon as it counted the votes of ${servers}.`
           : `${leader} counted the votes of ${servers}.`,
       copies: (index: number, servers: string, isMajority: boolean) =>
         isMajority

@@ -217,7 +217,7 @@ export const zh: Words = {
           : `${node} 连续 ${to - from} 次选举超时，任期从 ${from} 升到了 ${to}。`,
       voters: (leader, servers, isMajority) =>
         isMajority
-          ? `${leader} 得到了过半数的票，分别来自 ${servers}。`
+          ? `${leader} 计入 ${servers} 的票后，票数就过半了。`
           : `${leader} 计入了 ${servers} 的票。`,
       copies: (index, servers, isMajority) =>
         isMajority

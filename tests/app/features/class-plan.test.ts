@@ -186,7 +186,8 @@ it('starts a run at a stop, and brings all earlier stops back with one Undo', as
   const plan = await planRun();
   const times = timesOf(plan);
   startAtStop(plan, 3);
-  expect(timesOf(await openTab())).toEqual(times.slice(3));
+  expect(timesOf(await openTab())).toEqual(times.slice(2));
+  expect(stopsOf(await openTab())[0]?.place).toBe('start');
   await undoPlanChange(plan);
   expect(timesOf(await openTab())).toEqual(times);
 });
@@ -242,4 +243,30 @@ it('keeps the opening sentence of a copied scenario', async () => {
     title: 'Mine',
     headline: { en: enScenarios.descriptions.replication.about },
   });
+});
+
+it('starts a continued run after the previous item, unless that is undone', async () => {
+  const plan = await planRun();
+  plan.page.seekBy(1000);
+  plan.page.dispatch({ do: 'restart', node: 'S1' });
+  await addCurrentRun(plan);
+  expect([stopsOf(plan)[0]?.place, timesOf(plan)[1]]).toEqual(['start', 1500]);
+  await undoPlanChange(plan);
+  expect(timesOf(plan)).toEqual(expect.arrayContaining([0, 500, 1500]));
+});
+
+it('adds all stops of a run that departs from the previous item', async () => {
+  const plan = await planRun();
+  plan.page.seekBy(-100);
+  plan.page.dispatch({ do: 'kill', node: 'S2' });
+  await addCurrentRun(plan);
+  expect(timesOf(plan)[0]).toBe(0);
+});
+
+it('presents a run at the default speed if it was prepared faster', async () => {
+  const plan = await openTab();
+  const { speed } = plan.page.store.getState();
+  plan.page.setSpeed(2);
+  await addCurrentRun(plan);
+  expect(plan.state.scratch?.store.getState().speed).toBe(speed);
 });

@@ -114,7 +114,7 @@ describe('The drafted stops of a run', () => {
     [
       'a later election',
       [...ELECT, isolate('S3'), write(1), 800, heal, 900],
-      /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. A majority voted for S2: S1 and S2. S3/s,
+      /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. S2 had a majority .* of S1 and S2. S3/s,
     ],
   ])('explain %s', async (_, moves, pattern) => {
     expect(

@@ -6,6 +6,7 @@ import { commandLabel } from '../../../i18n/command-labels.js';
 import { loadedWords } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
+import { DEFAULT_PLAYBACK_SPEED } from '../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../store/store.js';
 import { findPlaylistItem, MAX_TITLE_LENGTH, type PlaylistItem } from '../presenter/playlist.js';
 
@@ -38,9 +39,11 @@ export async function itemOfCurrentRun(
   const time = start?.at ?? 0;
   const events =
     start?.events ?? (time === 0 ? 0 : page.run().atTime(branch.id, time).world.events);
+  // At a high speed, the headline omits its questions and the class cannot follow the messages.
+  const speed = Math.min(page.store.getState().speed, DEFAULT_PLAYBACK_SPEED);
   const text = await encodeRunLink({
     ...document,
-    view: { ...document.view, events, time, selected: null },
+    view: { ...document.view, events, time, speed, selected: null },
   });
   return text === null ? 'runTooLong' : { kind: 'run', title, text };
 }
@@ -62,7 +65,9 @@ function defaultTitleOf({ store }: Raftarium): string {
   const { commandLabels } = loadedWords(language);
   const { separator, untitled, topics, runTitle } = presenterWords[language].plan;
   const latest = branch.actions.slice(-ACTIONS_IN_TITLE);
-  const labels = new Set(latest.map(({ timed }) => commandLabel(commandLabels, timed.command)));
+  // A request in the title would read as the subject of the outcome, which can be an earlier write.
+  const named = latest.filter(({ timed }) => timed.command.do !== 'request');
+  const labels = new Set(named.map(({ timed }) => commandLabel(commandLabels, timed.command)));
   const actions = [...labels].join(separator);
   const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
   const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));

@@ -15,6 +15,7 @@ import { documentWithStops, introductionOf } from '../scenarios/document-with-st
 import { randomId, type ClassPlan } from './class-plan.js';
 import { itemOfCurrentRun } from './current-run-item.js';
 import { itemOfEntry, type PlanEntry } from './plan-storage.js';
+import { countRepeatedStops } from './repeated-stops.js';
 import { editableStopsOf, openPlanEntry } from './open-entry.js';
 import {
   canonicalJson,
@@ -22,6 +23,7 @@ import {
   indexOfStop,
   lastSharedPoint,
   mergeStops,
+  trimStops,
   withoutStops,
   withRestoredText,
   withStop,
@@ -114,20 +116,35 @@ export function addStopAtPlayhead(plan: ClassPlan): void {
     plan.notify(plan.state.notice, { id: selected.id, stops: [stop], isAddition: true });
 }
 
-function deleteStops(plan: ClassPlan, index: number, count: number): void {
+export function deleteStop(plan: ClassPlan, index: number): void {
   const { selected, scratch } = plan.state;
-  const stops = stopsOf(scratch).slice(index, index + count);
-  const rest = withoutStops(stopsOf(scratch), index, count);
-  if (selected === undefined || stops.length === 0) return;
+  const [stop, rest] = [stopsOf(scratch)[index], withoutStops(stopsOf(scratch), index)];
+  if (selected === undefined || stop === undefined) return;
   if (rest === null) return plan.notify('lastStop');
-  plan.notify(count === 1 ? 'stopDeleted' : 'runTrimmed', { id: selected.id, stops });
+  plan.notify('stopDeleted', { id: selected.id, stops: [stop] });
   setStops(plan, rest, index);
 }
 
-export const deleteStop = (plan: ClassPlan, index: number): void => deleteStops(plan, index, 1);
-
-/** Deletes all stops before the one at an index. */
-export const startAtStop = (plan: ClassPlan, index: number): void => deleteStops(plan, 0, index);
+/** Deletes all stops before the one at an index, but keeps the title page. */
+export function startAtStop(
+  plan: ClassPlan,
+  index: number,
+  notice: 'runTrimmed' | 'runContinues' = 'runTrimmed',
+): void {
+  const { selected, scratch } = plan.state;
+  if (selected === undefined) return;
+  // Undo moves the title page back, but must not replace text that is typed on it later.
+  const stops = stopsOf(scratch)
+    .slice(0, index)
+    .map((stop) => (stop.place === 'start' ? withRestoredText(stop) : stop));
+  plan.notify(notice, { id: selected.id, stops });
+  const rest = trimStops(stopsOf(scratch), index);
+  setStops(
+    plan,
+    rest,
+    rest.findIndex(({ place }) => place !== 'start'),
+  );
+}
 
 /** Replaces the typed text of a stop with its original text. Undo brings the typed text back. */
 export function restoreText(plan: ClassPlan, stop: StoryStop): void {
@@ -153,6 +170,7 @@ export async function openPlan(plan: ClassPlan): Promise<void> {
   if (addsRun) await addCurrentRun(plan);
 }
 
+/** Adds the user's run. If it continues the plan's last item, it starts where that item ends. */
 export async function addCurrentRun(plan: ClassPlan): Promise<void> {
   const item = await itemOfCurrentRun(
     plan.page,
@@ -160,7 +178,13 @@ export async function addCurrentRun(plan: ClassPlan): Promise<void> {
   );
   if (typeof item === 'string') return plan.notify(item);
   plan.page.drafts.write(CONTINUED_ITEM, undefined);
+  const last = plan.state.entries.at(-1);
+  const earlier = last && (await openPlanEntry(plan.page, last));
   await plan.add([playlistItemName(item)]);
+  const { scratch, selected } = plan.state;
+  if (!earlier || scratch === null || selected?.name !== playlistItemName(item)) return;
+  const repeated = countRepeatedStops(earlier, scratch);
+  if (repeated > 1) startAtStop(plan, repeated, 'runContinues');
 }
 
 const continuationKey = (page: Raftarium, { id }: PlanEntry): string =>

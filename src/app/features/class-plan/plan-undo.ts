@@ -63,7 +63,9 @@ async function putBack(plan: ClassPlan, part: PlanPart): Promise<boolean> {
     await plan.insert(part.entries, part.index);
     return true;
   }
-  const typed = stopsOf(plan.state.scratch).filter(hasTypedWords);
+  const typed = stopsOf(plan.state.scratch).filter(
+    (stop) => stop.place !== 'start' && hasTypedWords(stop),
+  );
   const [first, ...more] = part.stops.map((stop) => typed[indexOfStop(typed, stop)] ?? stop);
   return first === undefined || saveStop(plan, first, ...more);
 }

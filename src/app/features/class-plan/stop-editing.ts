@@ -27,6 +27,7 @@ export const indexOfStop = (stops: Stops, point: RunPoint): number =>
 /** Adds a stop, in place of any other at its moment. If it comes before the start, the start moves to 0 ms. */
 export function withStop(stops: Stops, added: StoryStop): Stops {
   const others = stops
+    .filter(({ place }) => place !== 'start' || added.place !== 'start')
     .map((stop) =>
       stop.place === 'start' && compareRunPoints(added, stop) < 0
         ? { ...stop, at: 0, events: 0 }
@@ -40,6 +41,15 @@ export function withStop(stops: Stops, added: StoryStop): Stops {
 export function withoutStops(stops: Stops, index: number, count = 1): Stops | null {
   const rest = stops.toSpliced(index, count);
   return rest.some(({ place }) => place !== 'start') ? arrange(rest) : null;
+}
+
+/** Removes the stops before an index. The start stays, and moves to the last of their moments. */
+export function trimStops(stops: Stops, index: number): Stops {
+  const [first, previous, rest] = [stops[0], stops[index - 1], stops.slice(index)];
+  if (first?.place !== 'start' || previous === undefined) return arrange(rest);
+  const { events: _, ...start } = first;
+  const { at, events } = previous;
+  return arrange([{ ...start, at, ...(events !== undefined && { events }) }, ...rest]);
 }
 
 /** Types over one of a stop's texts. An explanation may be empty, but an empty headline is restored. */

@@ -84,7 +84,7 @@ export function StopFields({
         <button
           type="button"
           title={words.startHereHint}
-          disabled={index === 0}
+          disabled={stop.number <= 1}
           onClick={() => startAtStop(plan, index)}
         >
           {words.startHere}
