@@ -95,6 +95,7 @@ export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndF
   transfer: ['o', { to: nodeCodec }],
   compact: ['S', { node: nodeCodec, index: asIs }],
   reconfigure: ['v', { voters: nodeListCodec, learners: nodeListCodec, catchUp: asIs, to: asIs }],
+  'set-timer': ['E', { node: nodeCodec, ms: asIs }],
   clock: ['C', { node: nodeCodec, rate: asIs }],
   meet: ['m', {}],
   spread: ['M', {}],

@@ -281,6 +281,8 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
   'beat-by-hand': [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
   'sent-by-hand': [{ ...you, node: 'S1', to: 'S2', first: 1, upTo: 2 }],
   'clock-set': [1, 2].map((rate) => ({ ...you, node: 'S1', rate })),
+  'timer-set': (['you', 'script'] as const).map((by) => ({ by, node: 'S1', ms: 160 })),
+  'timer-reset': [true, false].map((isHeartbeat) => ({ node: 'S2', leader: 'S1', isHeartbeat })),
   'timers-met': [{ ...you, at: 400, nodes: ['S1', 'S2'] }],
   'timers-spread': [{ ...you, nodes: ['S1', 'S2'] }],
   'stream-set': [

@@ -17,6 +17,7 @@ export const COMMAND_EXAMPLES: {
   transfer: { do: 'transfer', to: 'S1' },
   compact: { do: 'compact', node: 'S1' },
   reconfigure: { do: 'reconfigure', voters: ['S1', 'S2'] },
+  'set-timer': { do: 'set-timer', node: 'S1', ms: 160 },
   clock: { do: 'clock', node: 'S1', rate: 2 },
   meet: { do: 'meet' },
   spread: { do: 'spread' },

@@ -11,6 +11,11 @@ import { nextEventAt, type Origin } from '../../src/core/simulation/world.js';
 export type Move = SimulationCommand | number;
 
 export const timeOut = (node: string): SimulationCommand => ({ do: 'time-out', node });
+export const setTimer = (node: string, ms: number): SimulationCommand => ({
+  do: 'set-timer',
+  node,
+  ms,
+});
 export const crash = (node: string): SimulationCommand => ({ do: 'kill', node });
 export const restart = (node: string): SimulationCommand => ({ do: 'restart', node });
 export const isolate = (...nodes: string[]): SimulationCommand => ({

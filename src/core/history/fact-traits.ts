@@ -228,6 +228,20 @@ const TRAITS = {
     does: ['reacts', 'passes', 'recurs'],
   },
   'timed-out-by-hand': { ...election, ...trigger, episode: 'action', priority: 1 },
+  'timer-set': {
+    ...election,
+    story: 'other',
+    episode: 'action',
+    priority: 2,
+    does: ['sets electionTimer'],
+  },
+  // The reset is the news of a heartbeat, but the entries of any other message matter more.
+  'timer-reset': {
+    ...election,
+    story: null,
+    episode: null,
+    priority: ({ isHeartbeat }) => (isHeartbeat ? 7 : 5),
+  },
   'timers-met': { ...election, story: null, episode: 'action', priority: 2 },
   'timers-spread': { ...election, story: null, episode: 'action', priority: 2 },
 

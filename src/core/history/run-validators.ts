@@ -347,6 +347,7 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
         to: nodeOrLeader,
       }),
     ),
+    'set-timer': objectValidator({ node, ms: integerRangeValidator(...SETTING_LIMITS.timeLeft) }),
     clock: objectValidator({ node, rate: numberRangeValidator(...SETTING_LIMITS.rate) }),
     meet: none,
     spread: none,

@@ -67,8 +67,8 @@ const RUN_VERSIONS: readonly RunVersion[] = [
   {
     version: 11,
     isNeededBy: (run) =>
-      timedCommandsOf(run).some(
-        ({ command }) => command.do === 'isolate' || command.do === 'reconnect',
+      timedCommandsOf(run).some(({ command }) =>
+        ['isolate', 'reconnect', 'set-timer'].includes(command.do),
       ),
   },
 ];

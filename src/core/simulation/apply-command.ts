@@ -43,6 +43,7 @@ import {
   forceElectionTimeout,
   forceHeartbeat,
   setClockRate,
+  setTimeLeft,
   spreadElectionTimers,
 } from './timer-commands.js';
 import {
@@ -152,6 +153,8 @@ function dispatchCommand(
       return forceElectionTimeout(draft, command);
     case 'beat':
       return forceHeartbeat(draft, command);
+    case 'set-timer':
+      return setTimeLeft(world, draft, command);
     case 'clock':
       return setClockRate(world, draft, command);
     case 'meet':

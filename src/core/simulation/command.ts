@@ -46,6 +46,8 @@ export type SimulationCommand =
   | ({ readonly do: 'time-out' } & ForcedTimer)
   /** Expires the heartbeat timer, so that a leader sends heartbeats or a candidate requests votes again. */
   | ({ readonly do: 'beat' } & ForcedTimer)
+  /** Makes the node's running election timer expire in `ms`. Its clock and its later timeouts do not change. */
+  | { readonly do: 'set-timer'; readonly node: NodeId; readonly ms: number }
   /** Makes the node's clock run `rate` times as fast. Applies to timers set from now on. */
   | { readonly do: 'clock'; readonly node: NodeId; readonly rate: number }
   /** Makes all election timers expire together, at the time of the earliest. */

@@ -45,13 +45,23 @@ function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): 
     return;
   }
   const { path, request } = exchange;
+  const hadManualTimer = draft.hasManualTimer(callee);
   const result = draft.stepServer(callee, { kind: 'request', path, body: request } as ServerInput);
+  if (hadManualTimer && result?.server.node.electionTimer && !draft.hasManualTimer(callee))
+    reportTimerReset(draft, exchange);
   draft.replyWith(
     exchange,
     result?.reply == null
       ? failedExchangeOutcome('connection-reset')
       : { status: 200, body: result.reply, failure: null },
   );
+}
+
+/** Reports that a request has restarted a manually set timer, if it came from a leader. */
+function reportTimerReset(draft: WorldDraft, exchange: Exchange): void {
+  if (exchange.path !== '/append_entries' && exchange.path !== '/install_snapshot') return;
+  const isHeartbeat = exchange.path === '/append_entries' && exchange.request.entries.length === 0;
+  draft.emit({ kind: 'timer-reset', node: exchange.to, leader: exchange.from, isHeartbeat });
 }
 
 function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): void {

@@ -124,6 +124,18 @@ export type WorldFact =
       readonly rate: number;
     })
   | (CommandFactFields & {
+      readonly kind: 'timer-set';
+      readonly node: NodeId;
+      readonly ms: number;
+    })
+  /** A leader's message has restarted an election timer that `set-timer` had set. */
+  | {
+      readonly kind: 'timer-reset';
+      readonly node: NodeId;
+      readonly leader: NodeId;
+      readonly isHeartbeat: boolean;
+    }
+  | (CommandFactFields & {
       readonly kind: 'timers-met';
       readonly at: number;
       readonly nodes: readonly NodeId[];

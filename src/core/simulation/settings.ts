@@ -34,6 +34,8 @@ export const SETTING_LIMITS = {
   nodes: [1, 9],
   heartbeatInterval: [10, 10_000],
   electionTimeout: [10, 60_000],
+  /** The time left on a running election timer. The maximum is the longest timeout on the slowest clock. */
+  timeLeft: [1, 600_000],
   latency: [1, 500],
   loss: [0, 0.9],
   snapshotAfter: [0, 1_000_000],

@@ -7,14 +7,40 @@ import { isInRange, SETTING_LIMITS, type NumberRange } from './settings.js';
 import type { WorldDraft } from './world-draft.js';
 import type { World } from './world.js';
 
+/** Runs an action on a server's running election timer, or refuses the command if there is none. */
+function runOnElectionTimer(
+  draft: WorldDraft,
+  id: NodeId,
+  action: (running: RunningTimer, node: RaftNode) => void,
+): void {
+  runOnActiveServer(draft, id, (index, { node }) => {
+    const { electionTimer: timer, leadership } = node;
+    if (timer !== null) action({ index, id, timer }, node);
+    else draft.refuse(leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer', id);
+  });
+}
+
+/** Moves the deadline of an election timer. The timer keeps its start, so the node still knows how long it has waited. */
+export function setTimeLeft(
+  { oddities }: World,
+  draft: WorldDraft,
+  { node, ms }: Extract<SimulationCommand, { do: 'set-timer' }>,
+): void {
+  if (!Number.isInteger(ms) || !isInRange(ms, SETTING_LIMITS.timeLeft))
+    return draft.refuse('wrong-setting');
+  runOnElectionTimer(draft, node, ({ index, timer }) => {
+    const moved = withDeadline(timer, draft.now + ms);
+    draft.emit({ kind: 'timer-set', by: draft.by, node, ms });
+    setElectionTimer(draft, index, moved);
+    draft.change({ oddities: { ...oddities, timers: { ...oddities.timers, [node]: moved } } });
+  });
+}
+
 /** Makes the election timer expire. A leader has none. */
 export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerCommand): void {
-  runOnActiveServer(draft, command.node, (index, { id, node }) => {
-    const { electionTimer, leadership } = node;
-    const reason = leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer';
-    if (electionTimer === null) return draft.refuse(reason, id);
+  runOnElectionTimer(draft, command.node, ({ index, id, timer }, node) => {
     draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
-    setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
+    setElectionTimer(draft, index, withDeadline(timer, draft.now));
     const ms = msSkippedBy(command, node, draft.now);
     // A server without a timer, such as a learner, has nothing that the user could fire. Its clock follows along, or it
     // would stay loyal to a crashed leader for good.

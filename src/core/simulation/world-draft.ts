@@ -103,6 +103,12 @@ export class WorldDraft {
     if (server !== this.servers[index]) this.servers = this.servers.with(index, server);
   }
 
+  /** True while a server still has the election timer that `set-timer` gave it. */
+  hasManualTimer(index: number): boolean {
+    const { id, node } = this.servers[index] as RaftServer;
+    return this.#base.oddities.timers?.[id] === node.electionTimer;
+  }
+
   /** The clock and random values for a server, by its index. */
   stepTime(index: number): StepClockAndTimeouts {
     const { seed, settings, oddities } = this.#base;

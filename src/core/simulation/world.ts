@@ -7,7 +7,7 @@ import {
   type CapabilityName,
 } from '../raft/capabilities.js';
 import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
-import { nextDeadline, type NodeId, type RaftNode } from '../raft/node.js';
+import { nextDeadline, type NodeId, type RaftNode, type Timer } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { withUneditedReplay } from '../server/replay-rules.js';
 import { isSnapshotDue } from '../server/step-server.js';
@@ -85,6 +85,8 @@ export interface LinkAndNodeOverrides {
   /** Clock speeds, where 1 is normal. */
   readonly clocks: Readonly<Record<NodeId, number>>;
   readonly mistakes: Readonly<Record<NodeId, BugName>>;
+  /** The election timer that `set-timer` last gave each node. It may have been replaced since. */
+  readonly timers?: Readonly<Record<NodeId, Timer>>;
 }
 
 export interface LinkQuality {

@@ -79,6 +79,14 @@ export const nodeProcessPhrases = {
     phrase(fact.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', fact),
     phrase('new-timers-follow', fact),
   ],
+  'timer-set': (fact: FactOfKind<'timer-set'>) => [
+    phrase(fact.by === 'you' ? 'you-set-timer' : 'timer-is-set', fact),
+    phrase('only-this-timeout', fact),
+  ],
+  'timer-reset': (fact: FactOfKind<'timer-reset'>) => [
+    phrase(fact.isHeartbeat ? 'heartbeat-resets-timer' : 'message-resets-timer', fact),
+    phrase('set-time-is-gone', fact),
+  ],
   'timers-met': (fact: FactOfKind<'timers-met'>) =>
     fact.nodes.length === 1
       ? [phrase('one-timer-set', fact)]

@@ -15,6 +15,7 @@ export const enCommandLabels: CommandLabels = {
   transfer: ({ to }) => `Hand leadership over to ${to}`,
   beat: ({ node }) => `Send ${node}’s heartbeat now`,
   send: ({ from, to, upTo }) => `Let ${from} send ${to} its entries up to index ${upTo}`,
+  'set-timer': ({ node }) => `Set ${node}’s election timer`,
   clock: ({ node }) => `Change ${node}’s clock speed`,
   meet: () => 'Let all election timers expire at once',
   spread: () => 'Let the election timers expire one at a time',

@@ -14,6 +14,7 @@ export const zhCommandLabels: CommandLabels = {
   transfer: ({ to }) => `把领导权转移给 ${to}`,
   beat: ({ node }) => `让 ${node} 立即发送心跳`,
   send: ({ from, to, upTo }) => `让 ${from} 向 ${to} 发送到索引 ${upTo} 为止的条目`,
+  'set-timer': ({ node }) => `设置 ${node} 的选举计时器`,
   clock: ({ node }) => `改变 ${node} 的时钟速度`,
   meet: () => '让所有选举计时器同时到期',
   spread: () => '让选举计时器依次到期',

@@ -33,6 +33,7 @@ import { findElectionResultEvent } from '../../../teaching/episodes/lost-electio
 /** The commands that cancel an unfinished Make leader, because they ask for a different election. */
 const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'time-out',
+  'set-timer',
   'transfer',
   'meet',
   'cluster',

@@ -54,6 +54,7 @@ export function faultRequestsFor(
     case 'send':
     case 'clock':
     case 'meet':
+    case 'set-timer':
     case 'spread':
     case 'partition':
     case 'isolate':

@@ -71,7 +71,7 @@ function hasRandomTimeout(
   const { time, settings, oddities, event: cause } = history.worldAt(setIn);
   const [min, max] = settings.electionTimeout;
   const isArranged =
-    cause.kind === 'command' && ['meet', 'spread', 'clock'].includes(cause.command.do);
+    cause.kind === 'command' && ['meet', 'spread', 'set-timer', 'clock'].includes(cause.command.do);
   return (
     min < max &&
     !isArranged &&
