@@ -29,6 +29,7 @@ import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
 import type { endedMajorityPhrases, obstaclePhrases } from './describe/obstacles.js';
+import type { timerResultPhrases } from './describe/timer-results.js';
 import type * as spans from './describe/spans.js';
 import type { earlierReadPhrase, otherReadPhrase } from './describe/read-results.js';
 import {
@@ -86,6 +87,7 @@ export type ActionPhrase = PhrasesReturnedBy<{
 }>;
 export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
 export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;
+export type TimerResultPhrase = PhrasesReturnedBy<{ result: typeof timerResultPhrases }>;
 export type SpanPhrase = PhrasesReturnedBy<
   typeof spans & { obstacle: typeof obstaclePhrases; ended: typeof endedMajorityPhrases }
 >;
@@ -98,6 +100,7 @@ export type ViolationPhrase = PhrasesReturnedBy<{
 export type HeadlinePhrase =
   | FactPhrase
   | SpanPhrase
+  | TimerResultPhrase
   | SituationPhrase
   | OpenQuestionPhrase
   | ActionPhrase

@@ -18,6 +18,7 @@ import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-note
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
+import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
 import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
@@ -45,6 +46,7 @@ describe('The headline texts', () => {
       enDeviationHeadlines,
       enPanicHeadlines,
       enSpanHeadlines,
+      enTimerResultHeadlines,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());
   });

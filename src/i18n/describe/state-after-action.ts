@@ -17,8 +17,8 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
       ];
     case 'still-leads':
     case 'committing':
-      // Omit "still leads" after a client request or a forced timeout, because its explanations assume a fault.
-      return fact.kind === 'client-asked' || fact.kind === 'timed-out-by-hand'
+      // Omit "still leads" after a client request or a changed timer, because its explanations assume a fault.
+      return ['client-asked', 'timed-out-by-hand', 'timer-set'].includes(fact.kind)
         ? []
         : [phrase('still-leads', conclusion)];
     case 'blocked':

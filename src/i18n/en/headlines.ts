@@ -14,6 +14,7 @@ import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enActionHeadlines } from './headlines/actions.js';
 import { enSideEffectHeadlines } from './headlines/side-effects.js';
+import { enTimerResultHeadlines } from './headlines/timer-results.js';
 import { enEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
@@ -33,6 +34,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enActionHeadlines,
   ...enSideEffectHeadlines,
   ...enEpisodeNoteHeadlines,
+  ...enTimerResultHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,

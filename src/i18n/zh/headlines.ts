@@ -14,6 +14,7 @@ import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhActionHeadlines } from './headlines/actions.js';
 import { zhSideEffectHeadlines } from './headlines/side-effects.js';
+import { zhTimerResultHeadlines } from './headlines/timer-results.js';
 import { zhEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
@@ -30,6 +31,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhActionHeadlines,
   ...zhSideEffectHeadlines,
   ...zhEpisodeNoteHeadlines,
+  ...zhTimerResultHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,

@@ -143,7 +143,7 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
 
 /**
  * Returns the server whose random timeout ran out first after a split vote. Returns null once another server has
- * timed out or a leader is elected, if the timer was forced, or if the timeouts are too close together to break a tie.
+ * timed out or a leader is elected, if a timer was forced or set, or if the timeouts are too close together to break a tie.
  * That includes a rival whose timer will run out before the request for its vote arrives.
  */
 export function findTieBreak(moment: Moment): ElectionCause | null {
@@ -159,7 +159,8 @@ export function findTieBreak(moment: Moment): ElectionCause | null {
   // A forced timeout is reported just before the election that it starts, so the search meets that election first.
   let isAfterSplit = true;
   for (const { fact } of recentFacts(moment)) {
-    if (isAfterSplit && ['timed-out-by-hand', 'became-leader'].includes(fact.kind)) return null;
+    if (isAfterSplit && ['timed-out-by-hand', 'timer-set', 'became-leader'].includes(fact.kind))
+      return null;
     if (fact.kind === 'became-leader') break;
     if (!startsElection(fact)) continue;
     isAfterSplit = fact.term > term;

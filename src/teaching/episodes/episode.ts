@@ -40,6 +40,7 @@ import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js'
 import { findNoOpCommitter, findRequestResult } from './request-result.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
+import { findTimerResult, type TimerResult } from './timer-result.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
@@ -64,6 +65,7 @@ export interface EpisodeReport {
   readonly noOpCommitter: NodeId | null;
   readonly settingsCause: SettingCausingElections | null;
   readonly electionCause: ElectionCause | null;
+  readonly timerResult: TimerResult | null;
   readonly disagreement: ClientDisagreement | null;
   readonly initialDisks: InitialDisks;
 }
@@ -109,6 +111,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
       opening?.kind === 'election' && action
         ? (findElectionCause(before, action) ?? findTieBreak(before))
         : null,
+    timerResult: findTimerResult(before),
     disagreement: findLatestClientDisagreement(before),
   };
 }

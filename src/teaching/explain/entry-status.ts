@@ -19,7 +19,7 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { futureLeaders } from '../log-questions/solver/future-rounds.js';
 
 /** A world together with the record of its past commits. */
-export type WorldWithCommitHistory = Pick<Moment, 'world' | 'safety' | 'commits'>;
+export type WorldWithCommitHistory = Pick<Moment, 'world' | 'safety' | 'commits' | 'isObserved'>;
 
 /** Returns the servers whose logs contain an entry, including crashed servers. */
 export function holdersOf({ servers }: World, index: number, entry: Entry): readonly NodeId[] {
@@ -203,9 +203,9 @@ export function isCorrectFixedMemberCluster(state: WorldWithCommitHistory): bool
 export const areCommitsSafe = (state: WorldWithCommitHistory): boolean =>
   followsCorrectRules(state) && areCommitsIntact(state);
 
-/** True for a recorded run, whose logs and links can be unknown. It is recognized by its empty safety checker state. */
-export const isRecording = ({ safety }: WorldWithCommitHistory): boolean =>
-  safety.leaders.length + safety.stored.length === 0;
+/** True for a recorded run, whose logs and links can be unknown. Unlike a live cluster, it has an empty safety checker state. */
+export const isRecording = ({ safety, isObserved }: WorldWithCommitHistory): boolean =>
+  isObserved && safety.leaders.length + safety.stored.length === 0;
 
 /** True unless disk losses have left a committed entry on a minority, or allow a server to lead without it. */
 function areCommitsIntact(state: WorldWithCommitHistory): boolean {

@@ -41,6 +41,8 @@ import {
   type HeadlinePhrase,
 } from '../../../i18n/format-headlines.js';
 import { lateWinPhrases } from '../../../i18n/describe/election-outcomes.js';
+import { timerResultPhrases } from '../../../i18n/describe/timer-results.js';
+import { findTimerResult } from '../../../teaching/episodes/timer-result.js';
 import { phrase, type Phrase } from '../../../i18n/phrases.js';
 
 export interface HeadlinePhrases {
@@ -70,13 +72,12 @@ export function episodePhrases(report: EpisodeReport, isFast: boolean): Headline
 /** Makes the newest outcome the title. The older title moves below it, followed by the reasons that must last. */
 function withNews(
   older: HeadlinePhrases,
-  { news, episode, lateWin }: EpisodeReport,
+  { news, episode, lateWin, timerResult }: EpisodeReport,
 ): HeadlinePhrases {
   if (hasRandomFaults(episode)) return older;
+  const causes = [...lateWinPhrases(lateWin), ...timerResultPhrases(timerResult)];
   const why =
-    lateWin === null
-      ? older.why
-      : [...lateWinPhrases(lateWin), ...older.why.filter((one) => !isAboutWin(one))];
+    causes.length === 0 ? older.why : [...causes, ...older.why.filter((one) => !isAboutWin(one))];
   if (news === null) return { ...older, why };
   const phrases: readonly Phrase[] = sideEffectPhrases(news);
   return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...why] };
@@ -250,6 +251,15 @@ export const lateWinPhrasesAt = ({ outcomes, world }: Moment): readonly Phrase[]
     one.kind === 'won-election' ? lateWinPhrases(one) : [],
   );
 
+/** Explains the election that the moment's event has decided, if the user had set its timers. */
+export function timerRacePhrasesAt(moment: Moment): readonly Phrase[] {
+  const result = findTimerResult(moment);
+  // A reset is a fact of its event, and is described as such.
+  return result?.event === moment.world.events && result.kind !== 'reset'
+    ? timerResultPhrases(result)
+    : [];
+}
+
 function timeoutPhrases(moment: Moment): readonly Phrase[] {
   const cause = findSettingCausingElections(moment) ?? findTieBreak(moment);
   return cause === null ? [] : [electionCausePhrase(cause)];
@@ -259,6 +269,7 @@ function timeoutPhrases(moment: Moment): readonly Phrase[] {
 export const betweenEventsContextPhrases = (moment: Moment): readonly Phrase[] => [
   ...clientDisagreementPhrases(findLatestClientDisagreement(moment)),
   ...settingsPhrases(moment),
+  ...timerResultPhrases(findTimerResult(moment)),
 ];
 
 function settingsPhrases(moment: Moment): readonly Phrase[] {

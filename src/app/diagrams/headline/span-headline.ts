@@ -22,7 +22,7 @@ import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
 import type { SpanChange } from '../../../teaching/spans/span-changes.js';
 import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
-import { lateWinPhrasesAt } from './episode-phrases.js';
+import { lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
 
 /**
@@ -63,6 +63,7 @@ export function spanHeadline(
       ...new Set([
         ...format(rejectionPhrases(inTitle)),
         ...format(events.flatMap(({ moment }) => lateWinPhrasesAt(moment))),
+        ...format(events.flatMap(({ moment }) => timerRacePhrasesAt(moment))),
         ...format(
           split && events.some(({ after }) => after.events === split.event)
             ? splitPhrases(split)

@@ -1,0 +1,16 @@
+/** Texts about what became of the election timers that the user has set. */
+export const enTimerResultHeadlines = {
+  'reset-by-heartbeat':
+    '{leader}’s heartbeat has reset the {count|timer|timers} of {nodes}. This is how a leader prevents elections.',
+  'reset-by-message':
+    '{leader}’s message has reset the {count|timer|timers} of {nodes}, as a heartbeat would.',
+  'won-unopposed':
+    '{node} timed out at {at} ms, and had a majority at {wonAt} ms, before anyone else timed out.',
+  'timed-out-together': '{first} and {second} timed out together.',
+  'timed-out-before': '{first} timed out {gap} ms before {second}.',
+  'first-but-slower':
+    '{first} timed out {gap} ms before {second}, but its {count|link|links} to {voters} {count|is|are} slower.',
+  'request-came-first':
+    '{node}’s request reached {voters} first, and it had a majority at {wonAt} ms.',
+  'requests-came-late': 'Each candidate voted for itself before a request reached it.',
+} as const;

@@ -1,0 +1,11 @@
+/** Texts about what became of the election timers that the user has set. */
+export const zhTimerResultHeadlines = {
+  'reset-by-heartbeat': '{leader} 的心跳已重置 {nodes} 的计时器。领导者正是这样阻止选举的。',
+  'reset-by-message': '{leader} 的消息和心跳一样，重置了 {nodes} 的计时器。',
+  'won-unopposed': '{node} 在 {at} ms 超时，在 {wonAt} ms 得票过半，其间没有别的服务器超时。',
+  'timed-out-together': '{first} 和 {second} 同时超时。',
+  'timed-out-before': '{first} 比 {second} 早 {gap} ms 超时。',
+  'first-but-slower': '{first} 比 {second} 早 {gap} ms 超时，但它到 {voters} 的链路更慢。',
+  'request-came-first': '{node} 的请求先到达 {voters}，它在 {wonAt} ms 得票过半。',
+  'requests-came-late': '每个候选人都在收到投票请求之前，就把票投给了自己。',
+} as const;

@@ -1,0 +1,115 @@
+/* Finds what became of the election timers that the user has set. All times are in ms. */
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { isRefusedVote, startsElection } from '../../core/history/news.js';
+import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
+import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { findTermVotes } from '../../core/history/vote-history.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { NumberRange } from '../../core/simulation/settings.js';
+import { linkName, type World } from '../../core/simulation/world.js';
+import { followsCorrectRules } from '../explain/entry-status.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+
+export interface Timeout {
+  readonly node: NodeId;
+  readonly at: number;
+}
+
+export type TimerResult = { readonly event: number } & (
+  | {
+      readonly kind: 'reset';
+      readonly leader: NodeId;
+      readonly nodes: readonly NodeId[];
+      readonly isHeartbeat: boolean;
+    }
+  | { readonly kind: 'unopposed'; readonly winner: Timeout; readonly wonAt: number }
+  /** `rival` is the first of the other candidates, and `voters` excludes the winner. */
+  | {
+      readonly kind: 'contested';
+      readonly winner: Timeout;
+      readonly wonAt: number;
+      readonly rival: Timeout;
+      readonly voters: readonly NodeId[];
+      readonly hasRivalSlowerLinks: boolean;
+    }
+  | { readonly kind: 'split'; readonly first: Timeout; readonly last: Timeout }
+);
+
+/** Returns the reset or the election that followed the setting of timers. It lasts until the next action or election. */
+export function findTimerResult(moment: Moment): TimerResult | null {
+  if (moment.world.oddities.timers === undefined) return null;
+  const action = findLastFact(moment, (_, timed) => isAction(timed));
+  if (action === null) return null;
+  const since = [...recentFacts(moment, action.event)].toReversed();
+  if (!since.some(({ fact }) => startsElection(fact))) return findReset(since);
+  const setup = findLastFact(
+    moment,
+    (fact, { event }) =>
+      event <= action.event && (fact.kind === 'timer-set' || startsElection(fact)),
+  );
+  return setup?.fact.kind === 'timer-set' && followsCorrectRules(moment)
+    ? findRace(moment, action.event, since)
+    : null;
+}
+
+function findReset(facts: readonly TimedFact[]): TimerResult | null {
+  const all = facts.flatMap(({ fact, event }) =>
+    fact.kind === 'timer-reset' ? { ...fact, event } : [],
+  );
+  const last = all.at(-1);
+  if (last === undefined) return null;
+  const resets = all.filter(({ leader }) => leader === last.leader);
+  return {
+    kind: 'reset',
+    event: last.event,
+    leader: last.leader,
+    nodes: resets.map(({ node }) => node).toSorted(),
+    isHeartbeat: resets.every(({ isHeartbeat }) => isHeartbeat),
+  };
+}
+
+/** Explains the one round of voting in `facts`. Returns null if anything but timeouts and delays played a part. */
+function findRace(moment: Moment, after: number, facts: readonly TimedFact[]): TimerResult | null {
+  const outcome = [...outcomesSince(moment.outcomes, after)].find(
+    (one) => one.kind === 'won-election' || one.kind === 'split-election',
+  );
+  if (outcome === undefined || outcome.event > moment.world.events) return null;
+  const { event, term } = outcome;
+  const timeouts = facts.flatMap(({ fact, ...time }) =>
+    startsElection(fact) && !(fact.kind === 'election-started' && fact.rule === 'pre-vote')
+      ? { ...fact, ...time }
+      : [],
+  );
+  const ballots = findTermVotes(moment.votes, term)?.ballots ?? [];
+  const isPlainRace =
+    timeouts.every((one) => one.term === term && one.event <= event && one.rule !== 'transfer') &&
+    (timeouts.length === 1 || timeouts.every(({ kind }) => kind === 'election-started')) &&
+    ballots.every(({ candidate }) => timeouts.some(({ node }) => node === candidate)) &&
+    facts.every(({ fact }) => !isRefusedVote(fact) || fact.reason === 'already-voted');
+  const [first, last] = [timeouts[0], timeouts.at(-1)];
+  if (!isPlainRace || first === undefined || last === undefined) return null;
+  return outcome.kind === 'split-election'
+    ? { kind: 'split', event, first, last }
+    : explainWin(outcome, timeouts, moment.world);
+}
+
+function explainWin(
+  win: WonElection,
+  timeouts: readonly Timeout[],
+  world: World,
+): TimerResult | null {
+  const { candidate, event, at: wonAt } = win;
+  const winner = timeouts.find(({ node }) => node === candidate);
+  const rival = timeouts.find(({ node }) => node !== candidate);
+  const voters = win.voters.filter((id) => id !== candidate);
+  if (winner === undefined || voters.length === 0) return null;
+  if (rival === undefined) return { kind: 'unopposed', event, winner, wonAt };
+  const latencyOf = (from: NodeId, to: NodeId): NumberRange =>
+    world.oddities.links[linkName(from, to)]?.latency ?? world.settings.latency;
+  const hasRivalSlowerLinks = voters.every(
+    (voter) =>
+      !world.cuts.includes(linkName(rival.node, voter)) &&
+      latencyOf(rival.node, voter)[0] > latencyOf(candidate, voter)[1],
+  );
+  return { kind: 'contested', event, winner, wonAt, rival, voters, hasRivalSlowerLinks };
+}

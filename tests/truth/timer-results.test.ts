@@ -1,0 +1,135 @@
+/* Checks what the headline says about timers that the user has set. It reads only the servers' states and the messages. */
+import { randomInt, randomLcg, range } from 'd3';
+import { expect, it } from 'vitest';
+import { nextMoment, type Moment } from '../../src/core/history/moment.js';
+import { findServer, type World } from '../../src/core/simulation/world.js';
+import { timerResultPhrases } from '../../src/i18n/describe/timer-results.js';
+import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
+import type { TimerResultPhrase } from '../../src/i18n/format-headlines.js';
+import { findTimerResult } from '../../src/teaching/episodes/timer-result.js';
+import {
+  crash,
+  cutOneWay,
+  playMoves,
+  setTimer,
+  timeOut,
+  write,
+  type Move,
+} from '../support/short-runs.js';
+import { receivedMessage } from './received-message.js';
+
+/** Sets up a race, with or without a leader, faults and pre-vote. */
+function randomSetup(seed: number): Moment {
+  const int = randomInt.source(randomLcg(Math.sin(seed) ** 2));
+  const pick = <T>(options: readonly T[]): T => options[int(options.length)()]!;
+  const ids = range(pick([3, 5])).map((i) => `S${i + 1}`);
+  const moves: Move[] = [
+    ...pick([
+      [],
+      [timeOut('S1'), 50],
+      [timeOut('S1'), 50, write(1)],
+      [timeOut('S1'), 50, crash('S1')],
+    ]),
+    ...pick([[], [], [crash(pick(ids))], [cutOneWay(pick(ids), pick(ids))]]),
+    ...ids.map((id) => setTimer(id, pick([20, 20, 25, 40, 90, 400]))),
+    ...range(pick([0, 3, 8])).map((): Move => ({
+      do: 'link',
+      from: pick(ids),
+      to: pick(ids),
+      latency: [50, 60],
+      loss: null,
+    })),
+  ];
+  return playMoves(moves, {
+    seed,
+    nodes: ids.length,
+    capabilities: pick([[], [], [], ['pre-vote']]),
+    settings: { electionTimeout: [150, 300], latency: [10, pick([10, 25])] },
+  });
+}
+
+/** `worlds` begins with the world after the user's last action. */
+function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): boolean {
+  const start = worlds[0]!;
+  const events = worlds.slice(1).map((after, i) => ({
+    before: worlds[i]!,
+    after,
+    message: receivedMessage(worlds[i]!, after),
+  }));
+  const nodeIn = (world: World, id: string) => findServer(world, id)!.node;
+  const timeouts = events.flatMap(({ before, after: { event, time } }, i) =>
+    event.kind === 'timer' && nodeIn(before, event.node).electionTimer?.deadline === time
+      ? { id: event.node, time, i }
+      : [],
+  );
+  const timeoutOf = (id: string) => timeouts.find((one) => one.id === id)?.time ?? NaN;
+  const winOf = (id: string) => worlds.find((world) => nodeIn(world, id).leadership)?.time;
+  const firstRequestTo = (id: string, path: string) =>
+    events.findIndex(
+      ({ message }) => message?.leg === 'request' && message.to === id && message.path === path,
+    );
+  const latencyOf = (from: string, to: string) =>
+    start.oddities.links[`${from}>${to}`]?.latency ?? start.settings.latency;
+
+  switch (text) {
+    case 'reset-by-heartbeat':
+    case 'reset-by-message':
+      return values.nodes.every((id) => {
+        const { before, after, message } = events[firstRequestTo(id, '/append_entries')]!;
+        const [set, was, is] = [start, before, after].map(
+          (world) => nodeIn(world, id).electionTimer,
+        );
+        const isEmpty = message?.path === '/append_entries' && message.request.entries.length === 0;
+        return (
+          set === was &&
+          was !== is &&
+          message?.from === values.leader &&
+          (isEmpty || text === 'reset-by-message')
+        );
+      });
+    case 'won-unopposed':
+      return (
+        timeouts.length === 1 &&
+        timeoutOf(values.node) === values.at &&
+        winOf(values.node) === values.wonAt
+      );
+    case 'timed-out-together':
+      return values.first !== values.second && timeoutOf(values.first) === timeoutOf(values.second);
+    case 'timed-out-before':
+      return values.gap > 0 && timeoutOf(values.second) - timeoutOf(values.first) === values.gap;
+    case 'first-but-slower':
+      return (
+        isTrue({ text: 'timed-out-before', values }, worlds) &&
+        values.voters.every(
+          (id) => latencyOf(values.first, id)[0] > latencyOf(values.second, id)[1],
+        )
+      );
+    case 'request-came-first':
+      return (
+        winOf(values.node) === values.wonAt &&
+        values.voters.every(
+          (id) => events[firstRequestTo(id, '/request_vote')]?.message?.from === values.node,
+        )
+      );
+    case 'requests-came-late':
+      return (
+        timeouts.length > 1 &&
+        timeouts.every(({ id, i }) => !range(i).includes(firstRequestTo(id, '/request_vote')))
+      );
+  }
+}
+
+it('says only true things about set timers, and uses every sentence', { tags: 'slow' }, () => {
+  const used = new Set<string>();
+  for (const seed of range(1, 1000)) {
+    const worlds: World[] = [];
+    for (let moment = randomSetup(seed); moment.world.time < 400; moment = nextMoment(moment)) {
+      worlds.push(moment.world);
+      for (const said of timerResultPhrases(findTimerResult(moment))) {
+        used.add(said.text);
+        expect(isTrue(said, worlds), `seed ${seed}: ${JSON.stringify(said)}`).toBe(true);
+      }
+    }
+  }
+  expect(used).toEqual(new Set(Object.keys(enTimerResultHeadlines)));
+});
