@@ -107,6 +107,7 @@ export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndF
   isolate: ['i', { node: nodeCodec }],
   reconnect: ['I', { node: nodeCodec, peers: nodeListCodec }],
   link: ['q', { from: nodeCodec, to: nodeCodec, latency: asIs, loss: asIs }],
+  'set-latency': ['Q', { from: nodeCodec, to: nodeCodec, ms: asIs }],
   send: ['a', { from: nodeCodec, to: nodeCodec, upTo: asIs }],
   drop: ['d', { exchange: asIs }],
   delay: ['l', { exchange: asIs, by: asIs }],

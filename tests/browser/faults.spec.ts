@@ -106,12 +106,9 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   );
   // The action has ended the selection.
   await selectLink(app, 'S1', 'S2');
-  await oneWay.getByRole('button', { name: words.faults.link.own }).click();
   await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
   await page.keyboard.press('Enter');
-  await expect(app.headline).toHaveText(
-    factPattern('link-takes-and-loses', { from: 'S2', to: 'S1' }),
-  );
+  await expect(app.headline).toHaveText(factPattern('link-takes', { from: 'S2', to: 'S1' }));
   await oneWay.getByRole('button', { name: words.faults.link.useDefaults }).click();
   await expect(app.headline).toHaveText(factPattern('link-is-usual', { from: 'S2', to: 'S1' }));
   await app.action('heal').click();

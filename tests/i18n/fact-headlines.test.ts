@@ -313,7 +313,9 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { by: 'script', node: 'S1', peers: ['S2'] },
   ],
   'network-healed': [you, byRandomFaults],
+  'latency-set': [{ ...you, from: 'S1', to: 'S2', ms: 60 }],
   'link-set': [
+    { ...you, from: 'S1', to: 'S2', latency: null, loss: 0 },
     { ...you, from: 'S1', to: 'S2', latency: null, loss: null },
     { ...you, from: 'S1', to: 'S2', latency: [10, 20], loss: 0.5 },
   ],

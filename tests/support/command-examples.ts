@@ -27,6 +27,7 @@ export const COMMAND_EXAMPLES: {
   isolate: { do: 'isolate', node: 'S1' },
   reconnect: { do: 'reconnect', node: 'S1', peers: ['S2', 'S3'] },
   'heal-all': { do: 'heal-all' },
+  'set-latency': { do: 'set-latency', from: 'S1', to: 'S2', ms: 60 },
   link: { do: 'link', from: 'S1', to: 'S2', latency: null, loss: null },
   drop: { do: 'drop', exchange: 1 },
   delay: { do: 'delay', exchange: 1, by: 1 },

@@ -87,6 +87,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
       latency: fc.constantFrom(null, [1, 500] as const),
       loss: fc.constantFrom(null, 0, 0.5),
     }),
+    fc.record({ do: constant('set-latency' as const), ...link, ms: fc.constantFrom(1, 500) }),
     fc.record({ do: constant('clock' as const), node, rate: fc.constantFrom(0.1, 1, 2.5) }),
     fc.record(
       { do: constant('compact' as const), node, index: constant(2) },

@@ -584,6 +584,13 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     write(50),
     { at: 600, do: 'reconnect', node: 'S1', peers: ['S3', 'S4', 'S5'] },
   ),
+  'links with their own latency and no loss': ledByS1(
+    { nodes: 3 },
+    { at: 30, do: 'link', from: 'S1', to: 'S2', latency: null, loss: 0 },
+    { at: 35, do: 'link', from: 'S1', to: 'S3', latency: [20, 30], loss: 0 },
+    { at: 40, do: 'set-latency', from: 'S1', to: 'S2', ms: 60 },
+    write(50),
+  ),
   'slow learner': ledByS1(
     { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
     slow(30, 'S2', 400),

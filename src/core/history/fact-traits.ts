@@ -561,6 +561,7 @@ const TRAITS = {
   reconnected: { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'link-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'network-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
+  'latency-set': { ...minorFault, story: 'other', episode: 'action' },
   'link-set': { ...minorFault, story: 'other', episode: 'action' },
   'settings-changed': { ...minorFault, story: 'other', episode: 'action' },
   'weather-set': { ...minorFault, story: 'other', episode: 'action' },

@@ -358,6 +358,10 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     isolate: objectValidator({ node }),
     reconnect: objectValidator({ node, peers: listValidator(nodes, node) }),
     link: linkQualityValidator(ends),
+    'set-latency': mergeValidators(
+      ends,
+      objectValidator({ ms: integerRangeValidator(...SETTING_LIMITS.latency) }),
+    ),
     send: mergeValidators(
       ends,
       objectValidator({ upTo: integerRangeValidator(1, RUN_FILE_LIMITS.events) }),

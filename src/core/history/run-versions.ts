@@ -68,7 +68,7 @@ const RUN_VERSIONS: readonly RunVersion[] = [
     version: 11,
     isNeededBy: (run) =>
       timedCommandsOf(run).some(({ command }) =>
-        ['isolate', 'reconnect', 'set-timer'].includes(command.do),
+        ['isolate', 'reconnect', 'set-timer', 'set-latency'].includes(command.do),
       ),
   },
 ];

@@ -28,6 +28,7 @@ import {
   tamperWithMessage,
   partitionNetwork,
   cutLink,
+  setLatencyBothWays,
   setLinkLatencyAndLoss,
 } from './network-commands.js';
 import {
@@ -173,6 +174,8 @@ function dispatchCommand(
       return isolateNode(world, draft, command.node);
     case 'reconnect':
       return reconnectNode(world, draft, command);
+    case 'set-latency':
+      return setLatencyBothWays(world, draft, command);
     case 'link':
       return setLinkLatencyAndLoss(world, draft, command);
     case 'send':

@@ -72,6 +72,8 @@ export type SimulationCommand =
       readonly latency: NumberRange | null;
       readonly loss: number | null;
     }
+  /** Gives both directions of a link a fixed latency. Each direction keeps its loss. */
+  | { readonly do: 'set-latency'; readonly from: NodeId; readonly to: NodeId; readonly ms: number }
   // Messages
   /** Makes a leader send a follower its entries from nextIndex up to the index `upTo`, and not the later ones. */
   | { readonly do: 'send'; readonly from: NodeId; readonly to: NodeId; readonly upTo: number }

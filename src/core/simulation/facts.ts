@@ -177,6 +177,12 @@ export type WorldFact =
       readonly latency: NumberRange | null;
       readonly loss: number | null;
     })
+  | (CommandFactFields & {
+      readonly kind: 'latency-set';
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly ms: number;
+    })
   | (CommandFactFields & { readonly kind: 'message-dropped' } & MessageRef)
   | (CommandFactFields & { readonly kind: 'message-delivered' } & MessageRef)
   | (CommandFactFields & { readonly kind: 'message-delayed'; readonly ms: number } & MessageRef)

@@ -87,6 +87,22 @@ export function setLinkLatencyAndLoss(
   });
 }
 
+export function setLatencyBothWays(
+  { oddities }: World,
+  draft: WorldDraft,
+  { from, to, ms }: Extract<SimulationCommand, { do: 'set-latency' }>,
+): void {
+  withValidPeers(draft, from, [to], (names) => {
+    const latency = [ms, ms] as const;
+    if (findInvalidSetting({ ...DEFAULT_SETTINGS, latency }) !== null)
+      return draft.refuse('wrong-setting');
+    draft.emit({ kind: 'latency-set', by: draft.by, from, to, ms });
+    const links = { ...oddities.links };
+    for (const name of names) links[name] = { latency, loss: links[name]?.loss ?? null };
+    draft.change({ oddities: { ...oddities, links } });
+  });
+}
+
 /** Runs an action with the names of the link's directions, or refuses the command if there is no such link. */
 function withValidLink(
   draft: WorldDraft,

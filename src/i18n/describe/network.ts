@@ -79,15 +79,17 @@ export const networkPhrases = {
     phrase(fact.by === 'you' ? 'you-healed-network' : 'network-is-healed', fact),
     phrase('no-link-cut', fact),
   ],
+  'latency-set': (fact: FactOfKind<'latency-set'>) => [phrase('link-takes-both-ways', fact)],
   'link-set': (fact: FactOfKind<'link-set'>) => {
     const { latency, loss } = fact;
     if (latency === null) {
+      if (loss === 0) return [phrase('link-has-no-loss', fact)];
       return loss === null
         ? [phrase('link-is-usual', fact)]
         : [phrase('link-loses', { ...fact, percent: percent(loss) })];
     }
     const values = { ...fact, span: formatMsRange(latency), latency };
-    return loss === null
+    return loss === null || loss === 0
       ? [phrase('link-takes', values)]
       : [phrase('link-takes-and-loses', { ...values, percent: percent(loss) })];
   },

@@ -25,6 +25,7 @@ export const enCommandLabels: CommandLabels = {
   'heal-all': () => 'Heal',
   isolate: ({ node }) => `Cut off ${node}`,
   reconnect: ({ node }) => `Reconnect ${node}`,
+  'set-latency': ({ from, to }) => `Set the latency between ${from} and ${to}`,
   link: ({ from, to }) => `Change the link from ${from} to ${to}`,
   drop: () => 'Drop a message',
   delay: () => 'Delay a message',

@@ -20,6 +20,8 @@ export const enFaultControls = {
     of: (name: string) => `Actions for ${name}`,
     message: 'Actions for this message',
     clients: 'Actions for these clients',
+    setTimer: 'Set timer …',
+    latency: 'Latency each way',
     linkTo: 'Link to …',
   },
 
@@ -53,8 +55,6 @@ export const enFaultControls = {
     links: 'Links',
     latency: 'Latency',
     loss: 'Loss',
-    like: (range: string, percent: number) => `Same as the network: ${range}, ${percent}% loss.`,
-    own: 'Set custom values',
     useDefaults: 'Use the network’s values',
   },
 

@@ -21,6 +21,8 @@ export const enNodeInspector = {
   less: 'Less',
   table: {
     title: 'All servers’ variables',
+    timer: 'election timer (ms)',
+    timerOf: (id: string) => `${id}’s election timer, in ms`,
     variable: 'Variable',
     unknown: 'unknown',
     changed: (old: string, value: string) => `${value}, was ${old}`,

@@ -1,3 +1,4 @@
+import { formatMs } from '../format-ms.js';
 import { formatDurationRange } from '../short-command-formats.js';
 import { enHeadlines } from './headlines.js';
 import { enMessageLabels } from './message-labels.js';
@@ -430,6 +431,9 @@ export const en = {
     predict: 'Predict',
     votes: 'Votes',
   },
+
+  invalidMs: (min: number, max: number) =>
+    `Enter a whole number from ${formatMs(min)} to ${formatMs(max)} ms.`,
 
   /** The actions, and the reasons why one can be impossible. */
   actions: {

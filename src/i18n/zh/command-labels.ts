@@ -24,6 +24,7 @@ export const zhCommandLabels: CommandLabels = {
   'heal-all': () => '恢复所有链路',
   isolate: ({ node }) => `隔离 ${node}`,
   reconnect: ({ node }) => `重新连接 ${node}`,
+  'set-latency': ({ from, to }) => `设置 ${from} 和 ${to} 之间的延迟`,
   link: ({ from, to }) => `更改 ${from} 到 ${to} 的链路`,
   drop: () => '丢弃一条消息',
   delay: () => '延迟一条消息',

@@ -18,6 +18,8 @@ export const zhFaultControls: FaultWords = {
     of: (name) => `对 ${name} 的操作`,
     message: '对这条消息的操作',
     clients: '对这些客户端的操作',
+    setTimer: '设置计时器……',
+    latency: '每个方向的延迟',
     linkTo: '选择链路……',
   },
 
@@ -49,8 +51,6 @@ export const zhFaultControls: FaultWords = {
     links: '链路',
     latency: '延迟',
     loss: '丢包',
-    like: (range, percent) => `与网络的设置相同：${range}，丢包 ${percent}%。`,
-    own: '单独设置',
     useDefaults: '使用网络的设置',
   },
 

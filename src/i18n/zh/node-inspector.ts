@@ -22,6 +22,8 @@ export const zhNodeInspector: NodeInspectorWords = {
   less: '收起',
   table: {
     title: '所有服务器的变量',
+    timer: '选举计时器（ms）',
+    timerOf: (id) => `${id} 的选举计时器（毫秒）`,
     variable: '变量',
     unknown: '未知',
     changed: (old, value) => `${value}，原为 ${old}`,

@@ -1,3 +1,4 @@
+import { formatMs } from '../format-ms.js';
 import type { Words } from '../en/words.js';
 import { formatDurationRange } from '../short-command-formats.js';
 import { zhHeadlines } from './headlines.js';
@@ -401,6 +402,8 @@ export const zh: Words = {
     predict: '预测',
     votes: '投票',
   },
+
+  invalidMs: (min, max) => `请输入 ${formatMs(min)} 到 ${formatMs(max)} 之间的整数，单位是毫秒。`,
 
   actions: {
     title: '操作',

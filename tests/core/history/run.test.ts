@@ -51,6 +51,7 @@ const COMMANDS = [
   'heal',
   'partition',
   'heal-all',
+  'set-latency',
   'link',
   'drop',
   'delay',
@@ -209,6 +210,8 @@ function commandFor(
       return { do: how };
     case 'partition':
       return { do: how, groups: [[node(a)], [node(b)]] };
+    case 'set-latency':
+      return { do: how, from: node(a), to: node(b), ms: 1 + (b % 90) };
     case 'link':
       return { do: how, from: node(a), to: node(b), latency: [1, 1 + (b % 90)], loss: null };
     case 'cluster':

@@ -84,8 +84,17 @@ export const networkClaims: readonly Claim[] = [
   ),
   claim('link-takes', ({ after }, { from, to, latency }) => {
     const link = after.oddities.links[`${from}>${to}`];
-    return String(link?.latency) === String(latency) && link?.loss === null;
+    return String(link?.latency) === String(latency) && (link?.loss ?? 0) === 0;
   }),
+  claim('link-takes-both-ways', ({ after }, { from, to, ms }) =>
+    [`${from}>${to}`, `${to}>${from}`].every(
+      (name) => String(after.oddities.links[name]?.latency) === `${ms},${ms}`,
+    ),
+  ),
+  claim(
+    'link-has-no-loss',
+    ({ after }, { from, to }) => after.oddities.links[`${from}>${to}`]?.loss === 0,
+  ),
   claim('link-loses', ({ after }, { from, to, percent }) => {
     const link = after.oddities.links[`${from}>${to}`];
     return link?.latency === null && Math.abs((link.loss ?? NaN) * 100 - percent) <= 0.5;

@@ -54,7 +54,8 @@ function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // Show no menu while a full-page sheet such as Setup is open, because the menu would float above the sheet.
   if (state.sheet !== null) return null;
-  if (selection?.kind === 'node' && selection.by === 'saved-run') return null;
+  if (selection?.kind === 'node' && (selection.by === 'saved-run' || selection.by === 'set-timer'))
+    return null;
   const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =

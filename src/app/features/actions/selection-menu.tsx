@@ -18,6 +18,7 @@ import {
   messageActions,
   SHORTCUTS,
 } from './selection-actions.js';
+import { LinkLatencyField } from './link-latency-field.js';
 import { RetryButtons } from './retry-buttons.js';
 import { ServerActionButtons } from './server-action-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
@@ -208,6 +209,7 @@ function LinkButtons({ from, to, onDone }: LinkProps) {
       />
       {!isLive && directionButton(from, to)}
       {!isLive && directionButton(to, from)}
+      {!isLive && <LinkLatencyField from={from} to={to} onDone={onDone} />}
     </>
   );
 }

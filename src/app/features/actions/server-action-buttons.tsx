@@ -11,9 +11,11 @@ import {
   useWords,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
+import { canSetTimer } from '../timers/can-set-timer.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { disableIfUnsupportedLive, type Action, type ActionName } from './action.js';
 import {
@@ -83,6 +85,7 @@ export function ServerActionButtons({ id, onDone }: Props) {
       <ActionButton impossible={whyServerCannotBeRemoved(world, server)} onPress={remove}>
         {names.remove}
       </ActionButton>
+      <SetTimerButton id={id} />
       <SendToServerButton to={id} onSent={onDone} />
       {liveSource === null && isRunningCandidate && (
         <CommandButton
@@ -97,6 +100,23 @@ export function ServerActionButtons({ id, onDone }: Props) {
       )}
     </>
   );
+}
+
+/** A button that leads to the server's timer field in Inspect. */
+function SetTimerButton({ id }: Props): Markup {
+  const { menu } = useFaultWords();
+  const { raftarium } = useApp();
+  const isOffered = useAppState(
+    (state) => canSetTimer(state, id) && !partsHiddenByLesson(state).includes('details'),
+  );
+  function openField(): void {
+    raftarium.pause();
+    raftarium.highlightCauses(null);
+    raftarium.select({ kind: 'node', id, by: 'set-timer' });
+    raftarium.openTemporaryTab('inspect');
+    raftarium.setPanelExpanded(true);
+  }
+  return isOffered && <ActionButton onPress={openField}>{menu.setTimer}</ActionButton>;
 }
 
 const CLOCK_RATES = [0.25, 0.5, 1, 2, 4];

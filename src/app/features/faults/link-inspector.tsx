@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type LinkQuality } from '../../../core/simulation/world.js';
-import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { useApp, useAppState, useIsLive } from '../../ui/app-context.js';
 import { LatencyAndLossFields } from '../settings/latency-loss-fields.js';
 import { useFaultWords } from './words.js';
 import '../../ui/inspector-headings.css';
@@ -9,6 +9,8 @@ interface LinkEnds {
   readonly from: NodeId;
   readonly to: NodeId;
 }
+
+const NO_OVERRIDE: LinkQuality = { latency: null, loss: null };
 
 /** Shows whether a link carries messages in each direction, and its own latency and loss. */
 export function LinkInspector({ from, to }: LinkEnds) {
@@ -47,7 +49,6 @@ function useIsCut(from: NodeId, to: NodeId): boolean {
 
 function DirectionSettings({ from, to }: LinkEnds) {
   const words = useFaultWords().link;
-  const { settings: network } = useWords();
   const { raftarium } = useApp();
   const settings = useAppState((state) => state.moment.world.settings);
   const override = useAppState((state) => state.moment.world.oddities.links[linkName(from, to)]);
@@ -60,25 +61,14 @@ function DirectionSettings({ from, to }: LinkEnds) {
       <h3 translate="no">
         {from} → {to}
       </h3>
-      {override === undefined ? (
-        <p>
-          <span className="note">
-            {words.like(network.range(...latency), Math.round(100 * loss))}
-          </span>
-          <button type="button" onClick={() => setQuality({ latency, loss })}>
-            {words.own}
-          </button>
-        </p>
-      ) : (
-        <>
-          <LatencyAndLossFields
-            quality={quality}
-            onChange={(changed) => setQuality({ ...quality, ...changed })}
-          />
-          <button type="button" onClick={() => setQuality({ latency: null, loss: null })}>
-            {words.useDefaults}
-          </button>
-        </>
+      <LatencyAndLossFields
+        quality={quality}
+        onChange={(changed) => setQuality({ ...NO_OVERRIDE, ...override, ...changed })}
+      />
+      {override !== undefined && (
+        <button type="button" onClick={() => setQuality(NO_OVERRIDE)}>
+          {words.useDefaults}
+        </button>
       )}
     </section>
   );

@@ -21,6 +21,7 @@ import { RoleIcon } from '../../ui/icons.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useHighlightOnHoverProps, type PointedName } from '../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
+import { TimerRow } from './timer-row.js';
 
 /** With more servers, a column has no room for the icon of a role. */
 const MAX_SERVERS_WITH_ICONS = 7;
@@ -43,7 +44,7 @@ export function VariableTable({
     servers.some(({ id }) => rulesOf(after, id).stateAfterCrash !== FIGURE_2_RULES.stateAfterCrash);
   const isOnDisk = (row: VariableRow): boolean => hasDisk && row.isPersistent;
   return (
-    <div className="variables" style={{ '--lines': rows.length + (mayDiffer ? 2 : 1) }}>
+    <div className="variables" style={{ '--lines': rows.length + (mayDiffer ? 3 : 2) }}>
       <table aria-label={words.table.title}>
         <colgroup>
           <col className="storage-column" />
@@ -64,6 +65,7 @@ export function VariableTable({
             ))}
           </tr>
         </thead>
+        <TimerRow />
         {hasDisk && (
           <RowGroup title={words.persistent} rows={rows.filter(isOnDisk)} world={after} />
         )}

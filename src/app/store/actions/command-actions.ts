@@ -39,6 +39,9 @@ const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
   'cluster',
 ]);
 
+/** The commands of the panel's own fields. The panel stays open, so that the user can fill in the next field. */
+const PANEL_FIELD_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'link']);
+
 /** What the page does for a person in addition to a command. A program gets none of it. */
 interface Conveniences {
   /** True if a generated run first gets ordinary timers. */
@@ -87,7 +90,8 @@ export function createCommandActions(
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
-    if (!presenting && get().isPanelExpanded) set({ isPanelExpanded: false });
+    if (!presenting && get().isPanelExpanded && !PANEL_FIELD_COMMANDS.has(command.do))
+      set({ isPanelExpanded: false });
     if (liveSource !== null) {
       liveSource.dispatch(command);
       return;

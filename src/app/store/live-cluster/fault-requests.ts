@@ -58,6 +58,7 @@ export function faultRequestsFor(
     case 'spread':
     case 'partition':
     case 'isolate':
+    case 'set-latency':
     case 'link':
     case 'drop':
     case 'delay':

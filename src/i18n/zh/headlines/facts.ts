@@ -178,6 +178,8 @@ export const zhFactHeadlines = {
   'network-is-healed': '网络恢复',
   'link-is-usual': '链路 {from} → {to} 恢复使用网络的设置',
   'link-takes': '链路 {from} → {to} 现在延迟 {span} 毫秒',
+  'link-takes-both-ways': '{from} 和 {to} 之间的消息现在需要 {ms} 毫秒送达',
+  'link-has-no-loss': '链路 {from} → {to} 现在不会随机丢包',
   'link-loses': '链路 {from} → {to} 现在丢包 {percent}%',
   'link-takes-and-loses': '链路 {from} → {to} 现在延迟 {span} 毫秒，丢包 {percent}%',
   'you-dropped': '你丢弃了 {message}',
