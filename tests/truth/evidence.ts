@@ -23,7 +23,7 @@ const hasWon = ({ was, is }: Scene, leader: string, term: number) =>
   is(leader).leadership !== null &&
   is(leader).currentTerm === term;
 
-/** True if an event fires the election timer of `node` early, while `leader` leads its term and has heard from it. */
+/** True if an event makes the election timer of `node` expire early, while `leader` leads its term and has heard from it. */
 function forcesTimeoutUnder(
   before: World,
   { event, time }: World,
@@ -31,11 +31,17 @@ function forcesTimeoutUnder(
   leader: string,
 ): boolean {
   const [follower, { currentTerm, leadership }] = [nodeIn(before, node), nodeIn(before, leader)];
+  const command = event.kind === 'command' ? event.command : null;
+  if (command?.do !== 'time-out' && command?.do !== 'set-timer') return false;
+  if (command.node !== node || follower.electionTimer === null) return false;
+  const { deadline, duration } = follower.electionTimer;
+  const shortest = before.settings.electionTimeout[0] / (before.oddities.clocks[node] ?? 1);
+  const isEarly =
+    command.do === 'time-out'
+      ? time < deadline
+      : time + command.ms < deadline - duration + shortest;
   return (
-    event.kind === 'command' &&
-    event.command.do === 'time-out' &&
-    event.command.node === node &&
-    time < follower.electionTimer!.deadline &&
+    isEarly &&
     follower.currentTerm === currentTerm &&
     leadership?.beyond?.heardAt[node] !== undefined
   );
@@ -125,6 +131,12 @@ export const proofStepClaims: readonly Claim[] = [
         forcesTimeoutUnder(before, after, node, leader) &&
         isByUser === (text === 'you-forced-timeout'),
     ),
+  ),
+  claim(
+    'shortened-timeout',
+    (scene, { node, leader }) =>
+      scene.command('set-timer') !== null &&
+      forcesTimeoutUnder(scene.before, scene.after, node, leader),
   ),
   claim('crashes', ({ processIs }, { node }) => processIs(node).status === 'down'),
   claim('is-lost', (scene, { loses }) => hasLost(scene, scene.titleNode, loses)),

@@ -628,6 +628,20 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 90, do: 'request', to: 'S2', command: 'SET x = 1' },
     { at: 135, do: 'request', to: 'S1', command: 'GET x' },
   ),
+  'shortened timer during a lease': ledByS1(
+    { nodes: 3, capabilities: ['no-op', 'check-quorum', 'read-index', 'lease-reads'] },
+    { at: 0, do: 'cut', from: 'S1', to: 'S3', both: true },
+    { at: 62, do: 'partition', groups: [['S1']] },
+    { at: 62, do: 'set-timer', node: 'S2', ms: 3 },
+    { at: 90, do: 'request', to: 'S2', command: 'SET x = 1' },
+    { at: 135, do: 'request', to: 'S1', command: 'GET x' },
+  ),
+  'set timers that the leader resets': ledByS1(
+    { nodes: 3 },
+    { at: 70, do: 'set-timer', node: 'S2', ms: 60_000 },
+    { at: 170, do: 'set-timer', node: 'S3', ms: 60_000 },
+    { at: 170, do: 'request', to: 'S1', command: 'SET x = 1' },
+  ),
   'forced heartbeats without a majority': ledByS1(
     { nodes: 3, capabilities: ['check-quorum'] },
     { at: 70, do: 'partition', groups: [['S1']] },

@@ -68,6 +68,7 @@ function runWithManyElections(seed: number): Run {
     { do: 'partition', groups: [[node()]] },
     { do: 'cut', from: node(), to: node(), both: chance(0.5) },
     { do: 'time-out', node: node() },
+    { do: 'set-timer', node: node(), ms: pick([1, 40, 200, 60_000]) },
     { do: 'clock', node: node(), rate: pick([0.5, 1, 2]) },
     { do: pick(['meet', 'spread', 'heal-all'] as const) },
     ...Array.from({ length: 3 }, () => ({ do: pick(['restart', 'thaw'] as const), node: node() })),
@@ -136,6 +137,11 @@ describe('The reasons why a server won', () => {
       'a timer that started earlier',
       { agenda: [at(0, { do: 'kill', node: 'S3' }), at(120, { do: 'restart', node: 'S3' })] },
       ['timedOutFirst', 'earlierTimer', 'askedFirst'],
+    ],
+    [
+      'a timer that was set',
+      { agenda: [at(10, { do: 'set-timer', node: 'S1', ms: 20 })] },
+      ['timedOutFirst', 'timersSet'],
     ],
     ['timers that were arranged', { agenda: [at(10, { do: 'spread' })] }, ['timedOutFirst']],
     [

@@ -5,7 +5,7 @@ import { isAtNews } from './activity.js';
 import { nextMoment, type Moment } from './moment.js';
 import { keepsFailing, startsElection } from './news.js';
 
-/** The time by which every call and every election timer that is running now has ended, with a margin. */
+/** The time by which every call and every election timeout of ordinary length has ended, with a margin. */
 export const lookaheadEndOf = ({ time, settings }: World): number =>
   time + 2 * EXCHANGE_TIMEOUT_MS + settings.electionTimeout[1];
 

@@ -25,7 +25,7 @@ import {
 import type { CommandRefusalReason, Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { stepClockAndTimeoutsFor } from './step-time.js';
-import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
+import { hasManualTimer, linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
 type CommandWorldChanges = Partial<
@@ -105,8 +105,7 @@ export class WorldDraft {
 
   /** True while a server still has the election timer that `set-timer` gave it. */
   hasManualTimer(index: number): boolean {
-    const { id, node } = this.servers[index] as RaftServer;
-    return this.#base.oddities.timers?.[id] === node.electionTimer;
+    return hasManualTimer(this.#base, (this.servers[index] as RaftServer).node);
   }
 
   /** The clock and random values for a server, by its index. */

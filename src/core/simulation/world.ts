@@ -89,6 +89,10 @@ export interface LinkAndNodeOverrides {
   readonly timers?: Readonly<Record<NodeId, Timer>>;
 }
 
+/** True while a node still has the election timer that `set-timer` gave it. */
+export const hasManualTimer = ({ oddities }: World, { id, electionTimer }: RaftNode): boolean =>
+  oddities.timers?.[id] === electionTimer;
+
 export interface LinkQuality {
   readonly latency: NumberRange | null;
   readonly loss: number | null;

@@ -25,7 +25,9 @@ const byStepKind = {
     phrase(step.votes === step.voters ? 'wins' : 'counts-too-many', step),
   ],
   timeout: (step: StepOf<'timeout'>) => [
-    phrase(step.by === 'you' ? 'you-forced-timeout' : 'forced-timeout', step),
+    step.isShortened
+      ? phrase('shortened-timeout', step)
+      : phrase(step.by === 'you' ? 'you-forced-timeout' : 'forced-timeout', step),
   ],
   crash: (step: StepOf<'crash'>) =>
     step.loses.length === 0

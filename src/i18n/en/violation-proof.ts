@@ -72,6 +72,8 @@ const stepTexts = defineEnglishTemplates<ProofStepPhrase>()({
     'You force {node}’s election timer to expire, while {leader}’s lease relies on it.',
   'forced-timeout':
     '{node}’s election timer is forced to expire, while {leader}’s lease relies on it.',
+  'shortened-timeout':
+    '{node}’s election timer is set to expire early, while {leader}’s lease relies on it.',
   crashes: '{node} crashes.',
   restarts:
     '{node} restarts in term {term} with votedFor = {votedFor} and {entries} {entries|entry|entries}.',

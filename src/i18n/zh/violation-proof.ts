@@ -23,6 +23,7 @@ const stepTexts = defineChineseTemplates<ProofStepPhrase>()({
   'counts-too-many': '{node} 把 {voters} 台服务器的投票计为 {votes} 票，当选任期 {term} 的领导者。',
   'you-forced-timeout': '你让 {node} 的选举计时器提前到期，而 {leader} 的租约依赖这个计时器。',
   'forced-timeout': '{node} 的选举计时器被设为提前到期，而 {leader} 的租约依赖这个计时器。',
+  'shortened-timeout': '{node} 的选举计时器被调短，而 {leader} 的租约依赖这个计时器。',
   crashes: '{node} 宕机。',
   restarts: '{node} 重启：任期 {term}，votedFor = {votedFor}，日志有 {entries} 个条目。',
   'restarts-with-snapshot':

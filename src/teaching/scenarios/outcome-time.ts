@@ -1,6 +1,7 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
 import { roleOrStatusOf } from '../../core/server/raft-server.js';
+import { hasManualTimer } from '../../core/simulation/world.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
 
 /** How far to look ahead: enough for a split vote, an election and the repair of the logs. */
@@ -15,6 +16,11 @@ export const rolesAndLogsOf = ({ world }: Moment): string =>
     .map((server) => [roleOrStatusOf(server), server.node.log.length, server.node.commitIndex])
     .join();
 
+const manualTimerDeadlines = ({ world }: Moment): readonly number[] =>
+  world.servers.flatMap(({ status, node }) =>
+    status === 'up' && hasManualTimer(world, node) ? node.electionTimer!.deadline : [],
+  );
+
 /**
  * Returns the time in ms at which the cluster settles: its last role or log change within a few election timeouts. The
  * search period starts at the branch's next action, or at `time` if there is none. If nothing changes, the result
@@ -26,12 +32,27 @@ export function findClusterSettleTime(
   from: Moment,
   time: number,
 ): number {
-  const { events, settings } = from.world;
+  const { events } = from.world;
   const start = run.branch(branch).actions.find(({ after }) => after >= events)?.timed.at ?? time;
-  const deadline = start + ELECTION_TIMEOUTS_AHEAD * settings.electionTimeout[1];
+  return findSettleTimeAfter(run, branch, from, start);
+}
+
+/** Like `findClusterSettleTime`, for a search period from `start`. The period begins anew when a set timer expires. */
+export function findSettleTimeAfter(
+  run: Pick<Run, 'nextAt' | 'peek'>,
+  branch: number,
+  from: Moment,
+  start: number,
+): number {
+  const { settings } = from.world;
+  const periodMs = ELECTION_TIMEOUTS_AHEAD * settings.electionTimeout[1];
+  let deadline = start + periodMs;
   let end = start;
   let moment = from;
-  for (let i = 0; i < MAX_EVENTS_AHEAD && run.nextAt(branch, moment) <= deadline; i++) {
+  for (let i = 0; i < MAX_EVENTS_AHEAD; i++) {
+    const [nextAt, expiries] = [run.nextAt(branch, moment), manualTimerDeadlines(moment)];
+    if (nextAt > Math.max(deadline, ...expiries)) break;
+    if (expiries.includes(nextAt)) deadline = Math.max(deadline, nextAt + periodMs);
     const next = run.peek(branch, moment);
     if (rolesAndLogsOf(next) !== rolesAndLogsOf(moment)) end = Math.max(end, next.world.time);
     moment = next;

@@ -7,6 +7,7 @@ import { scenarioStartOf } from '../scenarios/scenario-start.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
 import { loadScenario } from '../scenarios/load-scenario.js';
+import { findSettleTimeAfter } from '../scenarios/outcome-time.js';
 import type { RunDescription } from '../scenarios/run-description.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { hasChallengeGoal } from '../scenarios/scenario-names.js';
@@ -74,7 +75,11 @@ function outlineOf(
     (marks && toLetteredStops(marks).filter((mark) => compareRunPoints(mark, start) >= 0));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
-  const last = end ?? { at: defaultEndTime(scenario, run, lastAt) };
+  // A set timer can take effect long after its command.
+  const awaitsTimers =
+    end === undefined && commandTimes.some(({ command }) => command.do === 'set-timer');
+  const activeUntil = awaitsTimers ? findSettleTimeAfter(run, id, run.at(id, 0), lastAt) : lastAt;
+  const last = end ?? { at: defaultEndTime(scenario, run, activeUntil) };
   const between =
     named?.filter((stop) => compareRunPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
   const recordedUntil = script.length > 0 ? tip.world.time : 0;
@@ -144,7 +149,7 @@ export function numberStops(
   ];
 }
 
-/** Returns the end time of a scenario that specifies none. `lastAt` is the time of its last command or stop, in ms. */
+/** Returns the end time of a scenario that specifies none. `lastAt` is the time of its last step, in ms. */
 function defaultEndTime({ runDescription }: ScenarioDocument, run: Run, lastAt: number): number {
   const deadlines = (runDescription?.expect ?? [])
     .filter((expectation) => !('never' in expectation))

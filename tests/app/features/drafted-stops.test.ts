@@ -27,6 +27,7 @@ import {
   heal,
   isolate,
   restart,
+  setTimer,
   timeOut,
   write,
   type Move,
@@ -76,6 +77,11 @@ describe('The drafted stops of a run', () => {
       /S1 timed out.*\n.*term 2/,
     ],
     ['a rival’s timeout', [160, timeOut('S1')], /S1 timed out.*\nS1 and S3 each start/],
+    [
+      'an election after long timers',
+      [setTimer('S1', 9000), setTimer('S2', 5000), setTimer('S3', 9000)],
+      /S2 .*leads/,
+    ],
     ['a split vote', [timeOut('S1'), timeOut('S2'), timeOut('S3')], /\nSplit vote/],
     ['a candidate without a majority', [...ELECT, isolate('S3'), 400, write(1)], /\nS3 cannot win/],
     [

@@ -1,7 +1,21 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { DiskLoss } from '../../../src/core/server/raft-server.js';
 import type { Claim } from '../claims.js';
 import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
+
+/** True if `node` starts a new election timer, because it receives entries, a heartbeat or a snapshot from `leader`. */
+function restartsTimer(scene: Scene, leader: string, node: string): boolean {
+  const message =
+    scene.received('/append_entries', 'request') ?? scene.received('/install_snapshot', 'request');
+  const timer = scene.is(node).electionTimer;
+  return (
+    message?.from === leader &&
+    message.to === node &&
+    timer !== null &&
+    timer.deadline === scene.now + timer.duration
+  );
+}
 
 /** True if a node has lost exactly these parts of its disk. */
 export function hasLost({ was, is }: Scene, node: string, loses: readonly DiskLoss[]): boolean {
@@ -120,6 +134,36 @@ export const processClaims: readonly Claim[] = [
       sent.request.prevLogIndex + 1 === scene.was(from).leadership?.nextIndex[to]
     );
   }),
+  ...(['you-set-timer', 'timer-is-set'] as const).map((text) =>
+    claim(
+      text,
+      ({ is, now, isByUser }, { node, ms }) =>
+        is(node).electionTimer?.deadline === now + ms && isByUser === (text === 'you-set-timer'),
+    ),
+  ),
+  claim(
+    'only-this-timeout',
+    ({ before, after, was, is }, { node }) =>
+      before.settings === after.settings &&
+      before.oddities.clocks === after.oddities.clocks &&
+      isDeepStrictEqual(was(node), { ...is(node), electionTimer: was(node).electionTimer }),
+  ),
+  claim(
+    'heartbeat-resets-timer',
+    (scene, { node, leader }) =>
+      restartsTimer(scene, leader, node) &&
+      scene.received('/append_entries', 'request')?.request.entries.length === 0,
+  ),
+  claim('message-resets-timer', (scene, { node, leader }) => restartsTimer(scene, leader, node)),
+  claim('set-time-is-gone', ({ history, was }, { node }) =>
+    history.changes.commands.some(
+      ({ after: { event, time } }) =>
+        event.kind === 'command' &&
+        event.command.do === 'set-timer' &&
+        event.command.node === node &&
+        time + event.command.ms === was(node).electionTimer?.deadline,
+    ),
+  ),
   claim('clock-is-usual', ({ after }, { node }) => after.oddities.clocks[node] === undefined),
   claim('clock-runs-at', ({ after }, { node, rate }) => after.oddities.clocks[node] === rate),
   claim('new-timers-follow', (scene) => scene.command('clock') !== null),

@@ -1,5 +1,5 @@
 import type { NodeId, Timer } from '../../../core/raft/node.js';
-import { findServer, type World } from '../../../core/simulation/world.js';
+import { findServer, hasManualTimer, type World } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
 import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 
@@ -7,6 +7,8 @@ import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 export interface TimerRace {
   readonly kind: 'timed-out-first';
   readonly others: readonly NodeId[];
+  /** The servers in the race whose timers `set-timer` had set. */
+  readonly manual: readonly NodeId[];
   /** `rival` has the shortest timeout of the others. If it is not longer than `ms`, its timer started later. */
   readonly timeouts: {
     readonly ms: number;
@@ -43,11 +45,18 @@ export function findTimerRace(
   const hasTimedOut = ({ id, timer }: ServerTimer): boolean =>
     timer.deadline <= time || (findServer(before, id)?.node.candidacy?.term ?? 0) >= term;
   if (others.some(hasTimedOut)) return null;
+  const manual = timers
+    .map(({ id }) => id)
+    .filter((id) => hasManualTimer(before, findServer(before, id)!.node))
+    .toSorted();
   const isComparable =
-    own.timer.deadline === time && timers.every((one) => hasRandomTimeout(history, event - 1, one));
+    manual.length === 0 &&
+    own.timer.deadline === time &&
+    timers.every((one) => hasRandomTimeout(history, event - 1, one));
   return {
     kind: 'timed-out-first',
     others: others.map(({ id }) => id),
+    manual,
     timeouts: isComparable
       ? { ms: own.timer.duration, rival: rival.id, rivalMs: rival.timer.duration }
       : null,
@@ -71,7 +80,7 @@ function hasRandomTimeout(
   const { time, settings, oddities, event: cause } = history.worldAt(setIn);
   const [min, max] = settings.electionTimeout;
   const isArranged =
-    cause.kind === 'command' && ['meet', 'spread', 'set-timer', 'clock'].includes(cause.command.do);
+    cause.kind === 'command' && ['meet', 'spread', 'clock'].includes(cause.command.do);
   return (
     min < max &&
     !isArranged &&

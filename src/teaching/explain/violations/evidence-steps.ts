@@ -33,8 +33,8 @@ export type EvidenceStep =
        */
       readonly fact?: FactOfKind<'became-leader'>;
     }
-  /** A forced election timeout that broke the lease of `leader`. */
-  | (Pick<LeaseBreakingTimeout, 'node' | 'leader' | 'by'> & { readonly kind: 'timeout' })
+  /** A forced or shortened election timeout that broke the lease of `leader`. */
+  | (Omit<LeaseBreakingTimeout, 'at' | 'event'> & { readonly kind: 'timeout' })
   | { readonly kind: 'crash'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
   | {
       readonly kind: 'restart';

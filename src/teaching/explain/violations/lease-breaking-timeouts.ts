@@ -5,15 +5,17 @@ import type { FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { recentFacts } from '../recent-facts.js';
 
-/** A forced election timeout that let `node` help to elect a new leader during the lease of `leader`. */
+/** A forced or shortened election timeout that let `node` help to elect a new leader during the lease of `leader`. */
 export interface LeaseBreakingTimeout extends Pick<TimedFact, 'at' | 'event'> {
   readonly node: NodeId;
   readonly by: CommandSource;
   readonly leader: NodeId;
+  /** True if the event only set the timer, which expired later. */
+  readonly isShortened: boolean;
 }
 
 /**
- * Returns the forced timeouts that broke the lease with which a leader answered a read in the moment's event. A lease
+ * Returns the early timeouts that broke the lease with which a leader answered a read in the moment's event. A lease
  * relies on each follower to support no candidate for an election timeout after it heard from the leader (D§6.4.1).
  * The list is empty if the lease holds, or if a bug or a drifting clock is enough to explain why it does not.
  */
@@ -43,12 +45,26 @@ export function findLeaseBreakingTimeouts(moment: Moment): readonly LeaseBreakin
           fact.before === leader.currentTerm),
     );
     if (start === undefined || start.at < contactAt) return [];
-    return earlier.flatMap(({ fact, at, event }) =>
-      event === start.event && fact.kind === 'timed-out-by-hand'
-        ? [{ node: voter, by: fact.by, at, event, leader: leader.id }]
-        : [],
-    );
+    const cause = findTimerCommand(earlier, voter, start);
+    return cause === null ? [] : [{ ...cause, leader: leader.id }];
   });
+}
+
+/** Finds the command that made a node time out at `timeout`, among `facts` that are sorted newest first. */
+function findTimerCommand(
+  facts: readonly TimedFact[],
+  node: NodeId,
+  timeout: TimedFact,
+): Omit<LeaseBreakingTimeout, 'leader'> | null {
+  for (const { fact, at, event } of facts) {
+    if (fact.kind === 'timed-out-by-hand' && event === timeout.event)
+      return { node, by: fact.by, at, event, isShortened: false };
+    if (fact.kind === 'timer-set' && fact.node === node && event < timeout.event)
+      return at + fact.ms === timeout.at
+        ? { node, by: fact.by, at, event, isShortened: true }
+        : null;
+  }
+  return null;
 }
 
 /** The servers whose votes won an election, in the order in which the winner counted them. */

@@ -53,11 +53,11 @@ export function collectViolationEvidence(
   }
   if (violation.property === 'fresh-reads') {
     const timeouts = findLeaseBreakingTimeouts(moment).map(
-      ({ node, leader, by, at, event }): ViolationEvidence => ({
+      ({ at, event, ...timeout }): ViolationEvidence => ({
         at,
         event,
         wrong: true,
-        step: { kind: 'timeout', node, leader, by },
+        step: { kind: 'timeout', ...timeout },
       }),
     );
     return [...timeouts, ...selectReadEvidence(collector.evidence, violation)].toSorted(

@@ -34,7 +34,7 @@ function deliverAmong(run: Run, ...ids: readonly string[]): void {
  * Elects S1, lets only S2 confirm its lease, and cuts it off. S2 is then elected and commits a write, and a client
  * reads from S1 at `readAt`.
  */
-function runWithStaleRead({ rate = 1, readAt = 0 } = {}): Run {
+function runWithStaleRead({ rate = 1, readAt = 0, isShortened = false } = {}): Run {
   const run = new Run({
     seed: 1,
     capabilities: ['no-op', 'check-quorum', 'read-index', 'lease-reads'],
@@ -45,7 +45,10 @@ function runWithStaleRead({ rate = 1, readAt = 0 } = {}): Run {
   act(run, { do: 'partition', groups: [['S1']] });
   // S3 has not heard from S1, so its timer is not part of the lease.
   act(run, { do: 'time-out', node: 'S3' });
-  act(run, { do: 'time-out', node: 'S2' });
+  if (isShortened) {
+    act(run, { do: 'set-timer', node: 'S2', ms: 1 });
+    run.next(0, tipOf(run));
+  } else act(run, { do: 'time-out', node: 'S2' });
   deliverAmong(run, 'S2', 'S3');
   act(run, { do: 'request', to: 'S2', command: 'SET x = 4' });
   deliverAmong(run, 'S2', 'S3');
@@ -91,4 +94,14 @@ describe('A stale read by lease', () => {
       expect(gap.kind).toBe('by-lease');
     },
   );
+});
+
+describe('A stale read after a shortened timer', () => {
+  it('has the command that set the timer in its evidence', () => {
+    const run = runWithStaleRead({ isShortened: true, readAt: 2 });
+    const evidence = collectViolationEvidence(run, 0, tipOf(run).safety.violations[0]!);
+    expect(evidence.filter(({ step }) => step.kind === 'timeout')).toMatchObject([
+      { at: 0, step: { node: 'S2', leader: 'S1', isShortened: true } },
+    ]);
+  });
 });
