@@ -65,8 +65,11 @@ export function playCapabilityScript(
     if (use !== undefined) run.do(commandFor(run, use));
     run.pass((use?.[1] ?? 0) % 60);
     // Leases are only safe if timers keep time.
-    if (!trustsClocks || !['clock', 'time-out', 'meet'].includes(fault.do))
-      injectFault(run, fault, i);
+    const mayEndEarly =
+      fault.do === 'set-timer'
+        ? fault.ms < run.world.settings.electionTimeout[0]
+        : ['clock', 'time-out', 'meet'].includes(fault.do);
+    if (!trustsClocks || !mayEndEarly) injectFault(run, fault, i);
   });
   return run.pass(500);
 }

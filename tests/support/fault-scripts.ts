@@ -3,14 +3,25 @@ import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/sim
 import { isInFlight } from '../../src/core/simulation/exchange.js';
 import type { NumberRange } from '../../src/core/simulation/settings.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
+import { arbitraryTimeLeft } from './random-runs.js';
 import { TestRun } from './test-run.js';
 
 /** A fault or command. Nodes and messages are numbers, modulo the number available. */
 type Fault =
   | {
-      readonly do: 'kill' | 'restart' | 'freeze' | 'thaw' | 'time-out' | 'beat' | 'isolate' | 'ask';
+      readonly do:
+        | 'kill'
+        | 'restart'
+        | 'freeze'
+        | 'thaw'
+        | 'time-out'
+        | 'beat'
+        | 'isolate'
+        | 'reconnect'
+        | 'ask';
       readonly node: number;
     }
+  | { readonly do: 'set-timer'; readonly node: number; readonly ms: number }
   | { readonly do: 'clock'; readonly node: number; readonly rate: number }
   | {
       readonly do: 'cut' | 'heal';
@@ -58,10 +69,11 @@ const arbitraryFault: fc.Arbitrary<Fault> = fc.oneof(
   {
     weight: 2,
     arbitrary: fc.record({
-      do: fc.constantFrom('kill', 'freeze', 'time-out', 'beat', 'isolate', 'ask'),
+      do: fc.constantFrom('kill', 'freeze', 'time-out', 'beat', 'isolate', 'reconnect', 'ask'),
       node,
     }),
   },
+  fc.record({ do: constant('set-timer' as const), node, ms: arbitraryTimeLeft }),
   fc.record({ do: constant('clock' as const), node, rate: fc.constantFrom(0.25, 0.5, 1, 2, 4) }),
   fc.record({ do: fc.constantFrom('cut', 'heal'), from: node, to: node, both: fc.boolean() }),
   fc.record({
@@ -117,11 +129,17 @@ function commandOf({ world }: TestRun, fault: Fault, value: number): SimulationC
     case 'thaw':
     case 'time-out':
     case 'beat':
+    case 'isolate':
       return { do: fault.do, node: id(fault.node) };
     case 'clock':
-      return { do: 'clock', node: id(fault.node), rate: fault.rate };
-    case 'isolate':
-      return { do: 'partition', groups: [[id(fault.node)]] };
+    case 'set-timer':
+      return { ...fault, node: id(fault.node) };
+    case 'reconnect':
+      return {
+        do: 'reconnect',
+        node: id(fault.node),
+        peers: [id(fault.node + 1), id(fault.node + 2)],
+      };
     case 'partition':
       return {
         do: 'partition',

@@ -34,7 +34,7 @@ export function checkProgress(run: TestRun, pick: number): readonly RaftLimit[] 
   return [...new Set(limits.filter((limit) => limit !== null))];
 }
 
-/** Links work and are alike, processes run, and clocks agree. */
+/** Links work and are alike, processes run, clocks agree, and no timer is set far ahead. */
 function healAllFaults(run: TestRun): void {
   const { servers, oddities } = run.world;
   run.do({ do: 'weather', strength: 0 });
@@ -45,6 +45,10 @@ function healAllFaults(run: TestRun): void {
   for (const link of Object.keys(oddities.links)) {
     const [from = '', to = ''] = link.split('>');
     run.do({ do: 'link', from, to, latency: null, loss: null });
+  }
+  for (const { id, node } of run.world.servers) {
+    if (node.electionTimer === oddities.timers?.[id])
+      run.do({ do: 'set-timer', node: id, ms: DEFAULT_SETTINGS.electionTimeout[1] });
   }
   // Outlasts delayed messages, and timers that a slow clock has set.
   run.pass(1500);

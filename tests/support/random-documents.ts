@@ -88,6 +88,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
       loss: fc.constantFrom(null, 0, 0.5),
     }),
     fc.record({ do: constant('set-latency' as const), ...link, ms: fc.constantFrom(1, 500) }),
+    fc.record({ do: constant('set-timer' as const), node, ms: fc.constantFrom(1, 200, 600_000) }),
     fc.record({ do: constant('clock' as const), node, rate: fc.constantFrom(0.1, 1, 2.5) }),
     fc.record(
       { do: constant('compact' as const), node, index: constant(2) },

@@ -9,6 +9,9 @@ import type { Origin } from '../../src/core/simulation/world.js';
 
 const constant = fc.constant;
 
+/** A time in ms for `set-timer`: below, inside or far above the default range of election timeouts. */
+export const arbitraryTimeLeft: fc.Arbitrary<number> = fc.constantFrom(1, 40, 200, 900, 600_000);
+
 function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
   const node = fc.integer({ min: 1, max: nodes }).map((n) => `S${n}`);
   const exchange = fc.integer({ min: 1, max: 200 });
@@ -26,9 +29,11 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
     { weight: 2, arbitrary: fc.record({ do: constant('kill' as const), node }) },
     { weight: 3, arbitrary: fc.record({ do: constant('restart' as const), node }) },
     fc.record({
-      do: fc.constantFrom('time-out', 'beat', 'wipe'),
+      do: fc.constantFrom('time-out', 'beat', 'wipe', 'isolate'),
       node,
     }) as fc.Arbitrary<SimulationCommand>,
+    fc.record({ do: constant('set-timer' as const), node, ms: arbitraryTimeLeft }),
+    fc.record({ do: constant('reconnect' as const), node, peers: fc.tuple(node, node) }),
     { weight: 2, arbitrary: fc.record({ do: constant('freeze' as const), node }) },
     { weight: 3, arbitrary: fc.record({ do: constant('thaw' as const), node }) },
     fc.record({

@@ -160,6 +160,7 @@ export function randomCommand(world: World, random: Random): SimulationCommand {
     [5, () => ({ do: 'time-out', node: node() })],
     [3, () => ({ do: 'beat', node: chance(0.7) ? leader : node() })],
     [1, () => ({ do: 'clock', node: node(), rate: pick([0.5, 1, 1, 3]) })],
+    [5, () => ({ do: 'set-timer', node: node(), ms: pick([1, 40, 200, 900, 60_000]) })],
     [1, () => ({ do: 'meet' })],
     [1, () => ({ do: 'spread' })],
     [2, () => ({ do: 'cut', from: node(), to: node(), both })],
@@ -169,6 +170,8 @@ export function randomCommand(world: World, random: Random): SimulationCommand {
       () => ({ do: 'partition', groups: [servers.filter(() => chance(0.5)).map(({ id }) => id)] }),
     ],
     [0.5, () => ({ do: 'partition', groups: [['S1'], ['S1']] })],
+    [1, () => ({ do: 'isolate', node: node() })],
+    [1, () => ({ do: 'reconnect', node: node(), peers: [node(), node()] })],
     [3, () => ({ do: 'heal-all' })],
     [
       1,
@@ -278,7 +281,7 @@ export function* scriptedWorlds(origin: Origin, extraMs: number): Generator<Worl
   while (nextEventAt(world) <= until) yield (world = advanceWorldOneEvent(world));
 }
 
-/** A user cuts and heals two links, drops two messages, times out a server that is cut off, and isolates another. */
+/** A user cuts and heals two links, drops two messages, fires and sets the timer of a server that is cut off, and isolates another. */
 function* repeatedActionWorlds(): Generator<World> {
   let world = createWorld({ seed: 1 });
   yield world;
@@ -290,8 +293,12 @@ function* repeatedActionWorlds(): Generator<World> {
       ['S2', 'S3'].map((to) => ({ do: name, from: 'S1', to })),
     ),
     { do: 'time-out', node: 'S1' },
+    { do: 'set-timer', node: 'S1', ms: 500 },
     { do: 'isolate', node: 'S2' },
     { do: 'reconnect', node: 'S2', peers: ['S1', 'S3'] },
+    // Random runs seldom have these commands.
+    { do: 'stream', to: 'S2', every: 60 },
+    { do: 'mistake', mistake: 'none-such' as BugName, node: null },
   ];
   for (const command of commands)
     yield (world = applyUserCommand(world, { at: world.time + 1, command }));

@@ -70,7 +70,10 @@ describe('A set timer', () => {
 
   it('expires before the default end of a scenario', () => {
     const origin = { seed: 1, agenda: LONG_TIMERS.map((command) => ({ at: 0, command })) };
-    const saved = { ...new TestRun(origin).document, runDescription: {} };
+    const saved = {
+      ...new TestRun(origin).document,
+      runDescription: { name: null, title: null, watch: null, expect: null },
+    };
     const end = descriptionWithOutline(saved, new Run(origin))?.outline?.stops.at(-1)?.at;
     expect(end).toBeGreaterThan(5000);
     expect(end).toBeLessThan(6000);

@@ -5,7 +5,7 @@ import {
   lookaheadEndOf,
   playWhileQuiet,
 } from '../../../src/core/history/quiet-future.js';
-import { crash, isolate, playMoves, playWithLeader } from '../../support/short-runs.js';
+import { crash, isolate, playMoves, playWithLeader, setTimer } from '../../support/short-runs.js';
 
 /** The shortest timeout that heartbeats are sure to reset in time. */
 const TIMEOUTS = { settings: { electionTimeout: [120, 120] } } as const;
@@ -55,6 +55,11 @@ describe('A cluster', () => {
       expect(isAtRest({ ...rest, world: { ...world, servers } })).toBe(false);
     },
   );
+
+  it('is not at rest without a leader, however far ahead the timers are set', () => {
+    const timers = ['S2', 'S3'].map((id) => setTimer(id, 60_000));
+    expect(isAtRest(playWithLeader([crash('S1'), ...timers, 500], TIMEOUTS))).toBe(false);
+  });
 
   it('is not at rest with random faults, however rare', () => {
     expect(isAtRest(playWithLeader([{ do: 'weather', strength: 0.01 }], TIMEOUTS))).toBe(false);

@@ -44,6 +44,7 @@ const COMMANDS = [
   'time-out',
   'beat',
   'send',
+  'set-timer',
   'clock',
   'meet',
   'spread',
@@ -202,6 +203,8 @@ function commandFor(
         to: a % 3 === 0 ? node(b) : CURRENT_LEADER_ALIAS,
         every: a % 2 === 0 ? null : 20 + b,
       };
+    case 'set-timer':
+      return { do: how, node: node(a), ms: 1 + (b % 900) };
     case 'clock':
       return { do: how, node: node(a), rate: 0.5 + (b % 4) / 2 };
     case 'meet':

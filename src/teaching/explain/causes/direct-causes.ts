@@ -128,6 +128,7 @@ const CAUSE_FINDERS: {
     findProcessStatusCause('paused', f.leg === 'reply' ? f.from : f.to, search),
   ],
   'call-refused': (f, search) => [findProcessStatusCause('down', f.to, search)],
+  'timer-reset': null,
   'call-failed': null,
   panicked: null,
   deviated: null,
