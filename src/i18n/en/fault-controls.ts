@@ -20,7 +20,7 @@ export const enFaultControls = {
     of: (name: string) => `Actions for ${name}`,
     message: 'Actions for this message',
     clients: 'Actions for these clients',
-    setTimer: 'Set timer …',
+    setTimer: 'Set timer…',
     latency: 'Latency each way',
     linkTo: 'Link to …',
   },

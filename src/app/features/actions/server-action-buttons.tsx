@@ -116,7 +116,13 @@ function SetTimerButton({ id }: Props): Markup {
     raftarium.openTemporaryTab('inspect');
     raftarium.setPanelExpanded(true);
   }
-  return isOffered && <ActionButton onPress={openField}>{menu.setTimer}</ActionButton>;
+  return (
+    isOffered && (
+      <ActionButton className="set-timer" onPress={openField}>
+        {menu.setTimer}
+      </ActionButton>
+    )
+  );
 }
 
 const CLOCK_RATES = [0.25, 0.5, 1, 2, 4];
