@@ -20,6 +20,15 @@ type SpaceTimeLayer<Props> = Layer<
 >;
 type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
 
+export interface TimerHandlesProps {
+  readonly geometry: StageGeometry;
+  readonly selected: NodeId | null;
+  readonly pointed: NodeId | null;
+  /** A handle reports the pointer and a click as its server's disc does. */
+  readonly onPoint: (id: NodeId | null) => void;
+  readonly onPress: (id: NodeId) => void;
+}
+
 /**
  * The components and functions that features contribute to the diagrams. The shell provides them, so that a diagram
  * imports no feature.
@@ -29,6 +38,7 @@ export interface DiagramLayers {
   readonly ClickableNetworkLinks: Layer<NetworkLinksProps>;
   readonly FrozenNodeMarkers: StageLayer<{ world: World }>;
   readonly PartitionGroupNumbers: StageLayer<{ groups: readonly (readonly NodeId[])[] }>;
+  readonly TimerHandles: Layer<TimerHandlesProps>;
   readonly StageCauseHighlights: StageLayer<{ chain: CausalChain }>;
   readonly StageCauseNumbers: StageLayer<{ chain: CausalChain }>;
   readonly NodeViewNodes: StageLayer<{

@@ -4,6 +4,7 @@ import * as causes from '../features/causes/lazy.js';
 import * as faults from '../features/faults/lazy.js';
 import * as nodeKnowledge from '../features/node-knowledge/lazy.js';
 import { SafetyPropertyList } from '../features/safety/lazy.js';
+import { TimerHandles } from '../features/timers/lazy.js';
 
 /** The layers that features draw in the diagrams. Each is loaded when a diagram first shows it. */
 export const FEATURE_LAYERS: DiagramLayers = {
@@ -21,4 +22,5 @@ export const FEATURE_LAYERS: DiagramLayers = {
   NodeViewScreenReaderLists: nodeKnowledge.NodeViewScreenReaderLists,
   NodeViewLogRow: nodeKnowledge.NodeViewLogRow,
   SafetyPropertyList,
+  TimerHandles,
 };

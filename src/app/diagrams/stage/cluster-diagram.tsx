@@ -169,6 +169,14 @@ export function ClusterDiagram({
               <SelectableClients clients={clients} boxes={clientBoxes} geometry={geometry} />
               {notes.filter(({ owner }) => owner.at !== 'ring').map(renderNote)}
             </svg>
+            <RenderWhenIdle fallback={null}>
+              <layers.TimerHandles
+                {...{ geometry, selected }}
+                pointed={pointedDisc}
+                onPoint={setPointedDisc}
+                onPress={onNodePress ?? pressNode}
+              />
+            </RenderWhenIdle>
             <StageAnimationLayer
               geometry={geometry}
               captions={countdownCaptions}

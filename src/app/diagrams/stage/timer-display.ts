@@ -104,11 +104,16 @@ export function formatShortTimeLeft(timer: Timer, time: number): string {
   return [min, max].map((tenths) => (tenths / 10).toFixed(1)).join('–');
 }
 
-/** The longest election timeout in a cluster, in ms. Slow clocks and real servers can exceed the setting. */
+/**
+ * The longest election timeout in a cluster, in ms. Slow clocks and real servers can exceed the setting. A server whose
+ * timer the user has set does not count, so that setting one timer never shrinks the other arcs.
+ */
 export function longestTimeoutOf({ settings, oddities, servers }: World): number {
   return Math.max(
     settings.electionTimeout[1] / Math.min(1, ...Object.values(oddities.clocks)),
-    ...servers.map(({ node }) => node.electionTimer?.duration ?? 0),
+    ...servers.map(({ id, node }) =>
+      oddities.timers?.[id] ? 0 : (node.electionTimer?.duration ?? 0),
+    ),
   );
 }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { applyUserCommand } from '../../../../src/core/simulation/apply-command.js';
 import { createWorld } from '../../../../src/core/simulation/world.js';
 import {
   createTimerArcScale,
@@ -20,4 +21,10 @@ it('All arcs share one scale, on which a full circle is the longest timeout', ()
   expect(longestTimeoutOf({ ...world, oddities: { ...world.oddities, clocks: { S2: 0.5 } } })).toBe(
     800,
   );
+});
+
+it('The arcs keep their scale when a timer is set to a very long time', () => {
+  const command = { do: 'set-timer', node: 'S1', ms: 5000 } as const;
+  const world = applyUserCommand(createWorld({ seed: 1 }), { at: 0, command });
+  expect(longestTimeoutOf(world)).toBe(world.settings.electionTimeout[1]);
 });
