@@ -42,7 +42,11 @@ interface Candidacy {
   hasAlwaysSent: boolean;
 }
 
-function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts }: World): void {
+function recordCandidacies(
+  candidacies: Map<string, Candidacy>,
+  before: World,
+  { servers, cuts }: World,
+): void {
   const running = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const isOpen = (from: string, to: string) => !cuts.includes(`${from}>${to}`);
   for (const { id, node } of servers) {
@@ -67,9 +71,10 @@ function recordCandidacies(candidacies: Map<string, Candidacy>, { servers, cuts 
     one.hasAlwaysSent &&=
       running.includes(id) && hasQuorum(running.filter((other) => isOpen(id, other)));
   }
-  for (const { id, status, node } of servers) {
+  // A server that loses its disk forgets its term, so the term is taken from before the event.
+  for (const { id, node } of before.servers) {
     const one = candidacies.get(`${id} ${node.currentTerm}`);
-    if (one !== undefined && status !== 'up') one.hasAlwaysSent = false;
+    if (one !== undefined && !running.includes(id)) one.hasAlwaysSent = false;
   }
 }
 
@@ -83,11 +88,11 @@ describe('In random runs, the label of a term without a leader', { tags: 'slow' 
   beforeAll(() => {
     for (const { name, worlds } of runsOfEveryKind(RUNS)) {
       const candidacies = new Map<string, Candidacy>();
-      for (const { after, moment } of scenesOf(worlds)) {
+      for (const { before, after, moment } of scenesOf(worlds)) {
         // A bug can change what counts as a majority.
         if (Object.keys({ ...after.edits, ...after.oddities.mistakes }).length > 0) break;
         if (startsNewCluster(after)) candidacies.clear();
-        recordCandidacies(candidacies, after);
+        recordCandidacies(candidacies, before, after);
         for (const [term, label] of labelsAt(moment as Moment)) {
           const inTerm = [...candidacies.values()]
             .filter((one) => one.term === term)
