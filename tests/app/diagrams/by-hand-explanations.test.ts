@@ -89,9 +89,10 @@ describe('A delivery by hand', { tags: 'slow' }, () => {
     (seed) => {
       const worlds = [...new Set([...randomRuns(seed, 1, 200)][0]!.worlds)];
       const onTime = momentsOf(worlds);
+      // A delivery by hand makes earlier events older (`ageOf`). Here the clock runs too, so that would count twice.
       const byHand = momentsOf(
         worlds.map((world, i) => deliveredByHand(worlds[i - 1] ?? world, world)),
-      );
+      ).map((moment, i) => ({ ...moment, deliveries: onTime[i]!.deliveries }));
       for (const [event, { world }] of byHand.entries()) {
         // A message without any effect has no explanation in a step.
         if (event === 0 || world.event.facts.every(isTriggerFact)) continue;
