@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './support/fixtures.js';
-import { followStep, GUIDE_STEPS, watchIntroduction } from './support/getting-started-steps.js';
+import {
+  followStep,
+  GUIDE_STEPS,
+  TIMER_STEPS,
+  watchIntroduction,
+} from './support/getting-started-steps.js';
 import { RaftariumPage } from './support/raftarium-page.js';
 
 test('a first-time visitor sees every headline that the getting-started guide quotes', async ({
@@ -8,7 +13,7 @@ test('a first-time visitor sees every headline that the getting-started guide qu
 }) => {
   const guide = readFileSync('docs/getting-started.md', 'utf8');
   const quotes = [...guide.matchAll(/“(.+?)”/g)].map(([, quote]) => quote);
-  expect(quotes).toEqual(GUIDE_STEPS.map(({ headline }) => headline));
+  expect(quotes).toEqual([...GUIDE_STEPS, ...TIMER_STEPS].map(({ headline }) => headline));
 
   // The `app` fixture saves preferences, which a first-time visitor does not have.
   const app = new RaftariumPage(page);
@@ -18,6 +23,7 @@ test('a first-time visitor sees every headline that the getting-started guide qu
   for (const step of GUIDE_STEPS) await test.step(step.headline, () => followStep(app, step));
 
   for (const id of ['S1', 'S2', 'S3']) await expect(app.entries(id)).toHaveCount(3);
+  for (const step of TIMER_STEPS) await test.step(step.headline, () => followStep(app, step));
 });
 
 test('the three things that the README suggests work during playback', async ({ page }) => {

@@ -35,14 +35,17 @@ export function MsInput({
     if (input.current !== null && input.current.value !== text) input.current.value = text;
   }
 
-  function commit(): void {
-    if (!isEdited.current || input.current === null) return;
+  /** Returns false if the typed text is invalid. */
+  function commit(): boolean {
+    if (!isEdited.current || input.current === null) return true;
     isEdited.current = false;
     const [typed, current] = [input.current.value, textAt(raftarium.visiblePlayhead())];
     const ms = parseMs(typed, limits);
-    onValidityChange(ms !== null || typed === current);
+    const isValid = ms !== null || typed === current;
+    onValidityChange(isValid);
     if (ms !== null && ms !== parseMs(current, limits)) onCommit(ms);
     showCurrentValue();
+    return isValid;
   }
 
   const onFrame = useEffectEvent((): void => {
@@ -92,8 +95,9 @@ export function MsInput({
       }}
       onKeyDown={({ key, currentTarget }) => {
         if (key !== 'Enter') return;
-        commit();
-        currentTarget.select();
+        // Leave the field, so that the arrow keys and Space control the run again.
+        if (commit()) currentTarget.blur();
+        else currentTarget.select();
       }}
     />
   );

@@ -8,14 +8,7 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 import { crash, setTimer, timeOut, write, type Move } from '../../support/short-runs.js';
 
 const timers = (...times: number[]): Move[] => times.map((ms, i) => setTimer(`S${i + 1}`, ms));
-const delay = (from: string, to: string, ms: number): Move => ({
-  do: 'link',
-  from,
-  to,
-  both: true,
-  latency: [ms, ms],
-  loss: null,
-});
+const delay = (from: string, to: string, ms: number): Move => ({ do: 'set-latency', from, to, ms });
 
 function pageAfter(moves: readonly Move[]): Raftarium {
   const page = createRaftarium(

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { enNodeInspector } from '../../../src/i18n/en/node-inspector.js';
 import type { RaftariumPage } from './raftarium-page.js';
 
 /** The most key presses that "press → until" may ask of a reader. */
@@ -46,6 +47,44 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: stepUntil, headline: 'S2 commits entry 3', picture: 'crash.png' },
   { act: (app) => app.action('restart').click(), headline: 'You restarted S3' },
   { act: stepUntil, headline: 'S3 sees term 2, stores entry 3', picture: 'catch-up.png' },
+];
+
+async function typeTimer(app: RaftariumPage, id: string, ms: number): Promise<void> {
+  await app.openTab('inspect');
+  const field = app.panel.getByRole('textbox', { name: enNodeInspector.table.timerOf(id) });
+  await field.fill(`${ms}`);
+  await field.press('Enter');
+}
+
+/** The steps of the guide's last section, which starts the run again. */
+export const TIMER_STEPS: readonly GuideStep[] = [
+  {
+    async act(app, headline) {
+      await rewind(app, headline);
+      await app.node('S3').click();
+      await app
+        .selectionMenu()
+        .getByRole('button', { name: /^Crash/ })
+        .click();
+    },
+    headline: 'You crashed S3',
+  },
+  {
+    async act(app) {
+      await typeTimer(app, 'S1', 100);
+      await typeTimer(app, 'S2', 105);
+    },
+    headline: 'You set S2’s election timer to 105 ms',
+  },
+  { act: stepUntil, headline: 'refuses to vote' },
+  {
+    async act(app, headline) {
+      await app.page.getByRole('button', { name: /^Undo/ }).click();
+      await typeTimer(app, 'S2', 150);
+      await stepUntil(app, headline);
+    },
+    headline: 'S1 leads term 1',
+  },
 ];
 
 /** Opens the page as a first-time visitor, and watches until the introduction's write is committed. */

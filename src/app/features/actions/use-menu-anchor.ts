@@ -23,6 +23,7 @@ const KEPT_FREE_SELECTORS = [
   '.transport',
   '.log-view .log-rows',
   '.node.selected .role',
+  '.timer-handle',
 ];
 
 /**
