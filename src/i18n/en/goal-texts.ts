@@ -1,4 +1,4 @@
-import type { GoalFailure } from '../../teaching/scenarios/lesson-goals.js';
+import type { GoalFailure, MoveObstacle } from '../../teaching/scenarios/lesson-goals.js';
 import type { LessonGoalName } from '../../teaching/scenarios/scenario-names.js';
 
 /** `goal` and `hint` replace the challenge's texts where those need words or actions that the lesson has not taught. */
@@ -46,9 +46,37 @@ function describeFailure(failure: GoalFailure): string {
   }
 }
 
+function describeObstacle(obstacle: MoveObstacle): string {
+  switch (obstacle.why) {
+    case 'down':
+      return `${obstacle.server} is down.`;
+    case 'running':
+      return `${obstacle.server} is already running.`;
+    case 'alreadyLeader':
+      return `${obstacle.server} is already a leader.`;
+    case 'notLeader':
+      return `${obstacle.server} is not a leader, and only a leader accepts writes.`;
+    case 'alreadyCutOff':
+      return `${obstacle.server} is already cut off.`;
+    case 'alreadyCandidate':
+      return `${obstacle.server} is already a candidate, and must stay one in this goal.`;
+    case 'noLeader':
+      return 'There is no leader to accept a write.';
+    case 'noCuts':
+      return 'No link is cut.';
+    case 'noWriteLeft':
+      return 'This goal allows only one write.';
+    case 'noWriteYet':
+      return 'There is nothing to copy until you write.';
+    default:
+      return 'No server has started an election yet.';
+  }
+}
+
 /** What each goal asks for, and why an attempt succeeds or fails. */
 export const enGoalTexts = {
   failure: describeFailure,
+  obstacle: describeObstacle,
   goals: {
     'crash-the-most': {
       goal: 'Crash as many of the five servers as you can, and still get a write confirmed. You have one write, and it goes to S1.',

@@ -37,6 +37,32 @@ export const zhGoalTexts: typeof enGoalTexts = {
         return 'S5 当选得太早。多数派已存有 x = 3，所以 x = 2 不可能再复制到三台服务器。';
     }
   },
+  obstacle(obstacle) {
+    switch (obstacle.why) {
+      case 'down':
+        return `${obstacle.server} 已宕机。`;
+      case 'running':
+        return `${obstacle.server} 已经在运行。`;
+      case 'alreadyLeader':
+        return `${obstacle.server} 已经是领导者。`;
+      case 'notLeader':
+        return `${obstacle.server} 不是领导者，而只有领导者才接受写入。`;
+      case 'alreadyCutOff':
+        return `${obstacle.server} 已经被隔离。`;
+      case 'alreadyCandidate':
+        return `${obstacle.server} 已经是候选人，这个目标要求它继续当候选人。`;
+      case 'noLeader':
+        return '现在没有领导者来接受写入。';
+      case 'noCuts':
+        return '没有断开的链路。';
+      case 'noWriteLeft':
+        return '这个目标只允许写入一次。';
+      case 'noWriteYet':
+        return '你还没有写入，所以没有可复制的条目。';
+      default:
+        return '还没有服务器发起选举。';
+    }
+  },
   goals: {
     'crash-the-most': {
       goal: '共五台服务器。让尽可能多的服务器宕机，同时让一次写入得到确认。你只能写入一次，由 S1 接收。',

@@ -12,7 +12,12 @@ import { findLeader, findServer, type World } from '../../core/simulation/world.
 import { CHALLENGE_GOALS } from './challenge-goals.js';
 import { judgeChallengeAttempt } from './challenge-verdict.js';
 import { ExpectationTracker } from './expectation-tracker.js';
-import { LESSON_GOALS, type GoalFailure, type GoalMove } from './lesson-goals.js';
+import {
+  LESSON_GOALS,
+  type GoalFailure,
+  type GoalMove,
+  type MoveObstacle,
+} from './lesson-goals.js';
 import type { LessonGoalName } from './scenario-names.js';
 
 /** How an attempt ended. `steps` is the challenge's score. */
@@ -44,7 +49,7 @@ export const nextWriteOf = (moment: Moment): string => `SET x = ${latestValueOf(
 
 /** Returns the write that a button names: the next one, or the last one if the goal allows no more. */
 export const offeredWriteOf = (name: LessonGoalName, moment: Moment): string =>
-  LESSON_GOALS[name].forbids?.({ kind: 'write' }, moment) === true
+  LESSON_GOALS[name].findObstacle?.({ kind: 'write' }, moment)?.why === 'noWriteLeft'
     ? `SET x = ${latestValueOf(moment)}`
     : nextWriteOf(moment);
 
@@ -71,20 +76,28 @@ export function commandOfMove(move: GoalMove, moment: Moment): SimulationCommand
   }
 }
 
-export function isMovePossible(name: LessonGoalName, move: GoalMove, moment: Moment): boolean {
-  if (LESSON_GOALS[name].forbids?.(move, moment) === true) return false;
-  const { world } = moment;
-  const server = move.server === undefined ? findLeader(world) : findServer(world, move.server);
-  const role = server?.status === 'up' ? roleOf(server.node) : null;
-  return {
-    crash: role !== null,
-    restart: role === null,
-    elect: role !== null && role !== 'leader',
-    write: role === 'leader',
-    cutOff: move.server !== undefined && !isIsolated(world, move.server),
-    heal: world.cuts.length > 0,
-    playOn: true,
-  }[move.kind];
+/** Returns what prevents a move in an attempt that is still open, or null if the move can be made. */
+export const whyMoveIsImpossible = (
+  name: LessonGoalName,
+  move: GoalMove,
+  moment: Moment,
+): MoveObstacle | null =>
+  LESSON_GOALS[name].findObstacle?.(move, moment) ?? findObstacleInCluster(move, moment.world);
+
+export const isMovePossible = (name: LessonGoalName, move: GoalMove, moment: Moment): boolean =>
+  whyMoveIsImpossible(name, move, moment) === null;
+
+function findObstacleInCluster({ kind, server }: GoalMove, world: World): MoveObstacle | null {
+  if (kind === 'playOn') return null;
+  if (kind === 'heal') return world.cuts.length === 0 ? { why: 'noCuts' } : null;
+  if (server === undefined) return findLeader(world)?.status === 'up' ? null : { why: 'noLeader' };
+  if (kind === 'cutOff') return isIsolated(world, server) ? { why: 'alreadyCutOff', server } : null;
+  const target = findServer(world, server);
+  if (target?.status !== 'up') return kind === 'restart' ? null : { why: 'down', server };
+  if (kind === 'restart') return { why: 'running', server };
+  if (roleOf(target.node) === 'leader')
+    return kind === 'elect' ? { why: 'alreadyLeader', server } : null;
+  return kind === 'write' ? { why: 'notLeader', server } : null;
 }
 
 /** Works out the turn that a move at the end of a branch would start. The run itself stays as it is. */

@@ -36,10 +36,24 @@ export type GoalFailure =
         | 'rivalWonEarly';
     };
 
+/** Why a move cannot be made now. */
+export type MoveObstacle =
+  | {
+      readonly why:
+        | 'down'
+        | 'running'
+        | 'alreadyLeader'
+        | 'notLeader'
+        | 'alreadyCutOff'
+        | 'alreadyCandidate';
+      readonly server: NodeId;
+    }
+  | { readonly why: 'noLeader' | 'noCuts' | 'noWriteLeft' | 'noWriteYet' | 'noElectionYet' };
+
 interface LessonGoal {
   readonly moves: readonly GoalMove[];
   /** Rules out a move that the cluster would allow. */
-  readonly forbids?: (move: GoalMove, moment: Moment) => boolean;
+  readonly findObstacle?: (move: GoalMove, moment: Moment) => MoveObstacle | null;
   /** True if time passes only with the move `playOn`, so that the student can act between two messages. */
   readonly isStepwise?: true;
   /** True if a turn lasts long enough for election timers to run out by themselves. */
@@ -66,7 +80,8 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
   'crash-the-most': {
     moves: [...on('crash', ...FIVE.slice(1)), ...on('restart', ...FIVE.slice(1)), WRITE],
     // The first write belongs to the challenge's script.
-    forbids: ({ kind }, { calls }) => kind === 'write' && calls.count > 1,
+    findObstacle: ({ kind }, { calls }) =>
+      kind === 'write' && calls.count > 1 ? { why: 'noWriteLeft' } : null,
     solution: [...on('crash', 'S4', 'S5'), WRITE],
     findFailure({ world }) {
       const reply = world.event.facts.find((fact) => fact.kind === 'client-answered');
@@ -80,8 +95,13 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
     moves: [...on('elect', ...THREE), ...on('crash', ...THREE), PLAY_ON],
     isStepwise: true,
     // Each server gets one part in the election of term 1.
-    forbids: ({ server }, { world }) =>
-      server === undefined ? world.exchanges.length === 0 : termOf(world, server) > 0,
+    findObstacle({ server }, { world }) {
+      if (server !== undefined)
+        return termOf(world, server) > 0 ? { why: 'alreadyCandidate', server } : null;
+      return world.servers.some(({ node }) => node.currentTerm > 0)
+        ? null
+        : { why: 'noElectionYet' };
+    },
     solution: [...on('crash', 'S3'), ...on('elect', 'S1', 'S2'), PLAY_ON],
     findFailure({ world }) {
       for (const { id, node } of world.servers)
@@ -95,7 +115,10 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
   'stored-not-applied': {
     moves: [...on('crash', 'S2', 'S3'), WRITE, PLAY_ON],
     isStepwise: true,
-    forbids: ({ kind }, { calls }) => kind === (calls.count === 0 ? 'playOn' : 'write'),
+    findObstacle({ kind }, { calls }) {
+      if (calls.count === 0) return kind === 'playOn' ? { why: 'noWriteYet' } : null;
+      return kind === 'write' ? { why: 'noWriteLeft' } : null;
+    },
     solution: [WRITE, PLAY_ON, ...on('crash', 'S2'), PLAY_ON, PLAY_ON],
     findFailure({ world }) {
       const { servers } = world;
