@@ -200,7 +200,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
   'how-many': {
     question: 'What is a majority, and how many servers can fail?',
     answer:
-      'A majority is more than half of all members, running or not, so one of three can fail, or two of five; a single server is its own majority. Without one, the cluster elects no leader and commits nothing until enough servers are back.',
+      'Every server is given the list of members, and a majority is more than half of them, running or not: one of three can fail, or two of five, and a single server is its own majority. Without one, the cluster elects no leader and commits nothing until enough servers are back.',
     keywords:
       'fault tolerance, minimum cluster size, why a majority is needed, lose the majority, only one server left, single server cluster, availability, majority of all servers or of the running ones, two of three servers down, recover when the majority is back',
   },

@@ -34,6 +34,7 @@ const COMMON = [
   ['What happens if two candidates get the same number of votes?', 'split vote', 'tie'],
   ['Why are election timeouts randomized?', 'randomized timeout', 'random-timeouts'],
   ['Why does Raft need an odd number of nodes?', 'odd number', 'odd-number'],
+  ['How does a server know how many servers there are?', 'list of members', 'how-many'],
   ['How many nodes can fail?', 'quorum', 'how-many'],
   ['What happens to uncommitted entries?', 'uncommitted', 'uncommitted'],
   ['How does a follower know that an entry is committed?', 'follower commit', 'follower-commits'],
