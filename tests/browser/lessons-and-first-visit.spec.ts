@@ -199,9 +199,11 @@ test.describe('A newcomer', () => {
     await expect(app.headlineRegion).toContainText(greetingPattern('watch-timers'));
     await page.clock.runFor(15_000);
     await expect(app.headline).toHaveText(greetingPattern('survived'));
-    await expect(page.getByRole('button', { name: words.page.greeting.startLesson })).toHaveClass(
-      /primary/,
-    );
+    const suggested = page.locator('main .primary');
+    await expect(suggested).toHaveText([words.page.actions.restart('S3')]);
+    await suggested.click();
+    await page.clock.runFor(1000);
+    await expect(suggested).toHaveText([words.page.greeting.startLesson]);
   });
 
   test('is offered lesson 1 until it is opened, and continues it after a reload', async ({

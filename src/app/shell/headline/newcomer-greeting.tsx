@@ -1,10 +1,10 @@
 import { ArrowRight } from 'lucide-react';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
 import { loadLesson } from '../../features/lesson/lazy.js';
-import { currentGreetingStep } from '../../store/state/current-episode.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { suggestsFirstLesson } from './first-lesson-suggestion.js';
 
 const FIRST_LESSON: LessonName = 'one-two';
 
@@ -20,7 +20,7 @@ export function NewcomerGreeting() {
 export function FirstLessonOffer() {
   const { newToRaft, startLesson } = useWords().greeting;
   const { raftarium } = useApp();
-  const isGreetingOver = useAppState((state) => currentGreetingStep(state)?.kind === 'answer');
+  const isSuggested = useAppState(suggestsFirstLesson);
   async function start(): Promise<void> {
     raftarium.updatePreferences({ newcomer: false });
     await (await loadLesson()).openLessonByName(raftarium, FIRST_LESSON);
@@ -30,7 +30,7 @@ export function FirstLessonOffer() {
       <span>{newToRaft}</span>
       <button
         type="button"
-        className={isGreetingOver ? 'primary' : undefined}
+        className={isSuggested ? 'primary' : undefined}
         onClick={() => void start()}
       >
         {startLesson} <ArrowRight size="1.1em" aria-hidden="true" />
