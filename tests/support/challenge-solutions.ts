@@ -138,6 +138,31 @@ export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
     ],
     by: 300,
   },
+  'replace-a-write': {
+    steps: [
+      [305, partition(['S1'])],
+      [310, request('SET x = 2', 'S1')],
+      [900, request('SET x = 3')],
+      [1000, { do: 'heal-all' }],
+    ],
+    by: 1400,
+  },
+  'vote-twice': {
+    steps: [
+      [105, on('kill', 'S3')],
+      [105, on('restart', 'S3')],
+      [105, on('time-out', 'S2')],
+    ],
+    by: 300,
+  },
+  'majority-not-enough': {
+    steps: [
+      [1, on('time-out', 'S1')],
+      [300, on('restart', 'S5')],
+      [300, on('time-out', 'S5')],
+    ],
+    by: 700,
+  },
 };
 
 /** A solution for every challenge that uses other means. */
@@ -299,5 +324,31 @@ export const OTHER_CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>
       [105, on('time-out', 'S2')],
     ],
     by: 300,
+  },
+  'replace-a-write': {
+    steps: [
+      [305, partition(['S1'])],
+      [310, request('SET x = 2', 'S1')],
+      [900, { do: 'heal-all' }],
+      [1200, request('SET y = 3')],
+    ],
+    by: 1500,
+  },
+  'vote-twice': {
+    steps: [
+      [105, on('kill', 'S3')],
+      [105, on('time-out', 'S2')],
+      [200, on('restart', 'S3')],
+    ],
+    by: 600,
+  },
+  'majority-not-enough': {
+    steps: [
+      [1, on('time-out', 'S2')],
+      [300, on('kill', 'S2')],
+      [400, on('restart', 'S5')],
+      [500, on('time-out', 'S5')],
+    ],
+    by: 900,
   },
 };

@@ -167,4 +167,23 @@ export const READINGS: Record<ChallengeName, (history: History) => boolean> = {
     new Set(
       history.flatMap(leaders).flatMap(({ id, currentTerm }) => (currentTerm === 1 ? id : [])),
     ).size > 1,
+  'replace-a-write': (history) =>
+    happens(
+      history,
+      (now, before) =>
+        now.event.kind === 'message' &&
+        copies(before, 'SET x = 2') === 1 &&
+        copies(now, 'SET x = 2') === 0,
+    ),
+  'vote-twice': (history) =>
+    history.some(
+      (world) => leaders(world).filter(({ currentTerm }) => currentTerm === 1).length > 1,
+    ),
+  'majority-not-enough': (history) =>
+    happens(
+      history,
+      ...['2 SET x = 2', '3 SET x = 3'].map(
+        (entry) => (now: World) => logs(now).filter((log) => log[1] === entry).length > 2,
+      ),
+    ),
 };

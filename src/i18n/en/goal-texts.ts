@@ -1,10 +1,9 @@
 import type { GoalFailure, MoveObstacle } from '../../teaching/scenarios/lesson-goals.js';
 import type { LessonGoalName } from '../../teaching/scenarios/scenario-names.js';
 
-/** `goal` and `hint` replace the challenge's texts where those need words or actions that the lesson has not taught. */
+/** `goal` replaces the challenge's text where that needs words or actions that the lesson has not taught. */
 export interface LessonGoalTexts {
   readonly goal?: string;
-  readonly hint?: string;
   /** The rule that let the attempt succeed. */
   readonly rule: string;
 }
@@ -26,23 +25,27 @@ function describeFailure(failure: GoalFailure): string {
     case 'appliedByAll':
       return 'All three have applied x = 1. A heartbeat told both followers that it is committed.';
     case 'keptByMajority':
-      return `${failure.server} won, and has copied x = 2 to a majority. Their logs are now more up to date than any log without it.`;
+      return `${failure.server} won, and has copied x = 2 to a majority. No log has an entry from a later term, so these servers refuse every candidate that lacks x = 2.`;
     case 'deletedTooMany':
       return `S1 deleted ${failure.count} entries. The leader has a different entry at index 2, so S1 deleted its own entry 2 and all later ones.`;
     case 'copiedToOthers':
       return 'S1 became the leader, and a leader never deletes its own entries. Now all five servers have them.';
-    case 'heardHeartbeat':
-      return 'S1’s heartbeat reached S2, so S2 now follows S1 in term 1. Any election that S2 starts will have a higher term.';
-    case 'missedTermOne':
-      return 'S2 can no longer be a candidate in term 1. Every server has seen that term, so any new election has a higher one.';
-    case 'votersMovedOn':
-      return 'S1 and S3 are both past term 1, so they refuse every vote request from that term.';
+    case 'committed':
+      return `${failure.leader} could reach a majority, which stored x = 2 in the term in which it was written. So x = 2 is committed, and no leader can replace it.`;
     case 'oldEntryCommitted':
-      return 'A majority has an entry from the leader’s own term. That also committed x = 2, so it can never be lost.';
+      return `A majority stored a new entry from ${failure.leader}’s own term, term ${failure.term}. That also committed x = 2, so no server can win without it.`;
+    case 'storedByAll':
+      return 'A server with x = 2 won an election, and now all three have it. No log has a different entry that could replace it.';
+    case 'voteRemembered':
+      return 'S3 had not crashed, so it remembered its vote for S1 and refused S2. S2 does not ask again in term 1.';
+    case 'leftTermOne':
+      return `Each election starts a new term, so ${failure.server} is now in term 2. It can no longer vote or win in term 1.`;
+    case 'lostRole':
+      return `${failure.server} will restart as a follower, and its next election would be in term 2. So it can’t be one of two leaders in term 1.`;
     case 'rivalDeleted':
-      return 'A leader reached S5 and replaced x = 3. Now no server that lacks x = 2 can win an election.';
+      return `${failure.server} was running while ${failure.leader} was the leader, so ${failure.leader} replaced the last copy of x = 3. A leader overwrites conflicting entries, whatever their term.`;
     default:
-      return 'S5 won too early. A majority now has x = 3, so x = 2 can never reach three servers.';
+      return 'x = 3 reached a majority first. It is from a later term than x = 2, so those servers refuse every candidate that has x = 2.';
   }
 }
 
@@ -92,20 +95,18 @@ export const enGoalTexts = {
     'leader-without-write': {
       rule: 'Only two of five servers have x = 2, so it was never committed. The other three are a majority, and S3’s log is the most up to date of theirs.',
     },
-    'lost-write': {
-      goal: 'S3 leads at the start. Get a leader to store a write. Then get another leader to replace that entry.',
-      rule: 'The entry was not committed, so a new leader could be elected without it. A follower replaces any entry that conflicts with its leader’s log.',
+    'replace-a-write': {
+      rule: 'x = 2 was stored but never committed, so a new leader could be elected without it. A follower replaces any entry that conflicts with its leader’s log.',
     },
     'delete-two': {
       rule: 'S1’s log matched the leader’s up to index 2. The leader’s new entry 3 conflicted with S1’s, so S1 deleted its own entry 3 and the one after it.',
     },
-    'forgotten-vote': {
-      goal: 'These servers have a bug: they keep their votes only in memory. S1 won term 1 while S2 was down. Get S2 to win term 1, too. S1 may crash.',
-      rule: 'A server forgot its vote in a crash, and voted again in term 1. Correct Raft writes the vote to disk before it replies, so a term has at most one leader.',
+    'vote-twice': {
+      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at once.',
+      rule: 'S3 forgot its vote in the crash and voted again, so S1 and S2 both lead term 1. Correct Raft writes the vote to disk before it replies.',
     },
-    'make-figure-8': {
-      goal: 'S1 and S2 have x = 2, from term 2. S5 has x = 3, from term 3. Get x = 2 onto at least three servers, and then get every copy replaced. A cut-off server raises its term with each election, and asks for votes again once the links heal.',
-      hint: 'Cut S5 off, and let S1 win. Don’t write anything. Before you heal the links, start S5’s election until its term is higher than S1’s.',
+    'majority-not-enough': {
+      goal: 'S1 and S2 have x = 2, from term 2. S5 is down, and has x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead.',
       rule: 'x = 2 reached a majority only after term 2, so those copies did not commit it. S5 could still win, because its last entry is from a later term.',
     },
   } as Record<LessonGoalName, LessonGoalTexts>,

@@ -386,17 +386,17 @@ export const enScenarios = {
     'crash-the-most': {
       title: 'Down, but still writing',
       goal: 'Get a write confirmed while at least two of the five servers are down.',
-      hint: 'S1 needs more than half of all five servers, counting itself. Crash the servers that it can do without, and then write.',
+      hint: 'S1 needs more than half of all five servers, counting itself. How many can already be down when the write arrives?',
     },
     'split-in-two': {
       title: 'Two candidates, no winner',
       goal: 'Make an election end without a leader. It must have exactly two candidates.',
-      hint: 'Each candidate votes for itself, so the third server decides. Crash it, and start two elections before any request arrives.',
+      hint: 'Each candidate votes for itself, as long as it starts before the other’s request arrives. What would keep the third server from breaking the tie?',
     },
     'stored-not-applied': {
       title: 'Stored, but not applied',
       goal: 'Crash a server that has stored the first write, but not applied it. Then get two servers to apply that write.',
-      hint: 'A follower stores an entry first, and applies it only after a later heartbeat. Crash one follower in between.',
+      hint: 'A follower stores an entry first, and applies it only after a later heartbeat. What would keep one follower from hearing that heartbeat?',
     },
     'leader-without-write': {
       title: 'A leader without the write',
@@ -406,12 +406,27 @@ export const enScenarios = {
     'delete-two': {
       title: 'Exactly two entries',
       goal: 'There is no leader, and the logs differ. Make S1 delete exactly two entries at once.',
-      hint: 'Elect a server whose log matches S1’s up to index 2. S1 deletes nothing until that leader sends it a different entry 3.',
+      hint: 'S1 deletes an entry, and all later ones, only when a leader sends a different entry for that index. Which leader would agree with S1 up to index 2, and how would it get an entry 3?',
     },
     'forgotten-vote': {
       title: 'A forgotten vote',
       goal: 'Here servers do not save their votes to disk. S1 won term 1 while S2 was down. Get a second leader elected in term 1, without wiping a disk.',
       hint: 'Only S2 can still run in term 1, so it must not hear a heartbeat. Crash S1 before you restart S2. S2 then needs a voter that has crashed and restarted.',
+    },
+    'replace-a-write': {
+      title: 'Stored, then replaced',
+      goal: 'S1 is the leader. Get a leader to store x = 2, and then get that entry replaced.',
+      hint: 'A leader that can reach nobody still stores a write, but can’t commit it. The entry stays until a newer leader sends a different one for that index.',
+    },
+    'vote-twice': {
+      title: 'One server, two votes',
+      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at once. Don’t wipe a disk.',
+      hint: 'S2 needs the vote that S3 gave to S1. What would make S3 forget that vote before S2 asks?',
+    },
+    'majority-not-enough': {
+      title: 'A majority is not enough',
+      goal: 'S1 and S2 have x = 2, from term 2. S5 is down, and has x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead. Don’t wipe a disk.',
+      hint: 'A leader copies its old entries, but only a new write commits them. S5’s later entry can still win an election, if no leader is running when S5 returns.',
     },
   } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,
 

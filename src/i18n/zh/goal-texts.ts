@@ -18,23 +18,27 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'appliedByAll':
         return '三台服务器都应用了 x = 1。两个跟随者都从心跳得知它已提交。';
       case 'keptByMajority':
-        return `${failure.server} 当选，并把 x = 2 复制到了多数派。这些服务器的日志现在比任何没有它的日志都新。`;
+        return `${failure.server} 当选，并把 x = 2 复制到了多数派。没有哪份日志含有更高任期的条目，所以这些服务器会拒绝所有缺少 x = 2 的候选人。`;
       case 'deletedTooMany':
         return `S1 删除了 ${failure.count} 个条目。领导者在索引 2 的条目与 S1 的不同，所以 S1 删除了自己的条目 2 及之后的全部条目。`;
       case 'copiedToOthers':
         return 'S1 成了领导者，而领导者从不删除自己的条目。现在五台服务器都存有这些条目。';
-      case 'heardHeartbeat':
-        return 'S2 收到了 S1 的心跳，已在任期 1 跟随 S1。S2 再发起选举，任期只会更高。';
-      case 'missedTermOne':
-        return 'S2 无法再成为任期 1 的候选人。每台服务器都见过这个任期，所以新的选举只会属于更高的任期。';
-      case 'votersMovedOn':
-        return 'S1 和 S3 都已进入更高的任期，会拒绝任期 1 的所有投票请求。';
+      case 'committed':
+        return `${failure.leader} 能与多数派通信，x = 2 在写入它的任期内就存到了多数派。所以它已提交，任何领导者都不能覆盖它。`;
       case 'oldEntryCommitted':
-        return '多数派存有领导者当前任期的条目。x = 2 也随之提交，再也不会丢失。';
+        return `多数派存储了 ${failure.leader} 当前任期（任期 ${failure.term}）的新条目。x = 2 也随之提交，缺少它的服务器再也无法当选。`;
+      case 'storedByAll':
+        return '存有 x = 2 的服务器当选了，现在三台都存有它。没有哪份日志还有别的条目能覆盖它。';
+      case 'voteRemembered':
+        return 'S3 没有宕机过，还记得自己投给了 S1，所以拒绝了 S2。S2 在任期 1 不会再次请求。';
+      case 'leftTermOne':
+        return `每次选举都会开始新的任期，所以 ${failure.server} 已进入任期 2，不能再在任期 1 投票或当选。`;
+      case 'lostRole':
+        return `${failure.server} 重启后是跟随者，再发起选举就是任期 2 了。所以它不可能成为任期 1 的两个领导者之一。`;
       case 'rivalDeleted':
-        return '领导者联系上 S5，覆盖了 x = 3。现在，缺少 x = 2 的服务器都无法当选。';
+        return `${failure.leader} 担任领导者时 ${failure.server} 正在运行，所以 x = 3 的最后一份副本被覆盖了。冲突的条目无论属于哪个任期，都会被领导者覆盖。`;
       default:
-        return 'S5 当选得太早。多数派已存有 x = 3，所以 x = 2 不可能再复制到三台服务器。';
+        return 'x = 3 先复制到了多数派。它的任期比 x = 2 的高，所以这些服务器会拒绝所有存有 x = 2 的候选人。';
     }
   },
   obstacle(obstacle) {
@@ -78,20 +82,18 @@ export const zhGoalTexts: typeof enGoalTexts = {
     'leader-without-write': {
       rule: '五台里只有两台存有 x = 2，所以它从未提交。另外三台构成多数派，其中 S3 的日志最新。',
     },
-    'lost-write': {
-      goal: '开始时，S3 是领导者。先让一个领导者存储一次写入，再让另一个领导者覆盖这个条目。',
-      rule: '这个条目没有提交，所以缺少它的服务器也能当选。跟随者的条目与领导者的日志冲突时，就会被覆盖。',
+    'replace-a-write': {
+      rule: 'x = 2 虽已存储，却从未提交，所以缺少它的服务器也能当选。跟随者的条目与领导者的日志冲突时，就会被覆盖。',
     },
     'delete-two': {
       rule: 'S1 的日志到索引 2 为止都与领导者的一致。领导者新的条目 3 与 S1 的冲突，所以 S1 删除了自己的条目 3 和它后面的条目。',
     },
-    'forgotten-vote': {
-      goal: '这些服务器的代码有错：投票只保存在内存中。S1 在任期 1 当选时，S2 正宕机。请让 S2 也在任期 1 当选。S1 可以宕机。',
-      rule: '一台服务器因宕机忘了自己的投票，在任期 1 又投了一次。正确的 Raft 先把投票写入磁盘再应答，所以一个任期最多只有一个领导者。',
+    'vote-twice': {
+      goal: 'S1 是任期 1 的领导者，但无法与 S2 通信。S3 有个 bug：它只把投票记在内存里。请让任期 1 同时有两个领导者。',
+      rule: 'S3 因宕机忘了自己的投票，又投了一次，所以 S1 和 S2 都是任期 1 的领导者。正确的 Raft 先把投票写入磁盘再应答。',
     },
-    'make-figure-8': {
-      goal: 'S1 和 S2 存有任期 2 的 x = 2，S5 存有任期 3 的 x = 3。先让至少三台服务器存有 x = 2，再让所有副本都被覆盖。被隔离的服务器每发起一次选举，任期就加一，并会在链路恢复后再次请求投票。',
-      hint: '隔离 S5，让 S1 当选，不要写入。让 S5 反复发起选举，直到它的任期高于 S1，再恢复链路。',
+    'majority-not-enough': {
+      goal: 'S1 和 S2 存有任期 2 的 x = 2。S5 已宕机，存有任期 3 的 x = 3。先让多数派存有 x = 2，再让多数派改存 x = 3。',
       rule: 'x = 2 在任期 2 之后才复制到多数派，所以这些副本不能使它提交。S5 最后一个条目的任期更高，所以 S5 仍能当选。',
     },
   },

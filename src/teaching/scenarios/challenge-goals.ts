@@ -30,7 +30,7 @@ export const CHALLENGE_GOALS: Readonly<Record<ChallengeName, readonly Goal[]>> =
   'term-ten': [{ next: true, role: 'leader', term: [10, Infinity] }],
   // The term identifies the entry, because a student can send the same command again.
   'make-figure-8': inOrder(
-    ({ world }) => countLogsWith(world, ({ term }) => term === 2) >= 3,
+    isOnThreeServers(2),
     ({ world }) => countLogsWith(world, ({ term }) => term === 2) === 0,
   ),
   'own-fault': inOrder(({ world }) =>
@@ -56,8 +56,7 @@ export const CHALLENGE_GOALS: Readonly<Record<ChallengeName, readonly Goal[]>> =
   ),
   'leader-without-write': inOrder(({ world }) =>
     world.servers.some(
-      ({ node }) =>
-        roleOf(node) === 'leader' && ![...node.log].some(({ command }) => command === 'SET x = 2'),
+      ({ node }) => roleOf(node) === 'leader' && ![...node.log].some(isSecondWrite),
     ),
   ),
   'delete-two': inOrder(({ world }) => countDeletedEntries(world, 'S1') === 2),
@@ -66,7 +65,23 @@ export const CHALLENGE_GOALS: Readonly<Record<ChallengeName, readonly Goal[]>> =
       ({ id, node }) => id !== 'S1' && roleOf(node) === 'leader' && node.currentTerm === 1,
     ),
   ),
+  'replace-a-write': inOrder(
+    ({ world }, before) =>
+      world.event.facts.some(({ kind }) => kind === 'entries-deleted') &&
+      countLogsWith(before.world, isSecondWrite) > 0 &&
+      countLogsWith(world, isSecondWrite) === 0,
+  ),
+  'vote-twice': inOrder(
+    ({ world }) => termsOfLeaders(world).filter((term) => term === 1).length >= 2,
+  ),
+  'majority-not-enough': inOrder(isOnThreeServers(2), isOnThreeServers(3)),
 };
+
+export const isSecondWrite = ({ command }: Entry): boolean => command === 'SET x = 2';
+
+function isOnThreeServers(entryTerm: number): GoalInCode['isReached'] {
+  return ({ world }) => countLogsWith(world, ({ term }) => term === entryTerm) >= 3;
+}
 
 export const countCrashed = ({ servers }: World): number =>
   servers.filter(({ status }) => status === 'down').length;

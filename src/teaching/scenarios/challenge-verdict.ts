@@ -24,6 +24,8 @@ const NEEDS_INTACT_DISKS: ReadonlySet<ChallengeName> = new Set([
   'two-answers',
   'change-the-members',
   'forgotten-vote',
+  'vote-twice',
+  'majority-not-enough',
 ]);
 
 const MAX_STEPS: Readonly<Partial<Record<ChallengeName, number>>> = { 'two-in-one-term': 5 };

@@ -154,12 +154,22 @@ const VERSION_4_SCENARIO_NAMES: readonly ScenarioName[] = [
   'leader-leaves',
 ];
 
+const VERSION_10_SCENARIO_NAMES: readonly ScenarioName[] = [
+  'crash-the-most',
+  'split-in-two',
+  'stored-not-applied',
+  'leader-without-write',
+  'delete-two',
+  'forgotten-vote',
+];
+
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
 function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
   if (VERSION_3_SCENARIO_NAMES.includes(name)) return 3;
-  return VERSION_4_SCENARIO_NAMES.includes(name) ? 4 : 10;
+  if (VERSION_4_SCENARIO_NAMES.includes(name)) return 4;
+  return VERSION_10_SCENARIO_NAMES.includes(name) ? 10 : 11;
 }
 
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];

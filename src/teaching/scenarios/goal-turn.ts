@@ -113,7 +113,7 @@ export function planTurn(
   function outcomeAt(moment: Moment): GoalOutcome | null {
     const statuses = tracker.at(branch, moment.world.events);
     const { solvedAt, steps } = judgeChallengeAttempt(name, statuses, run.branch(branch).actions);
-    return solvedAt === null ? (findFailure?.(moment, statuses) ?? null) : { why: 'solved', steps };
+    return solvedAt === null ? (findFailure?.(moment) ?? null) : { why: 'solved', steps };
   }
   const start = run.branch(branch).tip;
   const command = commandOfMove(move, start);

@@ -4,10 +4,14 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import { roleOf, type NodeId } from '../../core/raft/node.js';
-import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
-import { countCrashed, countDeletedEntries, countLogsWith } from './challenge-goals.js';
-import type { ExpectationStatuses } from './expectation.js';
+import {
+  countCrashed,
+  countDeletedEntries,
+  countLogsWith,
+  isSecondWrite,
+} from './challenge-goals.js';
+import { FACT_COUNTER_PREDICATES } from './claim.js';
 import type { LessonGoalName } from './scenario-names.js';
 
 /** One press of a button. A write without a server goes to the leader. */
@@ -20,7 +24,16 @@ export type GoalMove =
 export type GoalFailure =
   | { readonly why: 'confirmedEarly' | 'deletedTooMany'; readonly count: number }
   | { readonly why: 'votedForOther'; readonly server: NodeId; readonly candidate: NodeId }
-  | { readonly why: 'crashedTooEarly' | 'keptByMajority'; readonly server: NodeId }
+  | {
+      readonly why: 'crashedTooEarly' | 'keptByMajority' | 'leftTermOne' | 'lostRole';
+      readonly server: NodeId;
+    }
+  | {
+      readonly why: 'committed' | 'oldEntryCommitted';
+      readonly leader: NodeId;
+      readonly term: number;
+    }
+  | { readonly why: 'rivalDeleted'; readonly leader: NodeId; readonly server: NodeId }
   | {
       readonly why:
         | 'userGaveUp'
@@ -28,11 +41,8 @@ export type GoalFailure =
         | 'twoCrashed'
         | 'appliedByAll'
         | 'copiedToOthers'
-        | 'heardHeartbeat'
-        | 'missedTermOne'
-        | 'votersMovedOn'
-        | 'oldEntryCommitted'
-        | 'rivalDeleted'
+        | 'storedByAll'
+        | 'voteRemembered'
         | 'rivalWonEarly';
     };
 
@@ -59,7 +69,7 @@ interface LessonGoal {
   /** True if a turn lasts long enough for election timers to run out by themselves. */
   readonly awaitsElections?: true;
   readonly solution: readonly GoalMove[];
-  readonly findFailure?: (moment: Moment, statuses: ExpectationStatuses) => GoalFailure | null;
+  readonly findFailure?: (moment: Moment) => GoalFailure | null;
 }
 
 const THREE = ['S1', 'S2', 'S3'];
@@ -133,14 +143,23 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
     solution: [...on('restart', 'S5'), ...on('elect', 'S3')],
     findFailure({ world }) {
       const leader = findLeader(world);
-      const copies = countLogsWith(world, ({ command }) => command === 'SET x = 2');
+      const copies = countLogsWith(world, isSecondWrite);
       return leader !== null && copies >= 3 ? { why: 'keptByMajority', server: leader.id } : null;
     },
   },
-  'lost-write': {
+  'replace-a-write': {
     moves: [...on('cutOff', ...THREE), ...on('write', ...THREE), HEAL],
     awaitsElections: true,
-    solution: [...on('cutOff', 'S3'), ...on('write', 'S3', 'S2'), HEAL],
+    solution: [...on('cutOff', 'S1'), ...on('write', 'S1', 'S2'), HEAL],
+    findFailure({ world }) {
+      // A leader that is about to commit the entry gives the better reason, so wait for that.
+      const leader = findLeader(world)?.node;
+      const isStalled =
+        leader !== undefined && [...leader.log].every(({ term }) => term < leader.currentTerm);
+      if (isStalled && countLogsWith(world, isSecondWrite) === THREE.length)
+        return { why: 'storedByAll' };
+      return findCommitOfSecondWrite(world);
+    },
   },
   'delete-two': {
     moves: [...on('elect', ...FIVE), WRITE],
@@ -152,33 +171,51 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
       return copies === FIVE.length ? { why: 'copiedToOthers' } : null;
     },
   },
-  'forgotten-vote': {
+  'vote-twice': {
     moves: [...on('crash', ...THREE), ...on('restart', ...THREE), ...on('elect', ...THREE)],
-    solution: [...on('crash', 'S1'), ...on('restart', 'S1', 'S2'), ...on('elect', 'S2')],
+    solution: [...on('crash', 'S3'), ...on('restart', 'S3'), ...on('elect', 'S2')],
     findFailure({ world }) {
-      const isHeartbeat = world.event.facts.some(
-        (fact) => fact.kind === 'append-accepted' && fact.node === 'S2' && fact.term === 1,
-      );
-      if (!world.servers.some(canStillRunInTermOne))
-        return { why: isHeartbeat ? 'heardHeartbeat' : 'missedTermOne' };
-      return termOf(world, 'S1') > 1 && termOf(world, 'S3') > 1 ? { why: 'votersMovedOn' } : null;
+      for (const { id, status, node } of world.servers) {
+        if (node.currentTerm > 1) return { why: 'leftTermOne', server: id };
+        if (status === 'down' && node.votedFor === id) return { why: 'lostRole', server: id };
+      }
+      return world.event.facts.some(FACT_COUNTER_PREDICATES.votesRefused)
+        ? { why: 'voteRemembered' }
+        : null;
     },
   },
-  'make-figure-8': {
-    moves: [...on('cutOff', ...FIVE), ...on('elect', ...FIVE), HEAL, WRITE],
-    solution: [...on('cutOff', 'S5'), ...on('elect', 'S1', 'S5', 'S5'), HEAL],
-    findFailure({ world }, [spread]) {
-      const isCommitted = world.servers.some(
-        ({ node }) => node.commitIndex >= 2 && node.log.at(2).term === 2,
-      );
-      if (isCommitted) return { why: 'oldEntryCommitted' };
+  // S5 starts in term 4, which it has also seen in the lesson, so a single election takes it past the next leader.
+  'majority-not-enough': {
+    moves: [...on('crash', ...FIVE), ...on('restart', ...FIVE), ...on('elect', ...FIVE), WRITE],
+    solution: [
+      ...on('elect', 'S1'),
+      ...on('crash', 'S1'),
+      ...on('restart', 'S5'),
+      ...on('elect', 'S5'),
+    ],
+    findFailure({ world }) {
       const rivals = countLogsWith(world, ({ term }) => term === 3);
-      if (rivals === 0) return { why: 'rivalDeleted' };
-      return rivals >= 3 && spread?.is !== 'met' ? { why: 'rivalWonEarly' } : null;
+      const deletion = world.event.facts.find((fact) => fact.kind === 'entries-deleted');
+      const leader = findLeader(world);
+      if (rivals === 0 && deletion !== undefined && leader !== null)
+        return { why: 'rivalDeleted', leader: leader.id, server: deletion.node };
+      // A log with a newer entry after x = 2 could still win an election.
+      const canReturn = world.servers.some(
+        ({ node }) => node.log.has(3) && isSecondWrite(node.log.at(2)),
+      );
+      return rivals >= 3 && !canReturn ? { why: 'rivalWonEarly' } : findCommitOfSecondWrite(world);
     },
   },
 };
 
-const canStillRunInTermOne = ({ status, node }: RaftServer): boolean =>
-  node.currentTerm === 0 ||
-  (node.currentTerm === 1 && status === 'up' && roleOf(node) === 'candidate');
+/** Returns how a leader has committed x = 2, which is always at index 2, or null if none has. */
+function findCommitOfSecondWrite({ servers }: World): GoalFailure | null {
+  const leader = servers.find(({ node }) => node.commitIndex >= 2 && isSecondWrite(node.log.at(2)));
+  if (leader === undefined) return null;
+  const { log, currentTerm: term } = leader.node;
+  return {
+    why: log.at(2).term === term ? 'committed' : 'oldEntryCommitted',
+    leader: leader.id,
+    term,
+  };
+}

@@ -10,9 +10,11 @@ import forgottenVote from './challenges/forgotten-vote.json';
 import leaderWithoutWrite from './challenges/leader-without-write.json';
 import lostAndFound from './challenges/lost-and-found.json';
 import lostWrite from './challenges/lost-write.json';
+import majorityNotEnough from './challenges/majority-not-enough.json';
 import makeFigure8 from './challenges/make-figure-8.json';
 import missingEntry from './challenges/missing-entry.json';
 import ownFault from './challenges/own-fault.json';
+import replaceAWrite from './challenges/replace-a-write.json';
 import splitInTwo from './challenges/split-in-two.json';
 import storedNotApplied from './challenges/stored-not-applied.json';
 import termTen from './challenges/term-ten.json';
@@ -20,6 +22,7 @@ import threeSplits from './challenges/three-splits.json';
 import twoAnswers from './challenges/two-answers.json';
 import twoInOneTerm from './challenges/two-in-one-term.json';
 import twoLeaders from './challenges/two-leaders.json';
+import voteTwice from './challenges/vote-twice.json';
 import askAnyone from './library/ask-anyone.json';
 import catchUp from './library/catch-up.json';
 import conflictingTail from './library/conflicting-tail.json';
@@ -121,6 +124,9 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'leader-without-write': leaderWithoutWrite,
   'delete-two': deleteTwo,
   'forgotten-vote': forgottenVote,
+  'replace-a-write': replaceAWrite,
+  'vote-twice': voteTwice,
+  'majority-not-enough': majorityNotEnough,
 };
 
 export function loadScenario(name: ScenarioName): ScenarioDocument {

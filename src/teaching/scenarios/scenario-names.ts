@@ -100,6 +100,9 @@ export const FEWEST_STEPS_BY_CHALLENGE = {
   'leader-without-write': 2,
   'delete-two': 2,
   'forgotten-vote': 4,
+  'replace-a-write': 4,
+  'vote-twice': 3,
+  'majority-not-enough': 3,
 } as const;
 
 /** The challenge that a lesson offers as its goal, after the closing question. */
@@ -108,13 +111,26 @@ export const GOAL_BY_LESSON = {
   leader: 'split-in-two',
   write: 'stored-not-applied',
   'leader-dies': 'leader-without-write',
-  'two-leaders': 'lost-write',
+  'two-leaders': 'replace-a-write',
   'five-logs': 'delete-two',
-  disk: 'forgotten-vote',
-  'own-term': 'make-figure-8',
+  disk: 'vote-twice',
+  'own-term': 'majority-not-enough',
 } as const satisfies Partial<Record<LessonName, ChallengeName>>;
 
 export type LessonGoalName = (typeof GOAL_BY_LESSON)[keyof typeof GOAL_BY_LESSON];
+
+/** The challenge that ended the same lesson in earlier releases. */
+const EARLIER_GOALS: Readonly<Partial<Record<LessonGoalName, ChallengeName>>> = {
+  'replace-a-write': 'lost-write',
+  'vote-twice': 'forgotten-vote',
+  'majority-not-enough': 'make-figure-8',
+};
+
+/** True if there is a score for a lesson's goal, or for the goal that it replaced. */
+export const isGoalReached = (
+  name: LessonGoalName,
+  scores: Readonly<Record<string, number>>,
+): boolean => name in scores || (EARLIER_GOALS[name] ?? name) in scores;
 
 export type ScenarioTopic = keyof typeof SCENARIOS_BY_TOPIC;
 export type ChallengeName = keyof typeof FEWEST_STEPS_BY_CHALLENGE;

@@ -79,7 +79,7 @@ it.each(Object.keys(GOAL_BY_LESSON) as LessonWithGoal[])(
 
 it('The played solution reaches the goal even if it is hurried, and saves no score', async () => {
   const raftarium = await openLastStep('two-leaders');
-  openGoal(raftarium, 'lost-write', true);
+  openGoal(raftarium, 'replace-a-write', true);
   for (let i = 0; i < 3; i++) continueSolution(raftarium);
   expect(turnOf(raftarium).outcome?.why).toBe('solved');
   expect(loadBestChallengeScores()).toEqual({});

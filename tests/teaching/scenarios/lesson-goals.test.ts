@@ -1,8 +1,8 @@
-// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { LESSON_GOALS } from '../../../src/teaching/scenarios/lesson-goals.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
+  isGoalReached,
   type LessonGoalName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
 import { GOAL_NAMES, PlayedGoal, parseMoves } from '../../support/goal-attempts.js';
@@ -30,7 +30,7 @@ describe.each(GOAL_NAMES)('The goal %s', (name) => {
     );
   });
 
-  it('is not reached by pressing one button, however often', () => {
+  it('is not reached by pressing one button, however often', { tags: 'slow' }, () => {
     for (const move of new PlayedGoal(name).possibleMoves) {
       const attempt = new PlayedGoal(name);
       while (attempt.turns.length < 3 && attempt.possibleMoves.includes(move))
@@ -53,19 +53,33 @@ it.each<[LessonGoalName, string, string | undefined]>([
   ['leader-without-write', 'elect S3', undefined],
   ['leader-without-write', 'restart S5, elect S4', undefined],
   ['leader-without-write', 'restart S5, elect S2', 'keptByMajority'],
-  ['lost-write', 'cutOff S3, write S3, heal', undefined],
-  ['lost-write', 'cutOff S3, write S2, heal', undefined],
+  ['replace-a-write', 'write S1', 'committed'],
+  ['replace-a-write', 'cutOff S2, write S1', 'committed'],
+  ['replace-a-write', 'cutOff S1, write S2', 'committed'],
+  ['replace-a-write', 'cutOff S1, write S1, heal, write S2', 'solved'],
+  ['replace-a-write', 'cutOff S1, write S1, heal, cutOff S2, write S1', 'oldEntryCommitted'],
+  ['replace-a-write', 'cutOff S1, write S1, heal, cutOff S2, heal', 'storedByAll'],
   ['delete-two', 'elect S2', undefined],
   ['delete-two', 'elect S3', 'deletedTooMany'],
   ['delete-two', 'elect S1', 'copiedToOthers'],
-  ['forgotten-vote', 'crash S1, restart S2, elect S2', undefined],
-  ['forgotten-vote', 'crash S3, restart S3, restart S2', 'heardHeartbeat'],
-  ['forgotten-vote', 'crash S1, restart S2, elect S2, elect S2', 'missedTermOne'],
-  ['forgotten-vote', 'elect S3', 'votersMovedOn'],
-  ['forgotten-vote', 'crash S1, crash S3, restart S3, restart S2, elect S2', 'solved'],
-  ['make-figure-8', 'cutOff S5, elect S1, elect S5, heal', 'rivalDeleted'],
-  ['make-figure-8', 'cutOff S5, elect S1, write', 'oldEntryCommitted'],
-  ['make-figure-8', 'elect S5', 'rivalWonEarly'],
+  ['vote-twice', 'elect S2', 'voteRemembered'],
+  ['vote-twice', 'crash S1', 'lostRole'],
+  ['vote-twice', 'crash S3, restart S3, elect S3', 'leftTermOne'],
+  ['vote-twice', 'crash S3, elect S2, restart S3', 'solved'],
+  ['majority-not-enough', 'elect S1, restart S5', 'rivalDeleted'],
+  ['majority-not-enough', 'elect S1, write', 'oldEntryCommitted'],
+  ['majority-not-enough', 'restart S5, elect S5', 'rivalWonEarly'],
+  ['majority-not-enough', 'elect S2, crash S2, restart S2, restart S5, elect S5', 'solved'],
 ])('In %s, the moves “%s” end as %s', (name, moves, why) => {
   expect(outcomeOf(name, parseMoves(moves))?.why).toBe(why);
+});
+
+it('A goal stays reached for a student who reached the goal that it replaced', () => {
+  const scores = { 'lost-write': 4, 'delete-two': 2, 'forgotten-vote': 4, 'make-figure-8': 5 };
+  expect(GOAL_NAMES.filter((name) => isGoalReached(name, scores))).toEqual([
+    'replace-a-write',
+    'delete-two',
+    'vote-twice',
+    'majority-not-enough',
+  ]);
 });
