@@ -3,11 +3,15 @@ import { randomLcg } from 'd3';
 import { expect, it } from 'vitest';
 import { roleOf } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
-import { listTurnNews, type TurnNews } from '../../src/teaching/scenarios/goal-turn-news.js';
-import { commandOfMove, endOfTurn, type GoalTurn } from '../../src/teaching/scenarios/goal-turn.js';
-import { LESSON_GOALS, type GoalFailure } from '../../src/teaching/scenarios/lesson-goals.js';
+import { commandOfMove, whyMoveIsImpossible } from '../../src/teaching/scenarios/goal-turn.js';
+import {
+  LESSON_GOALS,
+  type GoalFailure,
+  type GoalMove,
+  type MoveObstacle,
+} from '../../src/teaching/scenarios/lesson-goals.js';
 import type { LessonGoalName } from '../../src/teaching/scenarios/scenario-names.js';
-import { GOAL_NAMES, PlayedGoal, parseMoves } from '../support/goal-attempts.js';
+import { GOAL_NAMES, PlayedGoal } from '../support/goal-attempts.js';
 import { SEED } from '../support/seed.js';
 import { READINGS, copies, leaders, logs, nodes } from './challenge-readings.js';
 
@@ -16,6 +20,8 @@ const nodeOf = (world: World, id: string) => nodes(world).find((node) => node.id
 const logOf = (world: World, id: string) =>
   [...nodeOf(world, id).log].map(({ command }) => command);
 const factsOf = (worlds: readonly World[]) => worlds.flatMap(({ event }) => event.facts);
+const hasCrashed = (history: readonly World[], id: string) =>
+  history.flatMap(down).some((server) => server.id === id);
 
 /** What the sentence about each goal's rule says of the attempt. */
 const RULES: Record<LessonGoalName, (end: World, history: readonly World[]) => boolean> = {
@@ -28,7 +34,7 @@ const RULES: Record<LessonGoalName, (end: World, history: readonly World[]) => b
     history.every((world) => nodeOf(world, down(end)[0]!.id).commitIndex === 0),
   'leader-without-write': (end) =>
     copies(end, 'x = 2') === 2 && leaders(end).every(({ id }) => id === 'S3'),
-  'lost-write': (end, history) =>
+  'replace-a-write': (end, history) =>
     history.every((world) =>
       nodes(world).every(({ id, commitIndex }) =>
         logOf(world, id)
@@ -37,14 +43,13 @@ const RULES: Record<LessonGoalName, (end: World, history: readonly World[]) => b
       ),
     ),
   'delete-two': (end) => logOf(end, 'S1').join() === 'SET a = 1,SET b = 1,SET x = 1',
-  'forgotten-vote': (end, history) =>
-    ['S1', 'S3'].some(
-      (id) =>
-        history.some(
-          (world) => nodeOf(world, id).votedFor === 'S2' && nodeOf(world, id).currentTerm === 1,
-        ) && history.some((world) => down(world).some((server) => server.id === id)),
-    ) && nodeOf(end, 'S2').currentTerm === 1,
-  'make-figure-8': (_, history) => history.flatMap(leaders).some(({ id }) => id === 'S5'),
+  'vote-twice': (end, history) =>
+    hasCrashed(history, 'S3') &&
+    nodeOf(end, 'S3').votedFor === 'S2' &&
+    leaders(end)
+      .map(({ id, currentTerm }) => `${id} ${currentTerm}`)
+      .join() === 'S1 1,S2 1',
+  'majority-not-enough': (_, history) => history.flatMap(leaders).some(({ id }) => id === 'S5'),
 };
 
 function isFailureTrue(failure: GoalFailure, end: World, history: readonly World[]): boolean {
@@ -65,92 +70,88 @@ function isFailureTrue(failure: GoalFailure, end: World, history: readonly World
     case 'appliedByAll':
       return nodes(end).every(({ commitIndex }) => commitIndex === 1);
     case 'keptByMajority':
-      return copies(end, 'x = 2') > 2 && leaders(end).some(({ id }) => id === failure.server);
+      return (
+        logs(end)
+          .flat()
+          .every((entry) => entry.startsWith('1 ')) &&
+        copies(end, 'x = 2') > 2 &&
+        leaders(end).some(({ id }) => id === failure.server)
+      );
     case 'deletedTooMany':
       return failure.count === 3 && logOf(end, 'S1').join() === 'SET a = 1,SET b = 2';
     case 'copiedToOthers':
       return logs(end).every((log) => log.length === 4) && leaders(end)[0]?.id === 'S1';
-    case 'heardHeartbeat':
+    case 'committed':
+    case 'oldEntryCommitted': {
+      const { log, commitIndex } = nodeOf(end, failure.leader);
+      const entry = failure.why === 'committed' ? 'SET x = 2' : log.at(commitIndex).command;
       return (
-        end.event.kind === 'message' &&
-        leaders(end).some(({ id, currentTerm }) => id === 'S1' && currentTerm === 1) &&
-        roleOf(nodeOf(end, 'S2')) === 'follower' &&
-        nodeOf(end, 'S2').currentTerm === 1
+        leaders(end).some(
+          ({ id, currentTerm }) => id === failure.leader && currentTerm === failure.term,
+        ) &&
+        logOf(end, failure.leader).slice(0, commitIndex).includes('SET x = 2') &&
+        copies(end, `${failure.term} ${entry}`) > end.servers.length / 2
       );
-    case 'missedTermOne':
-      return nodes(end).every(({ currentTerm }) => currentTerm > 0);
-    case 'votersMovedOn':
-      return ['S1', 'S3'].every((id) => nodeOf(end, id).currentTerm >= 2);
-    case 'oldEntryCommitted':
-      return leaders(end).some(
-        ({ log, commitIndex, currentTerm }) =>
-          commitIndex > 2 && log.at(commitIndex).term === currentTerm,
+    }
+    case 'storedByAll':
+      return (
+        copies(end, 'x = 2') === 3 &&
+        leaders(end).some(({ log, currentTerm }) => currentTerm > log.at(2).term)
+      );
+    case 'voteRemembered':
+      return (
+        !hasCrashed(history, 'S3') &&
+        nodeOf(end, 'S3').votedFor === 'S1' &&
+        roleOf(nodeOf(end, 'S2')) === 'candidate'
+      );
+    case 'leftTermOne':
+      return nodeOf(end, failure.server).currentTerm === 2;
+    case 'lostRole':
+      return down(end).some(
+        ({ id, node }) => id === failure.server && id !== 'S3' && node.currentTerm === 1,
       );
     case 'rivalDeleted':
-      return logOf(end, 'S5')[1] === 'SET x = 2';
+      return (
+        copies(end, 'x = 3') === 0 &&
+        logOf(history.at(-2)!, failure.server).includes('SET x = 3') &&
+        leaders(end)
+          .map(({ id }) => id)
+          .join() === failure.leader
+      );
     default:
-      return copies(end, 'x = 3') > 2 && history.every((world) => copies(world, 'x = 2') < 3);
+      return (
+        copies(end, '3 SET x = 3') > 2 &&
+        history.every((world) => copies(world, 'x = 2') < 3) &&
+        logs(end).every((log) => !log.slice(0, -1).includes('2 SET x = 2'))
+      );
   }
 }
 
-function isNewsTrue(news: TurnNews, turn: GoalTurn): boolean {
-  const worlds = turn.moments.map(({ world }) => world);
-  const [start, end, facts] = [worlds[0]!, worlds.at(-1)!, factsOf(worlds.slice(1))];
-  const { votes } = endOfTurn(turn);
-  switch (news.kind) {
-    case 'won':
-      return facts.some(
-        (fact) =>
-          fact.kind === 'became-leader' && fact.node === news.server && fact.term === news.term,
-      );
-    case 'steppedDown':
-      return facts.some(
-        (fact) =>
-          fact.kind === 'term-adopted' && fact.node === news.server && fact.role === 'leader',
-      );
-    case 'staysCutOff':
-      return worlds.every(
-        ({ cuts }) =>
-          cuts.filter((cut) => cut.includes(news.server)).length === 2 * (end.servers.length - 1),
-      );
-    case 'campaigns':
-      return (
-        roleOf(nodeOf(end, news.server)) === 'candidate' &&
-        news.needed === (end.servers.length + 1) / 2 &&
-        [...votes]
-          .find(({ term }) => term === news.term)
-          ?.ballots.filter(
-            ({ candidate, state }) => candidate === news.server && state !== 'refused',
-          ).length === news.votes
-      );
-    case 'refused':
-      return news.servers.every((id) =>
-        worlds.some(({ exchanges }) =>
-          exchanges.some(
-            ({ from, to, reply }) =>
-              from === news.candidate &&
-              to === id &&
-              JSON.stringify(reply).includes('"voteGranted":false'),
-          ),
-        ),
-      );
-    case 'deleted':
-      return news.servers.every((id) => {
-        const lost = logOf(start, id).filter((command) => !logOf(end, id).includes(command));
-        return lost.join() === news.commands.join();
-      });
-    case 'stored':
-      return news.servers.every((id) =>
-        news.commands.every(
-          (one) => logOf(end, id).includes(one) && !logOf(start, id).includes(one),
-        ),
-      );
-    default:
-      return news.servers.every((id) => {
-        const index = logOf(end, id).indexOf(news.commands[0]!) + 1;
-        return nodeOf(start, id).commitIndex < index && index <= nodeOf(end, id).commitIndex;
-      });
-  }
+function isObstacleTrue(
+  obstacle: MoveObstacle,
+  { server }: GoalMove,
+  { now: { world }, turns }: PlayedGoal,
+): boolean {
+  if ('server' in obstacle && obstacle.server !== server) return false;
+  const hasMade = (kind: GoalMove['kind']) => turns.some(({ move }) => move.kind === kind);
+  const isDown = down(world).some(({ id }) => id === server);
+  const isLeader = leaders(world).some(({ id }) => id === server);
+  return {
+    down: isDown,
+    running: !isDown,
+    alreadyLeader: isLeader,
+    notLeader: !isLeader,
+    alreadyCutOff:
+      world.cuts.filter((cut) => cut.includes(server!)).length === 2 * (world.servers.length - 1),
+    alreadyCandidate: nodes(world).some(
+      (node) => node.id === server && roleOf(node) === 'candidate',
+    ),
+    noLeader: leaders(world).length === 0,
+    noCuts: world.cuts.length === 0,
+    noWriteLeft: hasMade('write'),
+    noWriteYet: !hasMade('write'),
+    noElectionYet: !hasMade('elect'),
+  }[obstacle.why];
 }
 
 function historyOf({ run, now }: PlayedGoal): readonly World[] {
@@ -159,79 +160,96 @@ function historyOf({ run, now }: PlayedGoal): readonly World[] {
   return moments.map(({ world }) => world);
 }
 
-it('The goal lost-write names its first leader, and the entry that is replaced', () => {
-  const attempt = new PlayedGoal('lost-write');
-  expect(leaders(attempt.now.world).map(({ id }) => id)).toEqual(['S3']);
-  for (const move of LESSON_GOALS['lost-write'].solution) attempt.play(move);
-  expect(listTurnNews(attempt.turns.at(-1)!)).toContainEqual({
-    kind: 'deleted',
-    servers: ['S3'],
-    commands: ['SET x = 2'],
-  });
+/** Chooses the solution's next move if it is possible, except with the chance `straying`, and otherwise any move. */
+function createPlayer(
+  attempt: PlayedGoal,
+  random: () => number,
+  straying: number,
+): () => GoalMove | undefined {
+  const remaining = LESSON_GOALS[attempt.name].solution.map((move) => JSON.stringify(move));
+  return () => {
+    const possible = attempt.possibleMoves;
+    const wanted = possible.find((move) => JSON.stringify(move) === remaining[0]);
+    if (wanted === undefined || random() < straying)
+      return possible[Math.floor(random() * possible.length)];
+    remaining.shift();
+    return wanted;
+  };
+}
+
+/** Checks the obstacles of an open attempt, or the verdict of one that has ended. A failed attempt is played on. */
+function expectTrueTexts(attempt: PlayedGoal, random: () => number): void {
+  const { name, run, turns } = attempt;
+  const outcome = turns.at(-1)?.outcome ?? null;
+  const label = `${outcome?.why}: ${turns.map(({ move }) => Object.values(move).join(' ')).join(', ')}`;
+  const [end, history] = [attempt.now.world, historyOf(attempt)];
+  expect(READINGS[name](history), label).toBe(outcome?.why === 'solved');
+  if (outcome === null) {
+    const misexplained = LESSON_GOALS[name].moves.filter((move) => {
+      const obstacle = whyMoveIsImpossible(name, move, attempt.now);
+      return obstacle !== null && !isObstacleTrue(obstacle, move, attempt);
+    });
+    expect(misexplained, label).toEqual([]);
+    return;
+  }
+  const isTrue =
+    outcome.why === 'solved' ? RULES[name](end, history) : isFailureTrue(outcome, end, history);
+  expect(isTrue, label).toBe(true);
+  if (outcome.why === 'solved') return;
+  // A failure is final: further moves do not reach the goal either.
+  const chooseMove = createPlayer(attempt, random, 0.2);
+  for (let more = 0; more < 6; more++) {
+    const move = chooseMove();
+    const command = move && commandOfMove(move, attempt.now);
+    const at = attempt.now.world.time;
+    if (command) run.addAction(0, attempt.now, { at, command });
+    while (run.nextAt(0, attempt.now) < at + 300) run.next(0, attempt.now);
+  }
+  expect(READINGS[name](historyOf(attempt)), label).toBe(false);
+}
+
+it('The goals of lessons 6, 8 and 9 start as their texts say', () => {
+  const write = new PlayedGoal('replace-a-write').now.world;
+  const vote = new PlayedGoal('vote-twice').now.world;
+  const figure8 = new PlayedGoal('majority-not-enough').now.world;
+  for (const world of [write, vote])
+    expect(leaders(world)).toMatchObject([{ id: 'S1', currentTerm: 1 }]);
+  expect(vote.cuts.map((cut) => cut.includes('S3'))).toEqual([false, false]);
+  expect(down(figure8)).toMatchObject([{ id: 'S5' }]);
+  expect(logs(figure8).map((log) => log[1])).toEqual([
+    '2 SET x = 2',
+    '2 SET x = 2',
+    undefined,
+    undefined,
+    '3 SET x = 3',
+  ]);
 });
 
-it('In make-figure-8, a cut-off server raises its term with each election, and asks again after a heal', () => {
-  const attempt = new PlayedGoal('make-figure-8');
-  const terms = parseMoves('cutOff S5, cutOff S4, elect S5, elect S5').map((move) => {
-    attempt.play(move);
-    return nodeOf(attempt.now.world, 'S5').currentTerm;
-  });
-  expect(terms).toEqual([3, 3, 4, 5]);
-  expect(attempt.now.world.cuts).toHaveLength(14);
-  attempt.play({ kind: 'heal' });
-  expect(leaders(attempt.now.world)).toMatchObject([{ id: 'S5', currentTerm: 5 }]);
-});
+it.each(GOAL_NAMES)(
+  'The goal %s tells the truth after every sequence of up to three moves',
+  (name) => {
+    const random = randomLcg(SEED);
+    const sequences: (readonly GoalMove[])[] = [[]];
+    for (const moves of sequences) {
+      const attempt = new PlayedGoal(name);
+      const isOpen = moves.every((move) => attempt.play(move).outcome === null);
+      if (isOpen && moves.length < 3)
+        sequences.push(...attempt.possibleMoves.map((move) => moves.concat(move)));
+      expectTrueTexts(attempt, random);
+    }
+    expect(sequences.length).toBeGreaterThan(5);
+  },
+);
 
-it.each(GOAL_NAMES)('Everything that the goal %s says is true in random attempts', (name) => {
+it.each(GOAL_NAMES)('The goal %s tells the truth in longer random attempts', (name) => {
   const random = randomLcg(SEED);
-  const { solution } = LESSON_GOALS[name];
   const endings = new Set<string | undefined>();
-  for (let i = 0; i < 25; i++) {
+  for (let i = 0; i < 40; i++) {
     const attempt = new PlayedGoal(name);
-    const made: string[] = [];
-    let followed = 0;
-    // Mix the solution with random moves, so that many attempts come close.
-    function chooseMove() {
-      const possible = attempt.possibleMoves;
-      const wanted = possible.find(
-        (one) => JSON.stringify(one) === JSON.stringify(solution[followed]),
-      );
-      const isFollowing = wanted !== undefined && random() >= i / 25;
-      if (isFollowing) followed++;
-      const move = isFollowing ? wanted : possible[Math.floor(random() * possible.length)];
-      made.push(`${move?.kind} ${move?.server}`);
-      return move;
-    }
-    let outcome: GoalTurn['outcome'] = null;
-    while (outcome === null && made.length < 8) {
-      const turn = attempt.play(chooseMove()!);
-      ({ outcome } = turn);
-      const shown = listTurnNews(turn).filter(
-        ({ kind }) => turn.outcome === null || kind === 'deleted',
-      );
-      expect(
-        shown.filter((news) => !isNewsTrue(news, turn)),
-        `${name}: ${made.join()}`,
-      ).toEqual([]);
-    }
-    endings.add(outcome?.why);
-    const [end, history] = [attempt.now.world, historyOf(attempt)];
-    expect(READINGS[name](history), `${name}: ${made.join()}`).toBe(outcome?.why === 'solved');
-    if (outcome === null) continue;
-    const isTrue =
-      outcome.why === 'solved' ? RULES[name](end, history) : isFailureTrue(outcome, end, history);
-    expect(isTrue, `${outcome.why}: ${made.join()}`).toBe(true);
-    if (outcome.why === 'solved') continue;
-    // A failure is final: further moves do not reach the goal either.
-    const { run } = attempt;
-    for (let more = 0; more < 4; more++) {
-      const move = chooseMove();
-      const command = move && commandOfMove(move, attempt.now);
-      const at = attempt.now.world.time;
-      if (command) run.addAction(0, attempt.now, { at, command });
-      while (run.nextAt(0, attempt.now) < at + 150) run.next(0, attempt.now);
-    }
-    expect(READINGS[name](historyOf(attempt)), `${outcome.why}: ${made.join()}`).toBe(false);
+    const chooseMove = createPlayer(attempt, random, i / 40);
+    while (attempt.turns.length < 8 && !attempt.turns.at(-1)?.outcome) attempt.play(chooseMove()!);
+    endings.add(attempt.turns.at(-1)?.outcome?.why);
+    expectTrueTexts(attempt, random);
   }
   expect(endings).toContain('solved');
   expect(endings.size).toBeGreaterThan(1);
