@@ -30,6 +30,8 @@ export const enLessonGoals = {
   solved: 'Goal reached!',
   shown: 'That is one solution.',
   failed: 'This attempt can’t reach the goal.',
+  attemptIsOver: 'This attempt is over. Press “Back” or “Reset”.',
+  notInSolution: 'This is not the solution’s next action.',
   again: 'Try again',
   reset: 'Reset',
   solution: 'Solution',

@@ -11,6 +11,7 @@ export const enLessonUi = {
   experiment: 'Experiment',
   index: 'index',
   yourTurn: 'Your turn',
+  goalReached: 'Goal reached',
   toNext: 'Next lesson',
   secondPart: 'Open part 2',
   toList: 'All lessons',

@@ -27,6 +27,8 @@ export const zhLessonGoals: LessonGoalWords = {
   solved: '目标达成！',
   shown: '这是一种解法。',
   failed: '这次尝试无法达成目标了。',
+  attemptIsOver: '这次尝试已结束。请按“上一步”或“重来”。',
+  notInSolution: '这不是解法的下一步操作。',
   again: '再试一次',
   reset: '重来',
   solution: '解法',

@@ -10,6 +10,7 @@ export const zhLessonUi: LessonWords = {
   experiment: '动手试试',
   index: '索引',
   yourTurn: '轮到你了',
+  goalReached: '目标达成',
   toNext: '下一课',
   secondPart: '打开下半部分',
   toList: '全部课程',

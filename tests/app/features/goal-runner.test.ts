@@ -11,7 +11,7 @@ import {
   activeStepAtPlayhead,
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
-import { resumeLesson } from '../../../src/app/features/lesson/open-lesson.js';
+import { resumeLessonStep } from '../../../src/app/features/lesson/open-lesson.js';
 import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
 import { loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
 import { loadBestChallengeScores } from '../../../src/app/features/scenarios/challenge-scores.js';
@@ -111,7 +111,7 @@ it('During a goal, the page saves the lesson, and Back returns to its run', asyn
   openGoal(raftarium, 'crash-the-most');
   makeGoalMove(raftarium, { kind: 'crash', server: 'S2' });
   expect(scenarioToJson(toRunDocument(raftarium))).toEqual(saved);
-  resumeLesson(raftarium, raftarium.store.getState().runDescription!);
+  resumeLessonStep(raftarium, raftarium.store.getState().runDescription!);
   expect(raftarium.run().origin).toEqual(origin);
   expect(activeStepAtPlayhead(raftarium)).not.toBeNull();
 });

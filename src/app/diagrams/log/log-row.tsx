@@ -65,6 +65,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     showsValues = false,
   } = props;
   const words = useWords();
+  const { raftarium } = useApp();
   const { LogCauseHighlights } = useDiagramLayers();
   const { id, node } = server;
   const role = roleOrStatusOf(server);
@@ -93,8 +94,15 @@ export const LogRow = memo(function LogRow(props: Props) {
       return from <= Math.max(length, INTRODUCED_SLOTS) && <i className="log-slot" />;
     return from <= length && <i className="missing-dot" />;
   }
+  /** Offers the server's actions if the active tool has its own. Keyboard users press the server's disc. */
+  function offerActions(): void {
+    const { tool } = raftarium.store.getState();
+    if (tool?.actionsOfServer !== undefined) tool.onNodePress?.(id);
+  }
   return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
     <li
+      onClick={offerActions}
       ref={motion}
       className={`log-row ${role} ${classes.filter(Boolean).join(' ')}`}
       aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start, isCutOff)}

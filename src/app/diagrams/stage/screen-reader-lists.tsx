@@ -7,6 +7,7 @@ import { leaderQuorumContact } from '../../../teaching/explain/members/leader-qu
 import { useWords, useScreenReaderState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
+import { areElectionsScripted } from '../../store/modes/lesson-view.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { ServerGroup } from './server-groups.js';
 import { formatTallyLine } from './labels/tally-variants.js';
@@ -31,7 +32,11 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
       <ul>
         {world.servers.map((server) => (
           <li key={server.id}>
-            {nodeAriaLabel(server, words, describeCountdown(server, world, words))}
+            {nodeAriaLabel(
+              server,
+              words,
+              describeCountdown(server, world, words, areElectionsScripted(appState)),
+            )}
           </li>
         ))}
       </ul>
@@ -84,12 +89,13 @@ export function describeCountdown(
   { node, status }: RaftServer,
   world: World,
   { stage }: Words,
+  hidesElectionTimer = false,
 ): string {
   const lease = status === 'up' ? leaderQuorumContact(world, node, world.time)?.lease : null;
   if (lease)
     return lease.left > 0 ? stage.leaseLeft(formatMs(Math.ceil(lease.left))) : stage.noLease;
   const timer = displayedTimerOf(node);
-  if (timer === null) return '';
+  if (timer === null || (hidesElectionTimer && node.leadership === null)) return '';
   const formatRemaining = node.leadership === null ? stage.electionLeft : stage.heartbeatLeft;
   return formatRemaining(formatTimeLeft(timer, world.time));
 }

@@ -110,18 +110,20 @@ function ServerButtons({
   if (actionsOfServer === undefined) return <ServerActionButtons id={id} onDone={onDone} />;
   return (
     <>
-      {actionsOfServer(id).map(({ label, isPossible, perform }) => (
+      {actionsOfServer(id).map(({ label, whyDisabled, perform }) => (
         <button
           key={label}
           type="button"
-          className="wide"
-          disabled={!isPossible}
+          className="tool-action"
+          // Unlike `disabled`, this lets Tab reach the reason.
+          aria-disabled={whyDisabled !== null}
           onClick={() => {
+            if (whyDisabled !== null) return;
             perform();
             onDone();
           }}
         >
-          {label}
+          {label} {whyDisabled !== null && <small>{whyDisabled}</small>}
         </button>
       ))}
     </>

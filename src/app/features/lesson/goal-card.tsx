@@ -5,21 +5,29 @@ import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { listTurnNews } from '../../../teaching/scenarios/goal-turn-news.js';
 import { endOfTurn, nextWriteOf, type GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
-import { LESSON_GOALS } from '../../../teaching/scenarios/lesson-goals.js';
+import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-goals.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import type { GoalAttempt } from '../../store/state/app-state.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { followNewText } from './follow-new-text.js';
 import { GoalMoves } from './goal-moves.js';
-import { continueSolution, nextSolutionMove, nextWriteLabel, openGoal } from './goal-runner.js';
+import {
+  continueSolution,
+  explainDisabledMove,
+  goBackInGoal,
+  nextSolutionMove,
+  nextWriteLabel,
+  openGoal,
+} from './goal-runner.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
+import { LessonProse } from './lesson-prose.js';
+import { LessonSummary } from './lesson-step.js';
 import { NextLessonButton } from './next-lesson-button.js';
-import { resumeLesson } from './open-lesson.js';
+import { isLessonFinished } from './syllabus.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords } from './words.js';
 import './goal-card.css';
@@ -30,8 +38,15 @@ interface Props {
   readonly headline: ReactNode;
 }
 
-const scrollIntoView = (element: Element | null): void =>
-  element?.scrollIntoView({ block: 'nearest' });
+const scrollToTop = (element: Element | null): void => element?.scrollTo(0, 0);
+
+/** Like `useState`, but the value returns to null when the attempt changes. */
+function useStateUntilNextMove<Value>(
+  attempt: GoalAttempt,
+): readonly [Value | null, (value: Value | null) => void] {
+  const [state, setState] = useState<{ attempt: GoalAttempt; value: Value | null }>();
+  return [state?.attempt === attempt ? state.value : null, (value) => setState({ attempt, value })];
+}
 
 /** The reading column while a lesson's goal is open: the goal, the last turn, and the moves. */
 export function GoalCard({ attempt, headline }: Props): Markup {
@@ -44,21 +59,38 @@ export function GoalCard({ attempt, headline }: Props): Markup {
   const isTurnOver = useAppState(
     ({ moment }) => turn !== null && moment.world.events >= endOfTurn(turn).world.events,
   );
-  const [showsHint, setShowsHint] = useState(false);
+  const [showsHint, setShowsHint] = useStateUntilNextMove<boolean>(attempt);
+  const [disabledMove, setDisabledMove] = useStateUntilNextMove<GoalMove>(attempt);
+  const reason = useAppState(
+    (state) => disabledMove && explainDisabledMove(attempt, disabledMove, state),
+  );
   const text = useAnnouncedRef<HTMLDivElement>();
   useLessonFocus();
   if (runDescription === null) return null;
   const { goal, hint } = { ...challengeDescriptions[name], ...words.goals[name] };
   const { isStepwise, solution } = LESSON_GOALS[name];
   const hasEnded = isTurnOver && turn?.outcome != null;
+  const endsLesson = hasEnded && turn.outcome?.why === 'solved' && isLessonFinished(runDescription);
   return (
     <section className="lesson-card goal-card" aria-label={yourTurn} tabIndex={-1}>
-      <div className="lesson-text" ref={followNewText}>
+      <div className="lesson-text" ref={showsHint || reason !== null ? scrollToTop : followNewText}>
         <div className="stack" ref={text}>
           <h1>
             {solutionMoves === null ? yourTurn : words.solutionStep(solutionMoves, solution.length)}
           </h1>
-          <p className="goal">{withNonBreakingPhrases(goal)}</p>
+          <p className="goal">
+            <LessonProse text={goal} />
+          </p>
+          {reason !== null && (
+            <p className="goal-obstacle">
+              <LessonProse text={reason} />
+            </p>
+          )}
+          {showsHint && (
+            <p className="goal-hint">
+              <b>{card.hint}</b> <LessonProse text={hint} />
+            </p>
+          )}
           {turn === null ? (
             <p className="goal-waits">{isStepwise ? words.waitsForPlayOn : words.waits}</p>
           ) : (
@@ -70,21 +102,22 @@ export function GoalCard({ attempt, headline }: Props): Markup {
               isOver={isTurnOver}
             />
           )}
-          {showsHint && (
-            <p className="goal-hint" ref={scrollIntoView}>
-              <b>{card.hint}</b> {withNonBreakingPhrases(hint)}
-            </p>
-          )}
           {hasHeadline && headline}
         </div>
+        {endsLesson && <LessonSummary runDescription={runDescription} canSubmit />}
       </div>
-      {!hasEnded && solutionMoves === null && <GoalMoves attempt={attempt} />}
+      {!hasEnded && solutionMoves === null && (
+        <GoalMoves attempt={attempt} onExplain={setDisabledMove} />
+      )}
       <GoalControls attempt={attempt} hasEnded={hasEnded} runDescription={runDescription}>
         <button
           type="button"
           className="step-playback"
-          aria-expanded={showsHint}
-          onClick={() => setShowsHint(!showsHint)}
+          aria-expanded={showsHint === true}
+          onClick={() => {
+            setDisabledMove(null);
+            setShowsHint(!showsHint);
+          }}
         >
           <Lightbulb size="1.3em" aria-hidden="true" /> {card.hint}
         </button>
@@ -113,9 +146,15 @@ function TurnReport({
     // Separate paragraphs are announced separately, so the action is not read twice.
     return (
       <div className="seen goal-turn">
-        <p>{withNonBreakingPhrases(action)}</p>
+        <p>
+          <LessonProse text={action} />
+        </p>
         {gap}
-        {isOver && <p>{withNonBreakingPhrases(news.map(words.news).join(gap))}</p>}
+        {isOver && (
+          <p>
+            <LessonProse text={news.map(words.news).join(gap)} />
+          </p>
+        )}
       </div>
     );
   }
@@ -128,11 +167,13 @@ function TurnReport({
         {isSolved && <Check size="1em" strokeWidth={3} aria-hidden="true" />}
         {isSolved ? success : words.failed}
       </b>{' '}
-      {withNonBreakingPhrases(
-        isSolved
-          ? [...deletions, words.goals[attempt.name].rule].join(gap)
-          : words.failure(outcome),
-      )}
+      <LessonProse
+        text={
+          isSolved
+            ? [...deletions, words.goals[attempt.name].rule].join(gap)
+            : words.failure(outcome)
+        }
+      />
     </p>
   );
 }
@@ -174,7 +215,7 @@ function GoalControls({ attempt, hasEnded, runDescription, children }: ControlsP
         <button
           type="button"
           className="step-playback"
-          onClick={() => resumeLesson(raftarium, runDescription)}
+          onClick={() => goBackInGoal(raftarium, attempt)}
         >
           <ArrowLeft size="1.3em" aria-hidden="true" /> {back}
         </button>

@@ -1,2 +1,2 @@
 export { GoalCard } from './goal-card.js';
-export { openGoal } from './goal-runner.js';
+export { replayGoalAttempt } from './goal-runner.js';

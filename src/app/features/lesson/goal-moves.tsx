@@ -3,12 +3,18 @@ import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-
 import type { GoalAttempt } from '../../store/state/app-state.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { canMakeMove, makeGoalMove, nextWriteLabel } from './goal-runner.js';
+import { explainDisabledMove, makeGoalMove, nextWriteLabel } from './goal-runner.js';
+
+interface Props {
+  readonly attempt: GoalAttempt;
+  /** Called with a disabled move when it is pressed or focused, and with null when a possible move is focused. */
+  readonly onExplain: (move: GoalMove | null) => void;
+}
 
 const rowOf = ({ kind, server }: GoalMove) => (server === undefined ? null : kind);
 
 /** A goal's moves: a row of servers for each action, and then the actions without a server. No button ever moves. */
-export function GoalMoves({ attempt }: { readonly attempt: GoalAttempt }): Markup {
+export function GoalMoves({ attempt, onExplain }: Props): Markup {
   const words = useLocalizedCatalog(lessonGoalWords);
   const write = useAppState((state) => nextWriteLabel(attempt, state));
   const { moves } = LESSON_GOALS[attempt.name];
@@ -25,6 +31,7 @@ export function GoalMoves({ attempt }: { readonly attempt: GoalAttempt }): Marku
                 key={`${move.kind} ${move.server}`}
                 attempt={attempt}
                 move={move}
+                onExplain={onExplain}
                 label={words.move(move, write)}
               />
             ))}
@@ -34,21 +41,22 @@ export function GoalMoves({ attempt }: { readonly attempt: GoalAttempt }): Marku
   );
 }
 
-interface ButtonProps {
-  readonly attempt: GoalAttempt;
+interface ButtonProps extends Props {
   readonly move: GoalMove;
   readonly label: string;
 }
 
-function MoveButton({ attempt, move, label }: ButtonProps): Markup {
+function MoveButton({ attempt, move, label, onExplain }: ButtonProps): Markup {
   const { raftarium } = useApp();
-  const isPossible = useAppState((state) => canMakeMove(attempt, move, state));
+  const isPossible = useAppState((state) => explainDisabledMove(attempt, move, state) === null);
   return (
     <button
       type="button"
       aria-label={label}
-      disabled={!isPossible}
-      onClick={() => makeGoalMove(raftarium, move)}
+      // Unlike `disabled`, this lets the button be pressed and reached with Tab.
+      aria-disabled={!isPossible}
+      onFocus={() => onExplain(isPossible ? null : move)}
+      onClick={() => (isPossible ? makeGoalMove(raftarium, move) : onExplain(move))}
     >
       {move.server === undefined ? label : <span translate="no">{move.server}</span>}
     </button>

@@ -1,6 +1,6 @@
 /*
  * Plays a lesson's goal. The challenge's run takes the place of the lesson's, while the lesson stays open at its last
- * step. The picture therefore hides what the lesson hides, and a reload or a link leads to the lesson.
+ * step. The picture therefore hides what the lesson hides, and a link leads to the lesson.
  */
 import { lessonGoalWords } from '../../../i18n/catalogs/lesson-goals.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
@@ -9,9 +9,9 @@ import type { NodeId } from '../../../core/raft/node.js';
 import {
   commandOfMove,
   endOfTurn,
-  isMovePossible,
   offeredWriteOf,
   planTurn,
+  whyMoveIsImpossible,
 } from '../../../teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-goals.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
@@ -27,7 +27,10 @@ import {
 } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { saveChallengeScore } from '../scenarios/challenge-scores.js';
-import { seekOnBranch } from './lesson-runner.js';
+import { saveGoalAttempt, type SavedGoalAttempt } from './goal-storage.js';
+import { openStepOrAdjacentLesson, seekOnBranch } from './lesson-runner.js';
+import { resumeLessonStep } from './open-lesson.js';
+import { countLessonSteps } from './step-lookup.js';
 
 /** Simulated ms per real ms. Playback pauses for highlights only at the slower speed, which suits a short turn. */
 const TURN_SPEEDS = { short: 1 / 25, long: 1 / 18 };
@@ -35,13 +38,43 @@ const SHORT_TURN_MS = 60;
 
 /** Starts a new attempt at the open lesson's goal. */
 export function openGoal(raftarium: Raftarium, name: LessonGoalName, isSolution = false): void {
+  replayGoalAttempt(raftarium, name, { moves: [], isSolution });
+  if (isSolution) continueSolution(raftarium);
+}
+
+/** Opens the open lesson's goal, and makes the given moves at once. It stops at a move that the goal does not offer. */
+export function replayGoalAttempt(
+  raftarium: Raftarium,
+  name: LessonGoalName,
+  { moves, isSolution }: SavedGoalAttempt,
+): void {
   const { runDescription, tool } = raftarium.store.getState();
   const progress = lessonProgressOf(tool);
-  if (runDescription === null || progress === undefined) return;
+  if (runDescription?.lesson === undefined || progress === undefined) return;
+  const step = countLessonSteps(runDescription.lesson) - 1;
   openRunDocument(raftarium, { ...loadScenario(name), runDescription });
-  const attempt = { name, turn: null, solutionMoves: isSolution ? 0 : null };
-  setGoalTool(raftarium, { ...progress, path: raftarium.branch().id }, attempt);
-  if (isSolution) continueSolution(raftarium);
+  const { isStepwise = false } = LESSON_GOALS[name];
+  const attempt = { name, isStepwise, moves: [], turn: null, solutionMoves: isSolution ? 0 : null };
+  setGoalTool(raftarium, { ...progress, step, path: raftarium.branch().id }, attempt);
+  raftarium.hideControls();
+  for (const saved of moves) {
+    const move = LESSON_GOALS[name].moves.find((one) => isSameMove(one, saved));
+    if (move === undefined) break;
+    makeGoalMove(raftarium, move);
+  }
+  skipToEndOfTurn(raftarium, lessonGoalOf(raftarium.store.getState().tool) ?? attempt);
+}
+
+const isSameMove = (move: GoalMove, other: unknown): boolean =>
+  JSON.stringify(move) === JSON.stringify(other);
+
+/** Undoes the last move. If there is none, it returns to the lesson. */
+export function goBackInGoal(raftarium: Raftarium, attempt: GoalAttempt): void {
+  const { runDescription } = raftarium.store.getState();
+  const moves = attempt.moves.slice(0, -1);
+  const isSolution = attempt.solutionMoves !== null && moves.length > 0;
+  if (attempt.moves.length > 0) replayGoalAttempt(raftarium, attempt.name, { moves, isSolution });
+  else if (runDescription !== null) resumeLessonStep(raftarium, runDescription);
 }
 
 /** Returns the move that the played solution makes next, if it is playing. */
@@ -54,18 +87,19 @@ export function continueSolution(raftarium: Raftarium): void {
   if (move !== undefined) makeGoalMove(raftarium, move);
 }
 
-/** Returns whether a move is possible. During a turn, the answer is the same as at its end. */
-export function canMakeMove(
+/** Says why a move cannot be made, or returns null if it can. During a turn, the answer is the same as at its end. */
+export function explainDisabledMove(
   attempt: GoalAttempt,
   move: GoalMove,
-  { moment }: Pick<AppState, 'moment'>,
-): boolean {
+  { moment, preferences }: Pick<AppState, 'moment' | 'preferences'>,
+): string | null {
   const { name, turn, solutionMoves } = attempt;
+  const words = lessonGoalWords[preferences.language];
+  if (turn?.outcome != null) return words.attemptIsOver;
   if (solutionMoves !== null)
-    return JSON.stringify(move) === JSON.stringify(nextSolutionMove(attempt));
-  return (
-    turn?.outcome == null && isMovePossible(name, move, turn === null ? moment : endOfTurn(turn))
-  );
+    return isSameMove(move, nextSolutionMove(attempt)) ? null : words.notInSolution;
+  const obstacle = whyMoveIsImpossible(name, move, turn === null ? moment : endOfTurn(turn));
+  return obstacle === null ? null : words.obstacle(obstacle);
 }
 
 /** Returns the write that the buttons name, as a sentence shows it. */
@@ -76,16 +110,18 @@ export const nextWriteLabel = (
 
 /** Makes a move and plays its turn. If the previous turn is still playing, it skips to the end of that turn first. */
 export function makeGoalMove(raftarium: Raftarium, move: GoalMove): void {
-  const { tool } = raftarium.store.getState();
+  const { tool, preferences } = raftarium.store.getState();
   const [attempt, progress] = [lessonGoalOf(tool), lessonProgressOf(tool)];
   if (attempt === undefined || progress === undefined) return;
   skipToEndOfTurn(raftarium, attempt);
   raftarium.seekEnd();
-  if (!canMakeMove(attempt, move, raftarium.playhead())) return;
+  const { moment } = raftarium.playhead();
+  if (explainDisabledMove(attempt, move, { moment, preferences }) !== null) return;
   const { name, solutionMoves } = attempt;
   const turn = planTurn(name, raftarium.run(), raftarium.branch().id, move);
   setGoalTool(raftarium, progress, {
-    name,
+    ...attempt,
+    moves: [...attempt.moves, move],
     turn,
     solutionMoves: solutionMoves === null ? null : solutionMoves + 1,
   });
@@ -118,11 +154,12 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
           move,
           nextWriteLabel(attempt, state),
         ),
-        isPossible: canMakeMove(attempt, move, state),
+        whyDisabled: explainDisabledMove(attempt, move, state),
         perform: () => makeGoalMove(raftarium, move),
       }));
   }
 
+  saveGoalAttempt(attempt);
   raftarium.setTool({
     name: 'lesson',
     lessonProgress: progress,
@@ -136,12 +173,20 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
     onAdvance(how) {
       const isInTurn = raftarium.playhead().moment.world.events < end;
       if (isInTurn && how === 'play') return false;
+      const { runDescription } = raftarium.store.getState();
+      // A clicker can skip the goal, but a stray press must not end an attempt.
+      const mayLeave = how !== 'play' && (turn === null || turn.outcome?.why === 'solved');
       if (isInTurn) skipToEndOfTurn(raftarium, attempt);
+      else if (mayLeave && runDescription !== null)
+        void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
       else if (attempt.solutionMoves !== null) continueSolution(raftarium);
-      else if (LESSON_GOALS[name].isStepwise) makeGoalMove(raftarium, { kind: 'playOn' });
+      else if (attempt.isStepwise) makeGoalMove(raftarium, { kind: 'playOn' });
       return true;
     },
-    onStepBack: () => true,
+    onStepBack() {
+      goBackInGoal(raftarium, attempt);
+      return true;
+    },
     onNodePress(id) {
       if (actionsOfServer(id).length > 0) raftarium.select({ kind: 'node', id });
       return true;

@@ -22,7 +22,6 @@ import {
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
-import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
 
 /** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
 export function LessonControls({
@@ -141,26 +140,25 @@ function ForwardButton({
   );
 }
 
-/** Your turn and Next lesson. Your turn is the prominent one until its goal has been reached. */
+/** Your turn takes the place of Next step, and Next lesson skips it. */
 function LessonEndButtons({ runDescription }: Pick<StepProps, 'runDescription'>): Markup {
   const { raftarium } = useApp();
   const { yourTurn } = useLessonWords();
   const goal = useAppState(goalOfferedBy);
-  const isGoalOpen = goal !== undefined && !(goal in loadBestChallengeScores());
   return (
     <>
+      <Suspense>
+        <NextLessonButton runDescription={runDescription} isPrimary={goal === undefined} />
+      </Suspense>
       {goal !== undefined && (
         <button
           type="button"
-          className={isGoalOpen ? 'your-turn primary' : 'your-turn'}
+          className="your-turn primary"
           onClick={ignoreDoubleClick(() => void openGoalWhenLoaded(raftarium, goal))}
         >
           {yourTurn}
         </button>
       )}
-      <Suspense>
-        <NextLessonButton runDescription={runDescription} isPrimary={!isGoalOpen} />
-      </Suspense>
     </>
   );
 }

@@ -1,8 +1,11 @@
-import { ArrowRight, Check } from 'lucide-react';
+import { ArrowRight, Check, Flag } from 'lucide-react';
 import { use, useId, useState } from 'react';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import { useApp, useWords } from '../../ui/app-context.js';
-import { continueOrRestartLesson } from './open-lesson.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
+import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
 import { loadLessonProgress, lessonIdOf } from './progress-storage.js';
 import {
@@ -74,6 +77,7 @@ export function LessonListSheet() {
                     number={group === 'tests' ? null : lessons.indexOf(runDescription) + 1}
                     isNext={runDescription === next}
                   />
+                  <GoalButton runDescription={runDescription} />
                 </li>
               ))}
             </ul>
@@ -142,6 +146,30 @@ function LessonButton({
           runDescription.lesson &&
           words.stoppedAt(step + 1, countLessonSteps(runDescription.lesson))}
       </span>
+    </button>
+  );
+}
+
+/** Opens a lesson's goal, and shows whether it has been reached. The progress in the lesson stays as it is. */
+function GoalButton({ runDescription }: { readonly runDescription: RunDescription }): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const goal = useAppState((state) => goalOfferedBy(state, runDescription));
+  if (goal === undefined) return null;
+  const isReached = goal in loadBestChallengeScores();
+  const Icon = isReached ? Check : Flag;
+  return (
+    <button
+      type="button"
+      className="open-goal"
+      title={localize(runDescription.title ?? '')}
+      onClick={() => {
+        resumeLessonStep(raftarium, runDescription);
+        void openGoalWhenLoaded(raftarium, goal);
+      }}
+    >
+      <Icon size="1.3em" aria-hidden="true" /> {isReached ? words.goalReached : words.yourTurn}
     </button>
   );
 }

@@ -1,7 +1,7 @@
 import { localizeText } from '../../../i18n/localized-text.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
-import type { AppState } from '../../store/state/app-state.js';
+import { lessonGoalOf, type AppState } from '../../store/state/app-state.js';
 import { recentEntries } from '../../ui/commands-in-text.js';
 import {
   splitTextAtObjectNames,
@@ -17,11 +17,14 @@ import { activeLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 export function splitLessonText(text: string, state: AppState): readonly TextPiece[] {
   const current = activeLessonStep(state);
   // A test and a figure do not show the run.
-  if (current === null || current.lesson.test || current.step.figure !== undefined)
-    return [{ text, object: null }];
+  const showsRun =
+    current === null
+      ? lessonGoalOf(state.tool) !== undefined
+      : !current.lesson.test && current.step.figure === undefined;
+  if (!showsRun) return [{ text, object: null }];
   const hidden = partsHiddenByLesson(state);
-  const isAsking = current.phase === 'awaiting-answer';
-  const planned = plannedCommandsOf(current);
+  const isAsking = current?.phase === 'awaiting-answer';
+  const planned = current === null ? [] : plannedCommandsOf(current);
   const offered = new Set(
     (isAsking ? (current.step.answers ?? []) : [])
       .flatMap(({ say }) =>

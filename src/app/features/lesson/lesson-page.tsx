@@ -42,7 +42,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const isCrowded = nodes >= CROWDED_SERVERS;
   const showsDiagrams =
     picture === 'diagrams' && view === 'cluster' && logView === 'logs' && panel === false;
-  const neededDiagram = goal && isCrowded ? 'logs' : current?.step.picture?.diagram;
+  const neededDiagram = goal?.isStepwise === false ? 'logs' : current?.step.picture?.diagram;
   const soleDiagram = showsDiagrams && !showsTools ? neededDiagram : undefined;
   return (
     <main

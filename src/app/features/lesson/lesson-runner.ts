@@ -42,6 +42,8 @@ import {
   saveLessonAnswer,
   saveCurrentStep,
 } from './progress-storage.js';
+import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
@@ -112,6 +114,7 @@ export function openLessonStep(
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said: otherAnswers });
   if (!raftarium.store.getState().isScratch) saveCurrentStep(runDescription, step);
+  forgetGoalAttempt();
   raftarium.select(null);
   raftarium.toggleSheet(null);
   raftarium.hideControls();
@@ -265,7 +268,7 @@ export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
  * Opens a step. An index past the last step opens the next lesson, and a negative index opens the end of the previous
  * lesson.
  */
-async function openStepOrAdjacentLesson(
+export async function openStepOrAdjacentLesson(
   raftarium: Raftarium,
   runDescription: RunDescription,
   step: number,
@@ -365,11 +368,14 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         return false;
       const resumesRun = current.phase === 'running' && !playing;
       const skipsToAction = current.phase === 'awaiting-action' && playing;
+      const isLastStep = progress.step === countLessonSteps(current.lesson) - 1;
+      const goal = isLastStep ? goalOfferedBy(state) : undefined;
       if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
       else if (how === 'play' && isAwaitingQuizAnswer(state)) focusAnswers();
       else if (current.phase === 'awaiting-answer')
         answerLessonQuestion(raftarium, earlierTestAnswer(current, runDescription) ?? null);
       else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
+      else if (current.phase === 'complete' && goal) void openGoalWhenLoaded(raftarium, goal);
       else if (current.phase === 'complete')
         void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
       // Continuing early skips to the end of the step.

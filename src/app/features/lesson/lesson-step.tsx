@@ -4,6 +4,7 @@ import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { ClientSessionTable } from './client-table.js';
+import { goalOfferedBy } from './goal-loader.js';
 import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
@@ -18,6 +19,7 @@ import { InlineQuorumQuiz } from '../members/lazy.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
 import type { StepProps } from './use-active-step.js';
+import { lessonGoalOf } from '../../store/state/app-state.js';
 import { isInLecture } from '../../store/modes/lecture-item.js';
 
 const WrongAnswersReview = lazyComponent(
@@ -91,7 +93,7 @@ export function LessonStepContent({
 }
 
 /** The score, the form for submitting it, and a way to start over. */
-function LessonSummary({
+export function LessonSummary({
   runDescription,
   canSubmit,
 }: {
@@ -106,12 +108,15 @@ function LessonSummary({
   const isSingleQuestion =
     runDescription.lesson?.test === false && countLessonSteps(runDescription.lesson) === 1;
   const hasAnswered = result.firstAnswers.some((answer) => answer !== null);
+  const isGoalAhead = useAppState(
+    (state) => goalOfferedBy(state) !== undefined && lessonGoalOf(state.tool) === undefined,
+  );
   const score = useAnnouncedRef<HTMLParagraphElement>();
   useEffect(() => saveResultSeen(runDescription), [runDescription]);
   return (
     <div className="lesson-summary">
       {/* A lesson with a single question needs no score, because the feedback already gives the result. */}
-      {!isSingleQuestion && (
+      {!isSingleQuestion && !isGoalAhead && (
         <p ref={score}>
           {words.finished}
           {gap}

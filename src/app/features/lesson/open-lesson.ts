@@ -10,6 +10,8 @@ import {
   COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lesson-loaders.js';
 import type { Raftarium } from '../../store/store.js';
+import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { loadGoalAttempt } from './goal-storage.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
 import { loadLessonProgress, savedAnswerIndex } from './progress-storage.js';
 import { loadLessonFile } from './syllabus.js';
@@ -29,7 +31,7 @@ export function continueOrRestartLesson(
   const isFinished =
     runDescription.lesson !== undefined && step >= countLessonSteps(runDescription.lesson) - 1;
   if (isFinished) openLessonStep(raftarium, runDescription, 0);
-  else resumeLesson(raftarium, runDescription);
+  else resumeLessonStep(raftarium, runDescription);
 }
 
 /** All problems with a lesson that was opened from a file. */
@@ -38,8 +40,16 @@ export const findCustomLessonProblems = ({
 }: RunDescription): readonly LessonStepProblem[] =>
   lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
 
-/** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
+/** Returns to where the learner left a lesson: the attempt at its goal if one was open in this tab, or else the step. */
 export function resumeLesson(raftarium: Raftarium, runDescription: RunDescription): void {
+  const goal = goalOfferedBy(raftarium.store.getState(), runDescription);
+  const attempt = goal && loadGoalAttempt(goal);
+  resumeLessonStep(raftarium, runDescription);
+  if (goal && attempt) void openGoalWhenLoaded(raftarium, goal, attempt);
+}
+
+/** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
+export function resumeLessonStep(raftarium: Raftarium, runDescription: RunDescription): void {
   const { step, sawResult = false } = loadLessonProgress(runDescription);
   openLessonStep(raftarium, runDescription, step);
   const current = activeStepAtPlayhead(raftarium);

@@ -93,6 +93,9 @@ export interface AwaitedAction {
 
 export interface GoalAttempt {
   readonly name: LessonGoalName;
+  /** True if the learner acts between messages, so that even a phone must show them. */
+  readonly isStepwise: boolean;
+  readonly moves: readonly GoalTurn['move'][];
   /** The latest turn, which may still be playing. */
   readonly turn: GoalTurn | null;
   /** The number of the solution's moves that have been shown, or null in the learner's own attempt. */
@@ -101,7 +104,8 @@ export interface GoalAttempt {
 
 export interface ToolAction {
   readonly label: string;
-  readonly isPossible: boolean;
+  /** Null if the action is possible. */
+  readonly whyDisabled: string | null;
   readonly perform: () => void;
 }
 
