@@ -87,6 +87,13 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
           (isEmpty || text === 'reset-by-message')
         );
       });
+    case 'resets-prevent-elections':
+      return findServer(start, values.leader)?.status === 'up';
+    case 'sent-before-its-crash':
+      return (
+        findServer(start, values.leader)?.status === 'down' &&
+        start.exchanges.some(({ from }) => from === values.leader)
+      );
     case 'won-unopposed':
       return (
         timeouts.length === 1 &&

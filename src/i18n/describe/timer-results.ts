@@ -15,7 +15,10 @@ export function timerResultPhrases(result: TimerResult | null) {
   switch (result.kind) {
     case 'reset': {
       const key = result.isHeartbeat ? 'reset-by-heartbeat' : 'reset-by-message';
-      return [phrase(key, { ...result, count: result.nodes.length })];
+      return [
+        phrase(key, { ...result, count: result.nodes.length }),
+        phrase(result.isLeaderDown ? 'sent-before-its-crash' : 'resets-prevent-elections', result),
+      ];
     }
     case 'unopposed':
       return [phrase('won-unopposed', { ...result.winner, wonAt: result.wonAt })];

@@ -6,7 +6,7 @@ import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { NumberRange } from '../../core/simulation/settings.js';
-import { linkName, type World } from '../../core/simulation/world.js';
+import { findServer, linkName, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
@@ -21,6 +21,7 @@ export type TimerResult = { readonly event: number } & (
       readonly leader: NodeId;
       readonly nodes: readonly NodeId[];
       readonly isHeartbeat: boolean;
+      readonly isLeaderDown: boolean;
     }
   | { readonly kind: 'unopposed'; readonly winner: Timeout; readonly wonAt: number }
   /** `rival` is the first of the other candidates, and `voters` excludes the winner. */
@@ -41,7 +42,7 @@ export function findTimerResult(moment: Moment): TimerResult | null {
   const action = findLastFact(moment, (_, timed) => isAction(timed));
   if (action === null) return null;
   const since = [...recentFacts(moment, action.event)].toReversed();
-  if (!since.some(({ fact }) => startsElection(fact))) return findReset(since);
+  if (!since.some(({ fact }) => startsElection(fact))) return findReset(since, moment.world);
   const setup = findLastFact(
     moment,
     (fact, { event }) =>
@@ -52,7 +53,7 @@ export function findTimerResult(moment: Moment): TimerResult | null {
     : null;
 }
 
-function findReset(facts: readonly TimedFact[]): TimerResult | null {
+function findReset(facts: readonly TimedFact[], world: World): TimerResult | null {
   const all = facts.flatMap(({ fact, event }) =>
     fact.kind === 'timer-reset' ? { ...fact, event } : [],
   );
@@ -65,6 +66,7 @@ function findReset(facts: readonly TimedFact[]): TimerResult | null {
     leader: last.leader,
     nodes: resets.map(({ node }) => node).toSorted(),
     isHeartbeat: resets.every(({ isHeartbeat }) => isHeartbeat),
+    isLeaderDown: findServer(world, last.leader)?.status === 'down',
   };
 }
 

@@ -1,9 +1,11 @@
 /** Texts about what became of the election timers that the user has set. */
 export const enTimerResultHeadlines = {
-  'reset-by-heartbeat':
-    '{leader}’s heartbeat has reset the {count|timer|timers} of {nodes}. This is how a leader prevents elections.',
+  'reset-by-heartbeat': '{leader}’s heartbeat has reset the {count|timer|timers} of {nodes}.',
   'reset-by-message':
     '{leader}’s message has reset the {count|timer|timers} of {nodes}, as a heartbeat would.',
+  'resets-prevent-elections':
+    'This is how a leader prevents elections. To let the timers run out, crash {leader} first.',
+  'sent-before-its-crash': 'It was already on its way when {leader} crashed.',
   'won-unopposed':
     '{node} timed out at {at} ms, and had a majority at {wonAt} ms, before anyone else timed out.',
   'timed-out-together': '{first} and {second} timed out together.',
