@@ -183,18 +183,16 @@ function expectTrueTexts(attempt: PlayedGoal, random: () => number): void {
   const outcome = turns.at(-1)?.outcome ?? null;
   const label = `${outcome?.why}: ${turns.map(({ move }) => Object.values(move).join(' ')).join(', ')}`;
   const [end, history] = [attempt.now.world, historyOf(attempt)];
-  expect(READINGS[name](history), label).toBe(outcome?.why === 'solved');
-  if (outcome === null) {
-    const misexplained = LESSON_GOALS[name].moves.filter((move) => {
-      const obstacle = whyMoveIsImpossible(name, move, attempt.now);
-      return obstacle !== null && !isObstacleTrue(obstacle, move, attempt);
-    });
-    expect(misexplained, label).toEqual([]);
-    return;
-  }
+  expect(READINGS[name](history), `verdict, ${label}`).toBe(outcome?.why === 'solved');
+  const misexplained = LESSON_GOALS[name].moves.filter((move) => {
+    const obstacle = outcome === null ? whyMoveIsImpossible(name, move, attempt.now) : null;
+    return obstacle !== null && !isObstacleTrue(obstacle, move, attempt);
+  });
+  expect(misexplained, `obstacles, ${label}`).toEqual([]);
+  if (outcome === null) return;
   const isTrue =
     outcome.why === 'solved' ? RULES[name](end, history) : isFailureTrue(outcome, end, history);
-  expect(isTrue, label).toBe(true);
+  expect(isTrue, `reason, ${label}`).toBe(true);
   if (outcome.why === 'solved') return;
   // A failure is final: further moves do not reach the goal either.
   const chooseMove = createPlayer(attempt, random, 0.2);
@@ -205,7 +203,7 @@ function expectTrueTexts(attempt: PlayedGoal, random: () => number): void {
     if (command) run.addAction(0, attempt.now, { at, command });
     while (run.nextAt(0, attempt.now) < at + 300) run.next(0, attempt.now);
   }
-  expect(READINGS[name](historyOf(attempt)), label).toBe(false);
+  expect(READINGS[name](historyOf(attempt)), `played on, ${label}`).toBe(false);
 }
 
 it('The goals of lessons 6, 8 and 9 start as their texts say', () => {

@@ -102,11 +102,11 @@ export const enGoalTexts = {
       rule: 'S1’s log matched the leader’s up to index 2. The leader’s new entry 3 conflicted with S1’s, so S1 deleted its own entry 3 and the one after it.',
     },
     'vote-twice': {
-      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at once.',
+      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at the same time.',
       rule: 'S3 forgot its vote in the crash and voted again, so S1 and S2 both lead term 1. Correct Raft writes the vote to disk before it replies.',
     },
     'majority-not-enough': {
-      goal: 'S1 and S2 have x = 2, from term 2. S5 is down, and has x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead.',
+      goal: 'S1 and S2 start with x = 2, from term 2. S5 crashed with x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead.',
       rule: 'x = 2 reached a majority only after term 2, so those copies did not commit it. S5 could still win, because its last entry is from a later term.',
     },
   } as Record<LessonGoalName, LessonGoalTexts>,

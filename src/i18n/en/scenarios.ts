@@ -415,17 +415,17 @@ export const enScenarios = {
     },
     'replace-a-write': {
       title: 'Stored, then replaced',
-      goal: 'S1 is the leader. Get a leader to store x = 2, and then get that entry replaced.',
+      goal: 'S1 leads at the start. Get a leader to store x = 2, and then get that entry replaced.',
       hint: 'A leader that can reach nobody still stores a write, but can’t commit it. The entry stays until a newer leader sends a different one for that index.',
     },
     'vote-twice': {
       title: 'One server, two votes',
-      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at once. Don’t wipe a disk.',
+      goal: 'S1 leads term 1, but can’t reach S2. S3 has a bug: it keeps its vote only in memory. Get two leaders in term 1 at the same time, without wiping a disk.',
       hint: 'S2 needs the vote that S3 gave to S1. What would make S3 forget that vote before S2 asks?',
     },
     'majority-not-enough': {
       title: 'A majority is not enough',
-      goal: 'S1 and S2 have x = 2, from term 2. S5 is down, and has x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead. Don’t wipe a disk.',
+      goal: 'S1 and S2 start with x = 2, from term 2. S5 crashed with x = 3, from term 3. Get x = 2 onto a majority. Then get x = 3 onto a majority instead, without wiping a disk.',
       hint: 'A leader copies its old entries, but only a new write commits them. S5’s later entry can still win an election, if no leader is running when S5 returns.',
     },
   } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { fileVersionOfDescription } from '../../../src/teaching/scenarios/file-versions.js';
+import { whyMoveIsImpossible } from '../../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS } from '../../../src/teaching/scenarios/lesson-goals.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
@@ -72,6 +74,20 @@ it.each<[LessonGoalName, string, string | undefined]>([
   ['majority-not-enough', 'elect S2, crash S2, restart S2, restart S5, elect S5', 'solved'],
 ])('In %s, the moves “%s” end as %s', (name, moves, why) => {
   expect(outcomeOf(name, parseMoves(moves))?.why).toBe(why);
+});
+
+it('A write to a follower is impossible because it is not a leader', () => {
+  const { name, now } = new PlayedGoal('replace-a-write');
+  expect(whyMoveIsImpossible(name, { kind: 'write', server: 'S2' }, now)).toEqual({
+    why: 'notLeader',
+    server: 'S2',
+  });
+});
+
+it('A goal needs the file version that introduced its name', () => {
+  expect(GOAL_NAMES.map((name) => fileVersionOfDescription({ name }))).toEqual([
+    10, 10, 10, 10, 11, 10, 11, 11,
+  ]);
 });
 
 it('A goal stays reached for a student who reached the goal that it replaced', () => {
