@@ -23,7 +23,7 @@ import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.j
 import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { en as enPage } from '../../../src/i18n/en/words.js';
+import { en } from '../../../src/i18n/en/words.js';
 
 // The card is not needed here, and is slow to import.
 vi.mock('../../../src/app/features/lesson/goal-card.js', () => ({ GoalCard: null }));
