@@ -1,8 +1,8 @@
 import { Run } from '../../src/core/history/run.js';
 import {
   endOfTurn,
-  isMovePossible,
   planTurn,
+  whyMoveIsImpossible,
   type GoalTurn,
 } from '../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalMove } from '../../src/teaching/scenarios/lesson-goals.js';
@@ -39,8 +39,8 @@ export class PlayedGoal {
   }
 
   get possibleMoves(): readonly GoalMove[] {
-    return LESSON_GOALS[this.name].moves.filter((move) =>
-      isMovePossible(this.name, move, this.now),
+    return LESSON_GOALS[this.name].moves.filter(
+      (move) => whyMoveIsImpossible(this.name, move, this.now) === null,
     );
   }
 

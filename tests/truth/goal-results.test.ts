@@ -190,10 +190,10 @@ function checkAttempt(goal: PlayedGoal): string {
   const label = `${goal.turns.map(({ move }) => Object.values(move).join(' ')).join(', ')}: ${text}`;
   expect(
     news.filter((one) => !isTrue(one, goal.turns)),
-    label,
+    `after ${label}`,
   ).toEqual([]);
-  expect(findUnexplained(news, turn), label).toEqual([]);
-  expect(text, label).not.toMatch(UNTAUGHT_WORDS[goal.name] ?? /^$/);
+  expect(findUnexplained(news, turn), `after ${label}`).toEqual([]);
+  expect(text, `after ${label}`).not.toMatch(UNTAUGHT_WORDS[goal.name] ?? /^$/);
   return text;
 }
 

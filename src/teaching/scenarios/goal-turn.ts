@@ -84,9 +84,6 @@ export const whyMoveIsImpossible = (
 ): MoveObstacle | null =>
   LESSON_GOALS[name].findObstacle?.(move, moment) ?? findObstacleInCluster(move, moment.world);
 
-export const isMovePossible = (name: LessonGoalName, move: GoalMove, moment: Moment): boolean =>
-  whyMoveIsImpossible(name, move, moment) === null;
-
 function findObstacleInCluster({ kind, server }: GoalMove, world: World): MoveObstacle | null {
   if (kind === 'playOn') return null;
   if (kind === 'heal') return world.cuts.length === 0 ? { why: 'noCuts' } : null;

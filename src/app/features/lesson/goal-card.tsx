@@ -8,7 +8,6 @@ import { endOfTurn, nextWriteOf, type GoalTurn } from '../../../teaching/scenari
 import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-goals.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
-import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import type { GoalAttempt } from '../../store/state/app-state.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -135,13 +134,12 @@ function TurnReport({
   const words = useLocalizedCatalog(lessonGoalWords);
   const { did, fullStop } = useLessonWords();
   const { gap } = useWords().facts.grammar;
-  const knowsApplying = useAppState((state) => !partsHiddenByLesson(state).includes('commit'));
   const { move, moments, outcome } = turn;
   const action =
     move.kind === 'playOn'
       ? words.playsOn
       : did(words.move(move, commandInSentence(nextWriteOf(moments[0])))) + fullStop;
-  const news = listTurnNews(turn).filter(({ kind }) => knowsApplying || kind !== 'applied');
+  const news = listTurnNews(turn);
   if (!isOver || outcome === null) {
     // Separate paragraphs are announced separately, so the action is not read twice.
     return (

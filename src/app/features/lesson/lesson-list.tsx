@@ -1,6 +1,7 @@
 import { ArrowRight, Check, Flag } from 'lucide-react';
 import { use, useId, useState } from 'react';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
+import { isGoalReached } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
@@ -157,7 +158,7 @@ function GoalButton({ runDescription }: { readonly runDescription: RunDescriptio
   const localize = useLocalizer();
   const goal = useAppState((state) => goalOfferedBy(state, runDescription));
   if (goal === undefined) return null;
-  const isReached = goal in loadBestChallengeScores();
+  const isReached = isGoalReached(goal, loadBestChallengeScores());
   const Icon = isReached ? Check : Flag;
   return (
     <button
