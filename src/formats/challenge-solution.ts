@@ -5,7 +5,7 @@ import {
   type VoidAttemptReason,
 } from '../teaching/scenarios/challenge-verdict.js';
 import type { ExpectationStatuses, Goal } from '../teaching/scenarios/expectation.js';
-import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../teaching/scenarios/localized-text.js';
 import { loadScenario } from '../teaching/scenarios/load-scenario.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { ScenarioDocument } from '../teaching/scenarios/scenario-document.js';

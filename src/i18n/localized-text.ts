@@ -1,4 +1,4 @@
-import type { LocalizedText } from '../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../teaching/scenarios/localized-text.js';
 import type { Language } from './languages.js';
 
 /** Returns the text in the given language, or else in the first language that it has. */

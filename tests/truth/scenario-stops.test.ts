@@ -4,7 +4,7 @@ import type { CapabilityName } from '../../src/core/raft/capabilities.js';
 import { hasQuorum, voterSetsOf } from '../../src/core/raft/quorum.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import { scenarioWords } from '../../src/i18n/catalogs/scenarios.js';
-import type { LocalizedText } from '../../src/teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../src/teaching/scenarios/localized-text.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';

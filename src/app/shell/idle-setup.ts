@@ -5,7 +5,6 @@ import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { reconnectPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
-import { startScreenReaderNarration } from '../diagrams/headline/screen-reader-narration.js';
 import { registerServiceWorker } from '../navigation/register-service-worker.js';
 import { enableAutoScrollIntoView } from './scroll-into-view.js';
 import { installFocusRecovery } from './focus-recovery.js';
@@ -26,7 +25,6 @@ export async function finishSetupWhenIdle(
   firstHash: string,
   notLoaded: string | null,
 ): Promise<void> {
-  startScreenReaderNarration(raftarium, announcer);
   installFocusRecovery();
   enableAutoScrollIntoView();
   watchChallenges(raftarium);
@@ -35,7 +33,12 @@ export async function finishSetupWhenIdle(
     reconnectPresenterWindow(raftarium);
     void registerServiceWorker();
   }
-  (await loadNavigation()).syncRunWithBrowser(raftarium, firstHash);
+  const [{ startScreenReaderNarration }, { syncRunWithBrowser }] = await Promise.all([
+    import('../diagrams/headline/screen-reader-narration.js'),
+    loadNavigation(),
+  ]);
+  startScreenReaderNarration(raftarium, announcer);
+  syncRunWithBrowser(raftarium, firstHash);
   const consoleApi = installConsoleApi(raftarium);
   if (isEmbedded()) {
     const [api, { servePostMessageApi }] = await Promise.all([consoleApi, loadEmbed()]);

@@ -27,13 +27,8 @@ import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
 import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { highlightTargetValidator, type HighlightTarget } from './highlight-target.js';
+import type { LocalizedText } from './localized-text.js';
 import { pictureNeedsValidator, type PictureNeeds } from './picture-needs.js';
-
-/** A text, or one for each language: `{ "en": …, "zh": … }`. */
-export type LocalizedText = string | Readonly<Record<string, string>>;
-
-export const textInFirstLanguage = (localized: LocalizedText): string =>
-  typeof localized === 'string' ? localized : (Object.values(localized)[0] ?? '');
 
 /** An answer to a question, with the feedback for a learner who chooses it. */
 export interface LessonAnswer {

@@ -3,7 +3,8 @@ import type { RunPoint } from '../../core/history/run-point.js';
 import type { ScenarioOutline } from './story-items.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import type { Expectation } from './expectation.js';
-import type { LessonStep, LocalizedText } from './lesson-steps.js';
+import type { LessonStep } from './lesson-steps.js';
+import type { LocalizedText } from './localized-text.js';
 import type { ScenarioName } from './scenario-names.js';
 import type { ScenarioStopFields } from './scenario-stops.js';
 

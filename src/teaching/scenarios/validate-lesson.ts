@@ -1,6 +1,7 @@
 import type { Lesson, LessonPart } from './run-description.js';
 import { listLessonQuestions } from './lesson-questions.js';
-import type { LessonStep, LocalizedText } from './lesson-steps.js';
+import type { LessonStep } from './lesson-steps.js';
+import type { LocalizedText } from './localized-text.js';
 import { computeStepRanges, type LessonStepRange } from './lesson-step-ranges.js';
 
 /** Problems with a step whose format is valid. */

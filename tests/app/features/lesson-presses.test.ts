@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { splitLessonText } from '../../../src/app/features/lesson/lesson-names.js';
 import { awaitedLessonAction } from '../../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
-import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
 import { savedAnswerIndex } from '../../../src/app/features/lesson/progress-storage.js';
 import {
   activeLessonStep,

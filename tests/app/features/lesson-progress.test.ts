@@ -8,7 +8,7 @@ import {
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import earlierQuestions from '../../../src/teaching/scenarios/earlier-questions.json';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
-import type { LocalizedText } from '../../../src/teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../src/teaching/scenarios/localized-text.js';
 import { parseResultLine } from '../../../src/formats/parse-result-line.js';
 import {
   scoreLessonResult,

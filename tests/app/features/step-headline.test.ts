@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { headlineOfStep } from '../../../src/app/features/lesson/step-headline.js';
-import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
 
 it.each([
   [{ say: 'S1 leads. S2 waits. So does S3.' }, 'S1 leads.', 'S2 waits. So does S3.'],

@@ -16,7 +16,7 @@ import {
   QUESTION_SET_LOADERS,
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
-import { textInFirstLanguage } from '../../../src/teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { createFollowers, ManualCluster } from '../../support/manual-cluster.js';
 import {

@@ -1,7 +1,7 @@
 import {
   textInFirstLanguage,
   type LocalizedText,
-} from '../../../teaching/scenarios/lesson-steps.js';
+} from '../../../teaching/scenarios/localized-text.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
 

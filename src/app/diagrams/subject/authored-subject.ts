@@ -3,7 +3,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import {
   textInFirstLanguage,
   type LocalizedText,
-} from '../../../teaching/scenarios/lesson-steps.js';
+} from '../../../teaching/scenarios/localized-text.js';
 import type { PictureMark, PictureNeeds } from '../../../teaching/scenarios/picture-needs.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';

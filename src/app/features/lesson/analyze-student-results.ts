@@ -1,6 +1,7 @@
 import { group } from 'd3';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LogFigureRow } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';

@@ -8,11 +8,8 @@ import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js'
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { LessonPart, RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { MAX_EXTRA_LESSON_PARTS } from '../../../teaching/scenarios/scenario-document.js';
-import {
-  LESSON_LIMITS,
-  type LessonStep,
-  type LocalizedText,
-} from '../../../teaching/scenarios/lesson-steps.js';
+import { LESSON_LIMITS, type LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';

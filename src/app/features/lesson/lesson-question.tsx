@@ -1,6 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useId, useRef } from 'react';
-import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LessonAnswer } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';

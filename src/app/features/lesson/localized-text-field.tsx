@@ -1,5 +1,5 @@
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { useAppState } from '../../ui/app-context.js';
 import { withTranslation } from './lesson-editing.js';
 

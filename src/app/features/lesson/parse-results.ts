@@ -2,7 +2,7 @@ import { checkLogsMatchStudent, withExerciseScores } from '../../../formats/exer
 import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { replayChallengeSolution } from '../../../formats/challenge-solution.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { runInTimeSlices } from '../../store/util/time-slicing.js';

@@ -3,11 +3,8 @@
  * unambiguous: "S2" and "S2, because it was first" stand for S2, but "S2 can’t know" does not.
  */
 import type { World } from '../../../core/simulation/world.js';
-import type {
-  LessonAnswer,
-  LocalizedText,
-  LogFigureRow,
-} from '../../../teaching/scenarios/lesson-steps.js';
+import type { LessonAnswer, LogFigureRow } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 
 /** A pressed server, or one of its entries. */
 export interface PressedObject {

@@ -1,7 +1,7 @@
 import { tryValidate } from '../../../core/history/json-validators.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import type { Lesson, RunDescription } from '../../../teaching/scenarios/run-description.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
 import {
   listLessonQuestions,
   type MultipleChoiceQuestion,

@@ -1,4 +1,5 @@
-import type { LessonStep, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { splitSentences } from '../../diagrams/headline/headline-text.js';
 
 export interface StepHeadline {

@@ -13,7 +13,7 @@ import {
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import { findStepStartMoments } from '../../../teaching/scenarios/lesson-step-moments.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
 import { rolesAndLogsOf } from '../../../teaching/scenarios/outcome-time.js';
 import type { Lesson } from '../../../teaching/scenarios/run-description.js';
 import { isSameWording } from './same-wording.js';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import {

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
 import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 
 export function useLessonWords(): LessonWords {

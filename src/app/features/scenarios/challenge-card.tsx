@@ -7,7 +7,7 @@ import type {
   RunDescription,
 } from '../../../teaching/scenarios/run-description.js';
 import type { Goal } from '../../../teaching/scenarios/expectation.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
 import { CHALLENGE_GOALS } from '../../../teaching/scenarios/challenge-goals.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,

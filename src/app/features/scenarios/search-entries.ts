@@ -15,7 +15,7 @@ import {
   QUESTION_NAMES,
 } from '../../../teaching/scenarios/learner-questions.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';

@@ -2,7 +2,7 @@ import type { ScenarioWords } from '../../../i18n/en/scenarios.js';
 import { scenarioWords, scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
 import { PageTitle } from '../../ui/page-title.js';
 

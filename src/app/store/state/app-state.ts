@@ -15,7 +15,7 @@ import type { RunDescription } from '../../../teaching/scenarios/run-description
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
 import type { LessonGoalName, ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
 import type { GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
-import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
 import type {
   Highlight,

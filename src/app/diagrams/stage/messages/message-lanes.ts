@@ -1,4 +1,4 @@
-import { pointRadial, range } from 'd3';
+import { range } from 'd3';
 import type { StageGeometry, Point, NodePlacement } from '../geometry.js';
 
 /** The path from one node to another: a quadratic curve, or a straight line if its control point is in the middle. */
@@ -154,8 +154,9 @@ export function formatSvgPoints(points: readonly Point[]): string {
 
 /** The point at an angle in degrees, clockwise from 12 o'clock, on a ring around the origin. */
 export function pointOnCircle(radius: number, degrees: number): Point {
-  const [x, y] = pointRadial((degrees * Math.PI) / 180, radius);
-  return { x, y };
+  // D3's `pointRadial` would add all of d3-shape to the first download.
+  const radians = (degrees * Math.PI) / 180 - Math.PI / 2;
+  return { x: radius * Math.cos(radians), y: radius * Math.sin(radians) };
 }
 
 function isStraight({ from, control, to }: MessageLane): boolean {
