@@ -99,7 +99,10 @@ function isTrue(news: TurnNews, turns: readonly GoalTurn[]): boolean {
         after.servers.some(({ node }) => node.currentTerm > is(news.server).currentTerm)
       );
     case 'forgotVote':
-      return was(news.server).votedFor !== null && is(news.server).votedFor === null;
+      return (
+        nodeIn(turns[0]!.moments[0].world, news.server).votedFor !== null &&
+        is(news.server).votedFor === null
+      );
     case 'deleted':
       return news.servers.every((id) =>
         [...was(id).log].some(
@@ -224,6 +227,7 @@ describe('The reply to an action in a goal', () => {
     ['majority', 'crash S2, crash S3, crash S4, write', '3 of all 5 servers'],
     ['write', 'write, playOn', 'can’t commit it until'],
     ['leader-dies', 'elect S3', 'S2 refused'],
+    ['disk', 'crash S3, restart S3', 'forgotten its vote'],
     ['five-logs', 'elect S2', 'extra entries'],
   ] as const)('says what stands in the way in lesson %s after %s', (lesson, moves, reason) => {
     expect(checkAttempt(play(GOAL_BY_LESSON[lesson], parseMoves(moves)))).toContain(reason);

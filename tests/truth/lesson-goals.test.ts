@@ -77,8 +77,15 @@ function isFailureTrue(failure: GoalFailure, end: World, history: readonly World
         copies(end, 'x = 2') > 2 &&
         leaders(end).some(({ id }) => id === failure.server)
       );
-    case 'deletedTooMany':
-      return failure.count === 3 && logOf(end, 'S1').join() === 'SET a = 1,SET b = 2';
+    case 'deletedTooMany': {
+      const [winner, old] = [leaders(end)[0]!.log, nodeOf(history[0]!, 'S1').log];
+      return (
+        failure.count === 3 &&
+        logOf(end, 'S1').join() === 'SET a = 1,SET b = 2' &&
+        winner.length < old.length &&
+        winner.last()!.term > old.last()!.term
+      );
+    }
     case 'copiedToOthers':
       return logs(end).every((log) => log.length === 4) && leaders(end)[0]?.id === 'S1';
     case 'committed':

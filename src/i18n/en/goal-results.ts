@@ -56,7 +56,7 @@ export function describeNews(news: TurnNews): string {
     case 'cluster':
       return describeCluster(news);
     case 'won':
-      return `${news.server} won term ${news.term} with ${news.servers.length} votes.`;
+      return `A majority elected ${news.server} in term ${news.term}.`;
     case 'steppedDown':
       return `${news.server} saw a higher term, and stopped leading.`;
     case 'unawareLeader':
@@ -66,7 +66,7 @@ export function describeNews(news: TurnNews): string {
     case 'stuck':
       return `${news.leader} can’t confirm ${write}, which is only on ${servers}. It needs a majority: ${news.needed} of all ${news.total} servers, reachable or not.`;
     case 'uncommitted':
-      return `${write} is stored on ${servers}. ${news.leader} can’t commit it until it hears that a majority has it.`;
+      return `${write} is stored ${isOne ? `only on ${servers}, so it can still be lost` : `on ${servers}`}. ${news.leader} can’t commit it until it hears that a majority has it.`;
     case 'committed':
       return `${news.leader} committed ${write}: it is from ${news.leader}’s own term, and a majority has it.`;
     case 'copied':

@@ -19,7 +19,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'threeCandidates':
       return 'Nobody can win this election, but it has three candidates. The goal allows only two.';
     case 'twoCrashed':
-      return 'Two servers are down, and the goal needs two that are running.';
+      return 'The goal needs two running servers. One alone is no majority, because the two that are down still count.';
     case 'crashedTooEarly':
       return `${failure.server} crashed before it had stored x = 1.`;
     case 'appliedByAll':
@@ -27,9 +27,9 @@ function describeFailure(failure: GoalFailure): string {
     case 'keptByMajority':
       return `${failure.server} won, and has copied x = 2 to a majority. No log has an entry from a later term, so these servers refuse every candidate that lacks x = 2.`;
     case 'deletedTooMany':
-      return `S1 deleted ${failure.count} entries. The leader has a different entry at index 2, so S1 deleted its own entry 2 and all later ones.`;
+      return `The winner’s log is shorter than S1’s was, but it ends in a later term, which counts first. Its entry 2 differs, so S1 deleted ${failure.count} entries, from index 2 on.`;
     case 'copiedToOthers':
-      return 'S1 became the leader, and a leader never deletes its own entries. Now all five servers have them.';
+      return 'S1 won, and a leader never deletes its own entries. But the longest log need not win: a candidate only has to be as up to date as a majority.';
     case 'committed':
       return `${failure.leader} could reach a majority, which stored x = 2 in the term in which it was written. So x = 2 is committed, and no leader can replace it.`;
     case 'oldEntryCommitted':

@@ -12,7 +12,7 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'threeCandidates':
         return '这次选举没有人能当选，但候选人有三个。目标只允许两个。';
       case 'twoCrashed':
-        return '两台服务器已宕机，而目标需要两台正在运行的服务器。';
+        return '这个目标需要两台服务器在运行。只剩一台不算多数派，因为宕机的两台也计入总数。';
       case 'crashedTooEarly':
         return `${failure.server} 还没存储 x = 1 就宕机了。`;
       case 'appliedByAll':
@@ -20,9 +20,9 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'keptByMajority':
         return `${failure.server} 当选，并把 x = 2 复制到了多数派。没有哪份日志含有更高任期的条目，所以这些服务器会拒绝所有缺少 x = 2 的候选人。`;
       case 'deletedTooMany':
-        return `S1 删除了 ${failure.count} 个条目。领导者在索引 2 的条目与 S1 的不同，所以 S1 删除了自己的条目 2 及之后的全部条目。`;
+        return `当选者的日志比 S1 原来的短，但最后一个条目的任期更晚，而比较时先看任期。它的条目 2 与 S1 的不同，所以 S1 从索引 2 起删除了 ${failure.count} 个条目。`;
       case 'copiedToOthers':
-        return 'S1 成了领导者，而领导者从不删除自己的条目。现在五台服务器都存有这些条目。';
+        return 'S1 当选了，而领导者从不删除自己的条目。但当选的未必是日志最长的：候选人的日志只要不比多数派的旧就行。';
       case 'committed':
         return `${failure.leader} 能与多数派通信，x = 2 在写入它的任期内就存到了多数派。所以它已提交，任何领导者都不能覆盖它。`;
       case 'oldEntryCommitted':

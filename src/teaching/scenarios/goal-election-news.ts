@@ -6,7 +6,7 @@ import { outcomesOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import { findLeader, rulesOf } from '../../core/simulation/world.js';
+import { findLeader, findServer, rulesOf } from '../../core/simulation/world.js';
 import { recentFacts } from '../explain/recent-facts.js';
 
 interface Refusal {
@@ -64,7 +64,7 @@ export function listElectionNews(start: Moment, end: Moment): readonly ElectionN
   );
   const news: (ElectionNews | readonly ElectionNews[])[] = [
     facts.flatMap((fact) =>
-      fact.kind === 'killed' && fact.loses.includes('votedFor')
+      (fact.kind === 'killed' || fact.kind === 'restarted') && hasForgottenVote(end, fact.node)
         ? ({ kind: 'forgotVote', server: fact.node } as const)
         : [],
     ),
@@ -87,6 +87,13 @@ export const listWaitingCandidates = (end: Moment): readonly ElectionNews[] =>
     end,
     ({ currentTerm }) => currentTerm >= (findLeader(end.world)?.node.currentTerm ?? 0),
   ).map((node) => campaignOf(node, end, end));
+
+function hasForgottenVote({ world, votes }: Moment, id: NodeId): boolean {
+  const node = findServer(world, id)?.node;
+  if (node?.votedFor !== null) return false;
+  const ballots = findTermVotes(votes, node.currentTerm)?.ballots ?? [];
+  return ballots.some(({ voter, state }) => voter === id && state !== 'refused');
+}
 
 const runningNodes = ({ world }: Moment): readonly RaftNode[] =>
   world.servers.filter(({ status }) => status === 'up').map(({ node }) => node);
