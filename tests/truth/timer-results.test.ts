@@ -48,6 +48,8 @@ function randomSetup(seed: number): Moment {
   });
 }
 
+const nodeIn = (world: World, id: string) => findServer(world, id)!.node;
+
 /** `worlds` begins with the world after the user's last action. */
 function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): boolean {
   const start = worlds[0]!;
@@ -56,7 +58,6 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
     after,
     message: receivedMessage(worlds[i]!, after),
   }));
-  const nodeIn = (world: World, id: string) => findServer(world, id)!.node;
   const timeouts = events.flatMap(({ before, after: { event, time } }, i) =>
     event.kind === 'timer' && nodeIn(before, event.node).electionTimer?.deadline === time
       ? { id: event.node, time, i }
