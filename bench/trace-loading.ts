@@ -2,6 +2,8 @@ import { createWorld, type World } from '../src/core/simulation/world.js';
 import { returningVisitorPreferences } from '../tests/support/preferences.js';
 import { createRaftarium } from '../src/app/store/store.js';
 import { openTraceFiles } from '../src/app/store/runs/open-traces.js';
+import { judgeTrace } from '../src/external/judge/judge-trace.js';
+import { parseTrace } from '../src/external/traces/parse-trace.js';
 import { SimulationTraceWriter } from '../src/external/traces/trace-writer.js';
 import { cpuTimeMicros, cpuTimeOf, median, type Measurement } from './measurements.js';
 import { runWorkload, writeEvery70Ms } from './workload.js';
@@ -36,7 +38,33 @@ export async function measureTraces(size = FULL_SIZE): Promise<readonly Measurem
     { name: `${name}.shown_ms`, value: ms, unit: 'ms' },
     { name: `${name}.shown_per_json`, value: ratioToJson('shown'), unit: '×' },
     { name: `${name}.told_per_json`, value: ratioToJson('told'), unit: '×' },
+    { name: 'traces.restarts.long_per_short', value: restartCostRatio(size), unit: '×' },
   ];
+}
+
+/** The time to judge one restart in a long etcd log, relative to a log a tenth as long. Linear time gives about 1. */
+function restartCostRatio({ lines, rounds }: typeof FULL_SIZE): number {
+  const timePerRestart = (restarts: number): number => {
+    const parsed = parseTrace([{ name: 'etcd.log', text: etcdLogWithRestarts(restarts) }]);
+    if (!parsed.ok) throw new Error(`the log was refused: ${parsed.problem.why}`);
+    const times = Array.from({ length: rounds }, () => cpuTimeOf(() => judgeTrace(parsed.trace)));
+    return Math.max(1, median(times)) / restarts;
+  };
+  return timePerRestart(lines / 10) / timePerRestart(lines / 100);
+}
+
+/** A log in which the voter restarts after each election. */
+function etcdLogWithRestarts(restarts: number): string {
+  return Array.from({ length: restarts }, (_, i) => i + 2)
+    .flatMap((term) => [
+      `1 became candidate at term ${term}`,
+      `2 [logterm: 1, index: 1, vote: 0] cast MsgVote for 1 [logterm: 1, index: 1] at term ${term}`,
+      `1 received MsgVoteResp from 2 at term ${term}`,
+      `1 became leader at term ${term}`,
+      `newRaft 2 [peers: [1,2,3], term: ${term}, commit: 1, applied: 1, lastindex: 1, lastterm: 1]`,
+    ])
+    .map((message, i) => `${new Date(Date.UTC(2026, 0) + 100 * i).toISOString()} ${message}`)
+    .join('\n');
 }
 
 /** Simulates writes, and returns the first `count` lines of their trace. It begins with one line for each server. */

@@ -9,9 +9,13 @@ import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 /** Finds out which terms and votes a recording proves to have been on disk. */
 export class SavedStateEvidence {
   readonly #hasSeveralServers: boolean;
-  /** Each server's own steps, and the steps that prove that it sent a message. */
+  /** Each server's own steps, and each step's position among them. */
   readonly #own = new Map<NodeId, TraceStep[]>();
-  readonly #sent = new Map<NodeId, TraceStep[]>();
+  readonly #positions = new Map<TraceStep, number>();
+  /** The time of the first proof that a message was sent, by sender and term. */
+  readonly #firstSentAt = new Map<string, number>();
+  /** The time at which a vote was last granted, by voter, candidate and term. */
+  readonly #lastGrantedAt = new Map<string, number>();
   /** The votes that another server knows of, by voter, candidate and term. */
   readonly #votes = new Set<string>();
 
@@ -19,11 +23,12 @@ export class SavedStateEvidence {
     this.#hasSeveralServers = servers.length > 1;
     for (const step of steps) {
       const { node, event, peer, request, reply, logged } = step;
-      append(this.#own, node, step);
+      this.#addOwnStep(step);
       if (peer === null || (event !== 'request' && event !== 'reply')) continue;
-      if (logged?.term !== undefined) append(this.#sent, peer, step);
+      if (logged?.term !== undefined) this.#addSent(peer, logged.term, step.at);
       // A reply also shows that the request was sent.
-      if (logged?.term !== undefined && event === 'reply') append(this.#sent, node, step);
+      if (logged?.term !== undefined && event === 'reply')
+        this.#addSent(node, logged.term, step.at);
       const isVote = request?.path === '/request_vote' || (logged !== undefined && reply !== null);
       if (!isVote) continue;
       const term = request?.body.term ?? logged?.term;
@@ -34,12 +39,27 @@ export class SavedStateEvidence {
     }
   }
 
+  #addOwnStep(step: TraceStep): void {
+    const { node, peer, at, logged } = step;
+    const own = this.#own.get(node) ?? [];
+    this.#positions.set(step, own.length);
+    own.push(step);
+    this.#own.set(node, own);
+    if (logged?.act !== 'grants') return;
+    const vote = `${node} ${peer} ${logged.term}`;
+    this.#lastGrantedAt.set(vote, Math.max(at, this.#lastGrantedAt.get(vote) ?? at));
+  }
+
+  #addSent(sender: NodeId, term: number, at: number): void {
+    const key = `${sender} ${term}`;
+    this.#firstSentAt.set(key, Math.min(at, this.#firstSentAt.get(key) ?? at));
+  }
+
   /** The highest term that a server had saved before it restarted. `earlier` has its steps since the start before. */
   savedTerm(earlier: readonly TraceStep[], restart: TraceStep): number {
-    const loggedTerms = new Set(earlier.map(({ state }) => state.currentTerm));
     // Clocks differ, so a message counts only for a term that the server had logged by then.
-    const sentTerms = (this.#sent.get(restart.node) ?? []).map(({ at, logged }) =>
-      at < restart.at && loggedTerms.has(logged?.term) ? (logged?.term ?? 0) : 0,
+    const sentTerms = earlier.map(({ node, state: { currentTerm = 0 } }) =>
+      (this.#firstSentAt.get(`${node} ${currentTerm}`) ?? Infinity) < restart.at ? currentTerm : 0,
     );
     const ownTerms = earlier.map(({ event, node, state: { role, currentTerm = 0, votedFor } }) => {
       if (event === 'start') return currentTerm;
@@ -58,7 +78,8 @@ export class SavedStateEvidence {
     if (second.earlierVote === candidate || this.#votes.has(`${node} ${candidate} ${term}`))
       return false;
     const own = this.#own.get(node) ?? [];
-    const between = own.slice(own.indexOf(first) + 1, own.indexOf(second) + 1);
+    const [from, to] = [first, second].map((step) => (this.#positions.get(step) ?? -1) + 1);
+    const between = own.slice(from, to);
     const hasLed = between.some(
       (step) => step.state.role === 'leader' && step.state.currentTerm === term,
     );
@@ -76,15 +97,7 @@ export class SavedStateEvidence {
 
   /** True if a server grants the same vote after a restart, so that the candidate may have received only that one. */
   #votesAgain(restart: TraceStep, term: number, candidate: NodeId | null | undefined): boolean {
-    return (this.#own.get(restart.node) ?? []).some(
-      ({ at, peer, logged }) =>
-        at >= restart.at && peer === candidate && logged?.act === 'grants' && logged.term === term,
-    );
+    const grantedAt = this.#lastGrantedAt.get(`${restart.node} ${candidate} ${term}`);
+    return grantedAt !== undefined && grantedAt >= restart.at;
   }
-}
-
-function append(lists: Map<NodeId, TraceStep[]>, node: NodeId, step: TraceStep): void {
-  const list = lists.get(node) ?? [];
-  list.push(step);
-  lists.set(node, list);
 }

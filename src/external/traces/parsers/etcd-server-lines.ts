@@ -91,13 +91,21 @@ export const isLongMemberId = (id: string): boolean => id.length >= (/[a-f]/.tes
 /** Words that only the library uses, unlike "became leader at term 1". */
 const LIBRARY_WORDS = /newRaft|Msg[A-Z]|\[logterm: |voters=|quorum is not active/;
 
+/** Matches the library's name, as in `go.etcd.io/raft`, or its source file after a glog header. */
+const LIBRARY_NAME = /\betcd|^[IWE]\d{4,6} .*\braft\.go:\d/;
+
 /** True if the ID is the end of a name, as in `Server 1` or `node-1`. The library's messages begin with the ID. */
 export const hasNameForId = ({ prefix }: EtcdRaftMessage): boolean =>
   /(?:\w-|\b(?:server|node|peer|replica|member|follower|candidate|leader) #?)$/i.test(prefix);
 
-/** True if a line's format, member ID or wording shows that etcd's library wrote its message. */
+/** True if a line's format, source, member ID or wording shows that etcd's library wrote its message. */
 export function isWrittenByEtcd({ fields }: EtcdLogLine, message: EtcdRaftMessage): boolean {
   const { prefix, text, values } = message;
   if (LOGGER.test(prefix) || (prefix === '' && typeof fields['caller'] === 'string')) return true;
-  return !hasNameForId(message) && (isLongMemberId(values['id'] ?? '') || LIBRARY_WORDS.test(text));
+  if (hasNameForId(message)) return false;
+  return (
+    isLongMemberId(values['id'] ?? '') ||
+    LIBRARY_WORDS.test(text) ||
+    LIBRARY_NAME.test(`${prefix} ${JSON.stringify(fields)}`)
+  );
 }
